@@ -7,7 +7,7 @@ namespace MesosMock.EndToEndTests.Control;
 public sealed class ControlApiTests
 {
     [Fact]
-    public async Task An_action_is_answered_with_what_it_did_and_how_to_take_it_back()
+    public async Task The_control_API_answers_an_action_with_its_effect_and_how_to_undo_it()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -36,7 +36,7 @@ public sealed class ControlApiTests
     [InlineData("agents kill agent(S7)", 404, "agent:S0")]
     [InlineData("agents heal agent(S0)", 409, null)]
     [InlineData("agents kill selected", 400, null)]
-    public async Task A_refusal_says_why_and_what_was_meant(
+    public async Task The_control_API_refuses_a_bad_action_and_suggests_the_nearest_valid_name(
         string line, int expected, string? nearest)
     {
         await using var master = await OwnMaster.StartAsync();
@@ -60,7 +60,7 @@ public sealed class ControlApiTests
     [InlineData("[]", "application/json", null, 400)]
     [InlineData("{", "application/json", null, 400)]
     [InlineData("{\"action\":7}", "application/json", null, 400)]
-    public async Task A_web_page_from_elsewhere_gets_nothing_done(
+    public async Task A_cross_origin_web_page_cannot_run_a_control_API_action(
         string body, string contentType, string? host, int expected)
     {
         await using var master = await OwnMaster.StartAsync();
@@ -72,7 +72,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task A_misspelt_part_or_key_is_told_what_was_meant()
+    public async Task The_control_API_suggests_a_name_for_a_misspelt_state_section_or_JSON_key()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -85,7 +85,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task A_preflight_allows_nothing()
+    public async Task A_CORS_preflight_allows_nothing()
     {
         await using var master = await OwnMaster.StartAsync();
         using var raw = new RawConnection(master.Port);
@@ -102,7 +102,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task The_journal_tells_what_led_to_what()
+    public async Task The_journal_links_entries_to_their_causes()
     {
         await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
@@ -126,7 +126,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task The_journal_streams_what_happens()
+    public async Task The_journal_streams_new_entries()
     {
         await using var master = await OwnMaster.StartAsync();
         using var reader = new StreamReader(
@@ -140,7 +140,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task A_wait_ends_when_its_expression_holds_or_says_what_is_missing()
+    public async Task A_control_API_wait_ends_when_its_expression_holds_or_says_what_is_missing()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
 
@@ -166,7 +166,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task A_browser_that_takes_the_stream_up_again_misses_nothing()
+    public async Task A_browser_that_resumes_the_journal_stream_misses_nothing()
     {
         await using var master = await OwnMaster.StartAsync();
         var (_, first) = await master.Control.ActAsync("time pause");
@@ -181,7 +181,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task Simulated_time_stands_still_steps_and_goes_on()
+    public async Task Simulated_time_can_be_paused_stepped_and_resumed()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -201,7 +201,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task The_catalogue_and_the_description_are_there()
+    public async Task The_action_catalogue_and_the_OpenAPI_document_are_served()
     {
         await using var master =
             await OwnMaster.StartAsync(options => options with { IsDrivenByTest = true });
@@ -253,7 +253,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task A_master_whose_control_API_finds_its_port_taken_ends_whole()
+    public async Task A_master_shuts_down_cleanly_if_its_control_port_is_in_use()
     {
         await using var first = await OwnMaster.StartAsync();
         using var record = new TemporaryFile();

@@ -8,7 +8,8 @@ public sealed class FalseSuccessTests
     [InlineData("//master/state", 404)]
     [InlineData("//state", 200)]
     [InlineData("/master//state", 200)]
-    public async Task A_path_with_two_slashes_is_never_the_web_page(string path, int status)
+    public async Task A_URL_path_with_a_double_slash_never_returns_the_HTML_root_page(
+        string path, int status)
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -18,7 +19,7 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
-    public async Task A_wait_that_ran_out_tells_a_client_not_to_repeat_it_at_once()
+    public async Task A_timed_out_wait_tells_the_client_not_to_retry_at_once()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
 
@@ -33,7 +34,7 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
-    public async Task A_switch_of_a_wait_that_is_no_boolean_is_refused()
+    public async Task A_control_API_wait_refuses_a_string_value_for_a_boolean_option()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
 
@@ -44,7 +45,7 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
-    public async Task A_wait_that_ran_out_has_the_report_of_the_test_library()
+    public async Task A_timed_out_control_API_wait_returns_the_same_report_as_the_test_library()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
@@ -62,7 +63,8 @@ public sealed class FalseSuccessTests
     [Theory]
     [InlineData("null")]
     [InlineData("\"last-action\"")]
-    public async Task A_wait_counts_the_findings_from_before_its_start(string after)
+    public async Task A_control_API_wait_counts_lint_findings_from_before_the_wait_began(
+        string after)
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);
@@ -80,7 +82,7 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
-    public async Task A_free_port_for_the_control_api_is_not_that_of_the_master()
+    public async Task With_control_port_0_the_control_API_does_not_share_the_port_of_the_master()
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlPort = 0, ControlToken = "abc" });

@@ -20,12 +20,12 @@ public sealed class LockOutTests
         ["master failover --gap 24h --down 24h", "break call(KILL)", "time stop"];
 
     [Fact]
-    public void The_list_has_each_action_on_the_master() => Assert.All(
+    public void The_lockout_tests_cover_every_action_on_the_master() => Assert.All(
         ActionCatalogue.Infos.Where(info => info.Noun == "master"),
         info => Assert.Contains(Actions, line => line.Contains(info.Name)));
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_binding_gets_in_during_each_failure_and_a_stranger_does_not()
+    public async Task A_language_binding_keeps_control_access_in_each_fault_and_others_get_401()
     {
         await using var mock = await DrivenMock.StartAsync("", "--config", Protected);
         using var stranger = ControlClient.Create(mock.ControlUrl, new());
@@ -42,7 +42,7 @@ public sealed class LockOutTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_client_certificate_needs_no_token_but_the_port_without_TLS_does()
+    public async Task The_control_API_needs_no_token_with_a_client_cert_but_does_without_TLS()
     {
         const string Tls = "tls = { enabled = true, require_client_cert = true }";
         await using var mock = await DrivenMock.StartAsync(Tls, "--config", "-");
@@ -61,7 +61,7 @@ public sealed class LockOutTests
     }
 
     [Fact]
-    public async Task The_library_gets_in_during_each_failure()
+    public async Task The_test_library_can_reach_the_control_API_during_each_injected_failure()
     {
         await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = Protected });
 

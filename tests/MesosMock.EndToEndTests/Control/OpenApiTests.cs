@@ -25,7 +25,7 @@ public sealed class OpenApiTests : IDisposable
     private readonly HttpClient _http = new();
 
     [Fact]
-    public async Task The_answer_of_each_operation_fits_its_schema()
+    public async Task The_response_of_each_control_API_operation_fits_its_OpenAPI_schema()
     {
         await using var master = await BusyMaster.StartAsync();
         var api = await DescribeAsync(master.Port);
@@ -46,7 +46,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
-    public async Task The_answers_about_checks_fit_their_schemas()
+    public async Task Control_API_responses_about_grading_checks_fit_their_OpenAPI_schemas()
     {
         await using var mock = await CheckingMaster.StartAsync();
         var api = await DescribeAsync(mock.Url.Port);
@@ -64,7 +64,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
-    public async Task The_verdicts_of_a_recovery_fit_their_schemas()
+    public async Task The_verdicts_of_the_recovery_endpoint_fit_their_OpenAPI_schemas()
     {
         await using var cluster = await RecoveryTests.StartAsync();
         var api = await DescribeAsync(cluster.Url.Port);
@@ -76,7 +76,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_output_of_a_real_task_fits_its_schema()
+    public async Task The_response_with_the_output_of_a_real_task_fits_its_OpenAPI_schema()
     {
         await using var scheduler = await RealTasks.RealScheduler.StartAsync();
         await scheduler.LaunchAsync(RealTasks.RealScheduler.Shell("echo hello"));
@@ -86,7 +86,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_answers_for_a_test_fit_their_schemas()
+    public async Task Responses_of_the_control_routes_for_test_drivers_fit_their_OpenAPI_schemas()
     {
         using var file = new TemporaryFile(TestRouteTests.Stated + """
             cluster.like_mesos = true
@@ -134,7 +134,8 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST wait", 200, """{"expr":"not event(ERROR)","timeout":null,"after":null}""")]
     [InlineData("POST wait", 200, """{"expr":"","fail_on_exit":true}""")]
     [InlineData("POST wait", 400, """{"expr":"","fail_on_exit":false}""")]
-    public async Task Other_answers_fit_their_schemas(string request, int status, string? body)
+    public async Task Responses_to_assorted_control_API_requests_fit_their_OpenAPI_schemas(
+        string request, int status, string? body)
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         var api = await DescribeAsync(master.Port);
@@ -143,7 +144,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
-    public async Task Each_operation_describes_the_refusals_that_all_have()
+    public async Task Each_OpenAPI_operation_documents_the_common_error_responses()
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlToken = "secret", BodyBytesMax = 1000 });
@@ -169,7 +170,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
-    public async Task The_refusal_of_a_mock_that_is_read_only_is_described()
+    public async Task The_OpenAPI_document_describes_the_403_of_a_read_only_control_API()
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { IsControlReadOnly = true });
@@ -186,7 +187,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [Fact]
-    public async Task Each_body_has_an_example_that_fits_its_schema()
+    public async Task Each_body_in_the_OpenAPI_document_has_an_example_that_fits_its_schema()
     {
         await using var master = await OwnMaster.StartAsync();
         var api = await DescribeAsync(master.Port);
@@ -215,7 +216,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("TaskState", typeof(Protocol.V1.TaskState))]
     [InlineData("UndoKind", typeof(UndoKind))]
     [InlineData("WaitKind", typeof(WaitKind))]
-    public async Task An_enum_has_all_values_of_its_type(string schema, Type type)
+    public async Task An_OpenAPI_enum_lists_all_values_of_its_C_sharp_enum(string schema, Type type)
     {
         await using var master = await OwnMaster.StartAsync();
         var api = await DescribeAsync(master.Port);

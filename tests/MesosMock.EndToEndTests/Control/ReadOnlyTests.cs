@@ -19,7 +19,7 @@ public sealed class ReadOnlyTests
     [InlineData("POST", "/api/v1", """{"type":"GET_WEIGHTS"}""", 200)]
     [InlineData("GET", "/weights", "", 200)]
     [InlineData("GET", "/logging/toggle", "", 200)]
-    public async Task Changes_are_refused_and_reads_are_answered(
+    public async Task A_read_only_control_API_refuses_changes_and_answers_reads(
         string method, string path, string body, int expected)
     {
         await using var master = await StartAsync();
@@ -31,7 +31,7 @@ public sealed class ReadOnlyTests
     }
 
     [Fact]
-    public async Task A_check_tells_that_a_line_would_be_refused()
+    public async Task Validating_an_action_reports_that_a_read_only_mock_would_refuse_it()
     {
         await using var master = await StartAsync();
 
@@ -42,7 +42,7 @@ public sealed class ReadOnlyTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_framework_works_as_ever()
+    public async Task A_framework_works_normally_on_a_read_only_mock()
     {
         using var file = new TemporaryFile("control.read_only = true");
         await using var mock = await MockProcess.StartAsync("-c", file.Path);

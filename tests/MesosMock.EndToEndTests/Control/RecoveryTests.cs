@@ -18,7 +18,8 @@ public sealed class RecoveryTests
     [InlineData("""{"action":"master failover --gab 1s"}""", "gap")]
     [InlineData("""{"action":"fault add conn.refusd"}""", "conn.refused")]
     [InlineData("""{"action":"fault add conn.refused lasst=1s"}""", "lasts")]
-    public async Task A_mistake_is_refused_before_any_wait(string request, string reason)
+    public async Task The_recovery_endpoint_refuses_an_invalid_request_before_it_waits(
+        string request, string reason)
     {
         // The master's clock is stopped, and it has no framework, so a wait would never end.
         await using var master = await OwnMaster.StartAsync();
@@ -30,7 +31,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task A_gap_longer_than_the_timeout_is_not_charged_to_the_framework()
+    public async Task A_failover_gap_longer_than_the_timeout_is_not_blamed_on_the_framework()
     {
         await using var cluster = await StartAsync();
         using var control = new RawControl(cluster.Url.Port);
@@ -44,7 +45,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task The_rest_of_a_partition_is_skipped_once_the_framework_is_steady()
+    public async Task ExpectRecovery_skips_the_rest_of_a_partition_once_the_framework_is_steady()
     {
         await using var cluster = await StartAsync();
 
@@ -56,7 +57,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task An_action_that_hits_nothing_fails_with_the_full_report()
+    public async Task ExpectRecovery_fails_with_a_full_report_if_its_action_hits_nothing()
     {
         await using var cluster = await StartAsync();
         await cluster.ExpectSteadyAsync(Patience.Max);
@@ -71,7 +72,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task An_action_without_a_target_is_refused()
+    public async Task ExpectRecovery_refuses_an_action_whose_selector_matches_no_agent()
     {
         await using var cluster = await StartAsync();
 
@@ -82,7 +83,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task Ports_that_refuse_connections_do_not_cut_the_verdict_off()
+    public async Task ExpectRecovery_gets_its_verdict_although_a_fault_refuses_connections()
     {
         await using var cluster = await StartAsync();
 

@@ -11,7 +11,7 @@ public sealed class RemoteCheckTests
     private Task _request = Task.CompletedTask;
 
     [Fact]
-    public async Task A_remote_console_lists_the_checks_of_a_local_one()
+    public async Task A_remote_console_lists_the_same_grading_checks_as_a_local_console()
     {
         await using var mock = await CheckingMaster.StartAsync();
         using var client = new ControlClient(mock.Url);
@@ -24,7 +24,7 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
-    public async Task A_remote_console_follows_its_check_to_the_end()
+    public async Task A_remote_console_follows_a_grading_check_that_it_started_to_the_end()
     {
         await using var mock = await CheckingMaster.StartAsync();
         using var client = new ControlClient(mock.Url);
@@ -47,7 +47,7 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
-    public async Task One_check_plays_at_a_time_for_all_consoles()
+    public async Task Only_one_grading_check_runs_at_a_time_across_all_consoles()
     {
         await using var mock = await CheckingMaster.StartAsync();
         using var client = new ControlClient(mock.Url);
@@ -62,7 +62,7 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
-    public async Task The_mock_of_a_test_says_why_it_has_no_checks()
+    public async Task A_mock_run_by_a_test_tells_a_remote_console_why_it_has_no_grading_checks()
     {
         await using var master = await OwnMaster.StartAsync();
         await using var cluster = new RemoteCluster(
@@ -76,7 +76,7 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
-    public async Task A_mock_without_the_route_is_called_older()
+    public async Task A_mock_without_the_checks_route_is_reported_as_an_older_version()
     {
         using var older = new OlderMock();
         using var client = new ControlClient(new("http://mock"), older);

@@ -14,7 +14,7 @@ namespace MesosMock.EndToEndTests.Control;
 public sealed class RemoteClusterTests
 {
     [Fact]
-    public async Task It_shows_the_cluster_and_what_it_does()
+    public async Task A_remote_console_shows_the_cluster_its_traffic_and_its_journal()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(master.Port);
@@ -32,7 +32,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task A_remote_console_the_state_and_a_wait_give_one_reason_for_no_offer()
+    public async Task Remote_console_state_API_and_wait_report_agree_on_why_no_offer_is_sent()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(master.Port);
@@ -55,7 +55,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task Lines_are_done_refused_and_checked_there()
+    public async Task A_remote_console_can_run_validate_and_forecast_actions()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(master.Port);
@@ -85,7 +85,8 @@ public sealed class RemoteClusterTests
     [InlineData("conn.silent", "RESCIND", "held by fault 1 conn.silent")]
     [InlineData("update.lost", "UPDATE", "lost by fault 1 update.lost")]
     [InlineData("kill.lost", "KILL", "lost by fault 1 kill.lost")]
-    public async Task Traffic_marks_what_a_fault_kept_back(string fault, string type, string mark)
+    public async Task A_remote_console_marks_the_traffic_that_a_fault_withheld(
+        string fault, string type, string mark)
     {
         await using var master = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
         await using var looker = Looker.At(master.Port);
@@ -108,7 +109,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task A_lost_connection_is_told_and_comes_back_by_itself()
+    public async Task A_remote_console_reports_a_lost_connection_and_reconnects()
     {
         var first = await OwnMaster.StartInRealTimeAsync();
         await using var looker = Looker.At(first.Port);
@@ -132,7 +133,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task One_console_too_many_waits_until_another_one_ends()
+    public async Task A_remote_console_over_the_connection_limit_waits_until_another_one_leaves()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
         var lookers = Enumerable.Range(0, 16).Select(_ => Looker.At(master.Port)).ToArray();
@@ -154,7 +155,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task A_mock_whose_control_API_is_off_says_so()
+    public async Task A_remote_console_reports_that_the_control_API_of_the_mock_is_disabled()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync(
             options => options with { IsControlEnabled = false });
@@ -166,7 +167,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
-    public async Task Whoever_is_no_mock_is_called_so()
+    public async Task A_remote_console_reports_that_its_server_is_not_a_MesosMock()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -10,7 +10,7 @@ public sealed class RunCheckTests
     private static readonly string[] NoRelaunch = ["--bug", "no-relaunch"];
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_check_waits_for_the_stated_replicas()
+    public async Task A_grading_check_injects_nothing_until_the_configured_replicas_are_running()
     {
         var answers = await Task.WhenAll(
             RunAsync("task-failed", "replicas = 8"),
@@ -21,7 +21,7 @@ public sealed class RunCheckTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_stated_timeout_is_final_for_lost_work()
+    public async Task A_grading_check_fails_if_lost_tasks_are_not_back_by_the_configured_timeout()
     {
         var answers = await Task.WhenAll(
             RunAsync("away-reconcile-cut", "replicas = 8, timeout = '2m'"),
@@ -31,7 +31,7 @@ public sealed class RunCheckTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_stated_wait_for_unreachable_tasks_is_final()
+    public async Task A_grading_check_fails_if_no_relaunch_follows_a_configured_unreachable_wait()
     {
         const string Stated = "replicas = 8, timeout = '4s'";
 
@@ -43,7 +43,7 @@ public sealed class RunCheckTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task With_stated_health_a_finished_service_must_be_replaced()
+    public async Task With_a_health_expression_configured_a_finished_service_must_be_replaced()
     {
         const string Stated = "healthy = 'count(task(state=RUNNING)) >= 8'";
 

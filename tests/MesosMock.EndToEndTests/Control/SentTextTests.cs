@@ -16,24 +16,25 @@ public sealed class SentTextTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
-    public Task From_the_words_of_ctl() => CheckAsync(
+    public Task Text_in_ctl_arguments_arrives_unchanged() => CheckAsync(
         AwkwardTexts.Generate(),
         (mock, sent) => RunCtlAsync(mock, [.. sent.Words, sent.Text]));
 
     [Fact]
-    public Task From_a_file_of_ctl() => CheckAsync(AwkwardTexts.GenerateLines(), (mock, sent) =>
-    {
-        var file = _folder.PathOf("lines");
-        File.WriteAllText(file, $"{sent.Line} # a comment");
-        return RunCtlAsync(mock, ["--file", file]);
-    });
+    public Task Text_in_a_ctl_file_arrives_unchanged() =>
+        CheckAsync(AwkwardTexts.GenerateLines(), (mock, sent) =>
+        {
+            var file = _folder.PathOf("lines");
+            File.WriteAllText(file, $"{sent.Line} # a comment");
+            return RunCtlAsync(mock, ["--file", file]);
+        });
 
     [Fact]
-    public Task From_a_line_of_the_control_API() =>
+    public Task Text_in_an_action_line_of_the_control_API_arrives_unchanged() =>
         CheckAsync(AwkwardTexts.Generate(), (mock, sent) => mock.Control.DoAsync(sent.Line));
 
     [Fact]
-    public Task From_a_parameter_of_the_control_API() =>
+    public Task Text_in_a_parameter_of_the_control_API_arrives_unchanged() =>
         CheckAsync(AwkwardTexts.Generate(), async (mock, sent) =>
         {
             var parameters = new Dictionary<string, string> { [sent.Parameter] = sent.Text };
@@ -43,7 +44,7 @@ public sealed class SentTextTests : IDisposable
         });
 
     [Fact]
-    public async Task From_a_scenario()
+    public async Task Text_in_a_scenario_action_reaches_the_framework_unchanged()
     {
         // Each "work" waits for the framework: first for its task, then for a text.
         var cases = CasesOf(AwkwardTexts.Generate());

@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Control;
 public sealed class SteadyTests
 {
     [Fact]
-    public async Task A_connected_test_waits_for_it_and_ctl_tells_a_doubt_by_its_exit_code()
+    public async Task A_remote_test_can_wait_for_steady_and_ctl_exits_4_on_an_unclear_verdict()
     {
         using var file = new TemporaryFile("speed = 5");
         await using var own =
@@ -24,7 +24,7 @@ public sealed class SteadyTests
     }
 
     [Fact]
-    public async Task Ctl_says_what_a_pass_has_not_verified()
+    public async Task Ctl_says_what_a_successful_wait_for_steady_has_not_verified()
     {
         await using var cluster = await RecoveryTests.StartAsync("replicas = 3\ntimeout = '2m'");
         await cluster.ExpectSteadyAsync();
@@ -39,7 +39,7 @@ public sealed class SteadyTests
     }
 
     [Fact]
-    public async Task Ctl_waits_for_the_stated_timeout_and_the_calm_time()
+    public async Task Ctl_waits_for_steady_for_the_configured_timeout_plus_the_calm_time()
     {
         await using var cluster = await RecoveryTests.StartAsync("replicas = 4\ntimeout = '4s'");
 
@@ -51,7 +51,7 @@ public sealed class SteadyTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_wait_that_ends_early_does_not_blame_its_timeout()
+    public async Task A_wait_for_steady_that_fails_early_does_not_report_a_timeout()
     {
         await using var cluster = await MockCluster.StartAsync(new() { LikeMesos = true });
         cluster.StartFramework(MockProgram.Path, "demo-framework", "{url}", "--bug", "forgets-id");

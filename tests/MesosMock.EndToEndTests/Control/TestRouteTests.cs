@@ -10,7 +10,7 @@ public sealed class TestRouteTests
     private static readonly CancellationToken Never = CancellationToken.None;
 
     [LinuxFact(Linux.Processes)]
-    public async Task Ended_tasks_outlive_their_master_and_their_framework()
+    public async Task A_test_can_list_ended_tasks_after_a_failover_and_a_framework_removal()
     {
         await using var mock = await StartDemoAsync();
         await mock.WaitAsync("steady");
@@ -29,7 +29,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Only_the_exit_that_a_test_has_asked_for_is_no_crash()
+    public async Task A_framework_exit_counts_as_a_crash_unless_the_test_waited_for_it()
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
 
@@ -64,7 +64,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_check_of_the_start_leaves_the_mock_of_the_test_open()
+    public async Task A_grading_check_of_framework_startup_leaves_the_mock_of_the_test_running()
     {
         await using var mock = await StartDemoAsync();
 
@@ -75,7 +75,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_crash_fails_a_check_and_leaves_the_journal()
+    public async Task A_framework_crash_fails_a_grading_check_and_the_journal_file_is_kept()
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "exit 3");
         await mock.Control.ActAsync("agents add");
@@ -94,7 +94,8 @@ public sealed class TestRouteTests
     [InlineData("--cwd missing -- true", "there is no folder \"missing\"")]
     [InlineData("--scenario missing.toml", "there is no such file")]
     [InlineData("--scenario a.toml --config b.toml", "has its own cluster")]
-    public async Task A_wrong_option_is_refused(string words, string reason)
+    public async Task A_mock_started_by_a_test_exits_with_2_on_an_invalid_command_line_option(
+        string words, string reason)
     {
         var (code, _, errors) =
             await MockProcess.RunAsync([.. DrivenMock.Flags, .. words.Split(' ')]);
@@ -107,7 +108,7 @@ public sealed class TestRouteTests
     [InlineData("process(EXITED, code=3)", 3, true)]
     [InlineData("process(STARTED)", 0, true)]
     [InlineData("process(STARTED)", 3, false)]
-    public async Task A_scenario_covers_only_an_exit_that_is_no_crash(
+    public async Task A_scenario_excuses_a_framework_exit_only_if_the_exit_is_not_a_crash(
         string expected, int code, bool isCovered)
     {
         using var file = new TemporaryFile($$"""
@@ -133,7 +134,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_scenario_is_read_only_once()
+    public async Task A_scenario_file_is_read_only_once_so_it_can_come_from_standard_input()
     {
         await using var mock = await DrivenMock.StartAsync(
             "step = [{ expect = 'event(SUBSCRIBED)', within = '2m' }]",
@@ -145,7 +146,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_failed_check_of_the_start_has_a_fix_and_the_evidence_of_its_cluster()
+    public async Task A_failed_startup_check_has_a_remedy_and_the_evidence_of_its_cluster()
     {
         var script = "mkdir first || mkdir second || { seq 4200 4220; exit 3; }; "
             + $"exec '{MockProgram.Path}' demo-framework $0";
@@ -160,7 +161,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_evidence_repeats_a_short_output_only_if_the_test_has_gone_on()
+    public async Task Failure_evidence_repeats_short_framework_output_only_if_the_test_went_on()
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "echo 42; exit 3");
 
@@ -176,7 +177,7 @@ public sealed class TestRouteTests
     }
 
     [Fact]
-    public async Task A_request_stops_the_mock_with_exit_code_0()
+    public async Task A_stop_request_to_the_control_API_ends_the_mock_with_exit_code_0()
     {
         await using var mock = await StartDemoAsync();
         await mock.WaitAsync("event(SUBSCRIBED)");

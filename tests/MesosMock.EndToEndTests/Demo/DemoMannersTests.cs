@@ -4,7 +4,7 @@ namespace MesosMock.EndToEndTests.Demo;
 public sealed class DemoMannersTests
 {
     [Fact]
-    public async Task Tasks_leave_an_agent_that_is_to_be_maintained()
+    public async Task The_demo_moves_tasks_off_an_agent_scheduled_for_maintenance()
     {
         await using var world = await DemoWorld.StartAsync();
         await world.RecoverAsync(world.MissingAsync);
@@ -24,7 +24,7 @@ public sealed class DemoMannersTests
     }
 
     [Fact]
-    public async Task A_removed_framework_begins_anew_under_a_new_id()
+    public async Task A_removed_demo_framework_subscribes_again_with_a_new_id()
     {
         await using var world = await DemoWorld.StartAsync();
         await world.RecoverAsync(world.MissingAsync);

@@ -27,7 +27,8 @@ public sealed class DemoSurvivalTests
 
     [Theory]
     [MemberData(nameof(FirstTier))]
-    public async Task After_a_fault_of_the_first_tier_every_task_runs_once_again(string fault)
+    public async Task After_each_tier_1_fault_the_demo_framework_runs_one_copy_of_every_task(
+        string fault)
     {
         await using var world = await DemoWorld.StartAsync();
         await world.RecoverAsync(world.MissingAsync);
@@ -41,7 +42,7 @@ public sealed class DemoSurvivalTests
     }
 
     [Fact]
-    public async Task A_step_ends_also_if_two_reads_divide_its_heartbeat()
+    public async Task A_heartbeat_split_across_two_reads_is_still_detected()
     {
         var record = """{"type":"HEARTBEAT"}"""u8.ToArray();
         await using var stream = new TappedStream(new MemoryStream(record));

@@ -11,7 +11,7 @@ public sealed class LiveCheckTests
     private const double Speed = 10;
 
     [Fact]
-    public void Every_action_of_a_check_selects_tasks_in_a_form_that_is_narrowed_to_services()
+    public void Every_task_selector_of_a_grading_check_can_be_narrowed_to_service_tasks()
     {
         var withTasks = CheckCatalogue.All
             .SelectMany(check => check.Steps)
@@ -24,7 +24,7 @@ public sealed class LiveCheckTests
     }
 
     [Fact]
-    public async Task A_framework_has_operations_once_it_got_the_status_of_one()
+    public async Task Live_checks_see_that_a_framework_uses_operations_once_it_gets_their_status()
     {
         var options = new MasterServerOptions { Address = IPAddress.Loopback, Port = 0 };
         await using var server =
@@ -46,7 +46,7 @@ public sealed class LiveCheckTests
     }
 
     [Fact]
-    public async Task The_demo_passes_a_check_whose_fault_is_healed_afterwards()
+    public async Task The_demo_framework_passes_a_live_grading_check_and_its_fault_is_healed()
     {
         var options = new MasterServerOptions
         {

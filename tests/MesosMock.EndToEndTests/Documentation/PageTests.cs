@@ -12,7 +12,7 @@ public sealed partial class PageTests
     private static readonly string[] Compilers = ["TestingManualTests", "GeneratedClientTests"];
 
     [Fact]
-    public void Commands_that_are_not_run_say_why_and_others_name_a_test_that_there_is()
+    public void Each_documented_command_names_an_existing_test_or_why_it_is_not_run()
     {
         var tests = Directory
             .EnumerateFiles(
@@ -44,7 +44,7 @@ public sealed partial class PageTests
 
     /// <summary>The named tests run the manual's blocks, not the README's copies.</summary>
     [Fact]
-    public void What_the_readme_repeats_of_the_manual_is_the_same()
+    public void Parts_of_the_manual_repeated_in_the_readme_are_identical()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest
                 is not (null or "FirstCommandTests" or "ReadmeScriptTests"))
@@ -69,7 +69,7 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Code_in_C_sharp_is_that_of_a_sample_or_is_run_by_a_test()
+    public void Documented_C_sharp_code_is_from_a_sample_or_is_run_by_a_test()
     {
         var sources = Directory
             .EnumerateFiles(
@@ -92,7 +92,7 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Pieces_of_a_configuration_are_valid()
+    public void Documented_configuration_snippets_are_valid()
     {
         var blocks = Pages.Blocks
             .Where(one => one is { IsToml: true, Excuse: null })
@@ -108,7 +108,7 @@ public sealed partial class PageTests
     }
 
     [Fact]
-    public void Links_within_the_repository_lead_somewhere()
+    public void No_link_within_the_repository_is_broken()
     {
         var broken =
             from page in Pages.All

@@ -27,7 +27,8 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     [InlineData("&offset=7&length=-1", """{"data":"wörld","offset":7}""")]
     [InlineData("&offset=0&length=5", """{"data":"hello","offset":0}""")]
     [InlineData("&offset=99", """{"data":"","offset":99}""")]
-    public async Task A_part_of_the_log_is_read(string query, string body)
+    public async Task The_files_endpoint_returns_the_requested_part_of_the_master_log(
+        string query, string body)
     {
         var response = await AskAsync($"/files/read?path=/master/log{query}");
 
@@ -45,7 +46,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     [InlineData(
         "/files/read?path=/master/log&offset=x",
         "Failed to parse offset: Failed to convert 'x' to number.\n")]
-    public async Task What_cannot_be_read_is_400(string path, string text)
+    public async Task An_invalid_files_request_gets_400(string path, string text)
     {
         var response = await AskAsync(path);
 
@@ -58,7 +59,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     [InlineData("/files/read?path=/master/log/deeper", "")]
     [InlineData("/files/browse?path=/master", "")]
     [InlineData("/files/download?path=/nope", "404 Not Found.")]
-    public async Task What_is_not_there_is_404(string path, string text)
+    public async Task A_request_for_a_missing_file_gets_404(string path, string text)
     {
         var response = await AskAsync(path);
 
@@ -66,7 +67,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task The_whole_log_is_downloaded_and_a_file_has_no_entries()
+    public async Task The_files_endpoints_download_the_whole_log_and_browse_a_file_as_empty()
     {
         var download = await AskAsync("/files/download?path=/master/log");
         var browse = await AskAsync("/files/browse?path=/master/log&jsonp=cb");
@@ -83,7 +84,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
 
     [Fact]
     [Trait("Fact", "E-106")]
-    public async Task Without_a_log_file_there_is_none()
+    public async Task Reading_the_master_log_gets_404_without_a_log_file()
     {
         await using var master = await OwnMaster.StartAsync();
 

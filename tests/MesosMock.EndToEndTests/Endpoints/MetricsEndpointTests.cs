@@ -7,7 +7,7 @@ public sealed class MetricsEndpointTests(RunningMaster master) : IClassFixture<R
 {
     [Fact]
     [Trait("Fact", "E-075, E-078, E-080, E-081, E-084")]
-    public async Task The_snapshot_is_sorted_and_complete_from_the_first_request()
+    public async Task The_metrics_snapshot_is_sorted_and_complete_from_the_first_request()
     {
         using var client = await Subscriber.SubscribeAsync(master.Port);
 
@@ -27,7 +27,7 @@ public sealed class MetricsEndpointTests(RunningMaster master) : IClassFixture<R
 
     [Fact]
     [Trait("Fact", "E-076")]
-    public async Task A_timeout_that_is_no_duration_is_400()
+    public async Task A_metrics_snapshot_request_with_an_invalid_timeout_gets_400()
     {
         var response = await RawConnection.AskAsync(
             master.Port, "GET", "/metrics/snapshot?timeout=foo");
@@ -37,7 +37,7 @@ public sealed class MetricsEndpointTests(RunningMaster master) : IClassFixture<R
     }
 
     [Fact]
-    public async Task The_mock_s_own_figures_are_there_for_Prometheus()
+    public async Task The_metrics_of_the_mock_itself_are_served_for_Prometheus()
     {
         using var client = await Subscriber.SubscribeAsync(master.Port);
         var response = await RawConnection.AskAsync(master.Port, "GET", "/metrics");

@@ -13,7 +13,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     [InlineData("/master/flags")]
     [InlineData("/flags/")]
     [InlineData("/master/flags/anything?unknown=key")]
-    public async Task Every_form_of_a_path_gives_the_same_answer(string path)
+    public async Task Every_spelling_of_the_flags_endpoint_path_gives_the_same_response(string path)
     {
         var expected = await AskAsync("GET", "/flags");
 
@@ -52,7 +52,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     [InlineData("/version?jsonp=", "text/javascript", "({", "})")]
     [InlineData("/version?jsonp=a;jsonp=b", "text/javascript", "b({", "})")]
     [InlineData("/version?callback=cb", "application/json", "{", "}")]
-    public async Task Jsonp_names_a_function_to_call(
+    public async Task The_jsonp_parameter_wraps_the_response_in_a_callback(
         string path, string type, string start, string end)
     {
         var response = await AskAsync("GET", path, "Accept: text/html");
@@ -72,7 +72,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     [InlineData("POST", "/master/maintenance/status", "GET")]
     [InlineData("PUT", "/master/quota", "GET, POST, DELETE")]
     [InlineData("POST", "/master/weights", "GET, PUT")]
-    public async Task Methods_that_are_not_allowed_are_told_those_that_are(
+    public async Task A_disallowed_method_gets_the_list_of_allowed_methods(
         string method, string path, string allowed)
     {
         var response = await AskAsync(method, path);
@@ -87,7 +87,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
 
     [Fact]
     [Trait("Fact", "E-017")]
-    public async Task Long_answers_are_compressed_for_those_who_take_that()
+    public async Task Long_responses_are_compressed_if_the_client_accepts_it()
     {
         var response = await AskAsync("GET", "/flags", "Accept-Encoding: gzip");
         var small = await AskAsync("GET", "/version", "Accept-Encoding: gzip");
@@ -100,7 +100,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     [Trait("Fact", "E-023")]
     [InlineData("GET")]
     [InlineData("DELETE")]
-    public async Task Health_is_200_and_nothing_else(string method)
+    public async Task The_health_endpoint_returns_200_with_an_empty_body(string method)
     {
         var response = await AskAsync(method, "/health");
 
@@ -110,7 +110,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
 
     [Fact]
     [Trait("Fact", "E-024, E-025")]
-    public async Task Redirect_leads_to_the_leader_without_a_scheme()
+    public async Task The_redirect_endpoint_points_to_the_leader_with_a_URL_that_has_no_scheme()
     {
         var response = await AskAsync("GET", "/master/redirect");
         var longer = await AskAsync("GET", "/redirect/foo");
@@ -124,7 +124,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     [Trait("Fact", "E-013, E-026, E-027")]
     [InlineData("GET")]
     [InlineData("POST")]
-    public async Task Flags_are_texts_by_name(string method)
+    public async Task The_flags_endpoint_maps_names_to_strings(string method)
     {
         var response = await AskAsync(method, "/flags");
 
@@ -142,7 +142,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
 
     [Fact]
     [Trait("Fact", "E-028")]
-    public async Task Version_has_its_four_keys_in_order()
+    public async Task The_version_endpoint_returns_its_four_JSON_keys_in_order()
     {
         var response = await AskAsync("GET", "/version");
 
@@ -154,7 +154,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
 
     [Fact]
     [Trait("Fact", "E-029")]
-    public async Task System_tells_of_the_computer()
+    public async Task System_stats_report_the_load_CPUs_and_memory_of_the_host()
     {
         var response = await AskAsync("GET", "/system/stats.json");
 
@@ -181,7 +181,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         + "'days', and 'weeks'.\n")]
     [InlineData("level=1&duration=secs", "Failed to convert '' to number.\n")]
     [InlineData("level=1&duration=10", "Invalid duration '10'.\n")]
-    public async Task A_level_that_cannot_be_set_is_400(string query, string text)
+    public async Task An_invalid_logging_level_gets_400(string query, string text)
     {
         var response = await AskAsync("GET", $"/logging/toggle?{query}");
 
@@ -190,7 +190,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
 
     [Fact]
     [Trait("Fact", "E-030")]
-    public async Task The_level_of_the_log_is_set_for_a_while()
+    public async Task The_logging_level_can_be_changed_temporarily()
     {
         await using var own = await OwnMaster.StartAsync();
         using var connection = new RawConnection(own.Port);
@@ -208,7 +208,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     }
 
     [Fact]
-    public async Task The_page_at_the_root_needs_nothing_from_elsewhere()
+    public async Task The_root_page_loads_no_external_resources()
     {
         var response = await AskAsync("GET", "/");
 
@@ -220,7 +220,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     }
 
     [Fact]
-    public async Task No_link_of_that_page_is_dead()
+    public async Task The_root_page_has_no_dead_links()
     {
         var response = await AskAsync("GET", "/");
 
@@ -235,7 +235,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
     }
 
     [Fact]
-    public async Task Help_knows_every_endpoint_and_only_those()
+    public async Task The_help_endpoint_lists_exactly_the_existing_endpoints()
     {
         var all = await AskAsync("GET", "/help?format=json");
         var one = await AskAsync("GET", "/help/master/flags", "User-Agent: curl/8");

@@ -20,7 +20,7 @@ public sealed class AnnouncementTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_port_file_may_be_a_stream()
+    public async Task The_port_file_may_be_a_stream_such_as_standard_output()
     {
         await using var mock = await MockProcess.StartAsync("--port-file", "/dev/fd/1");
 
@@ -30,7 +30,7 @@ public sealed class AnnouncementTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_port_file_that_cannot_be_written_ends_the_run_with_one_line()
+    public async Task An_unwritable_port_file_gives_a_one_line_error_and_exit_code_2()
     {
         var (exitCode, _, errors) = await MockProcess.RunAsync(
             "--headless", "--port", "0", "--port-file", "no/such/port");
@@ -41,7 +41,7 @@ public sealed class AnnouncementTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Json_is_one_line_and_all_of_the_output()
+    public async Task With_the_json_flag_the_whole_output_is_one_line_of_JSON()
     {
         await using var mock = await MockProcess.StartAsync("--json", "--seed", "7");
 
@@ -60,7 +60,7 @@ public sealed class AnnouncementTests
     [InlineData("", "ip = \"127.0.0.2\" +# MESOSMOCK_IP")]
     [InlineData("--ip=127.0.0.3", "ip = \"127.0.0.3\" +# --ip")]
     [InlineData("FILE", "ip = \"127.0.0.4\" +# .*:1")]
-    public async Task The_environment_gives_the_address_unless_a_flag_or_the_file_does(
+    public async Task MESOSMOCK_IP_sets_the_address_unless_a_flag_or_the_configuration_file_does(
         string flag, string expected)
     {
         using var file = new TemporaryFile("ip = '127.0.0.4'");

@@ -31,7 +31,7 @@ public sealed class ConfigurationTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_file_of_the_original_tool_works_as_it_is()
+    public async Task A_configuration_file_of_the_original_tool_works_unchanged()
     {
         using var file = new TemporaryFile(OriginalFile);
         await using var mock = await MockProcess.StartAsync(
@@ -56,7 +56,7 @@ public sealed class ConfigurationTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task With_the_address_of_all_the_hostname_is_advertised()
+    public async Task A_mock_bound_to_all_addresses_advertises_its_hostname()
     {
         using var file = new TemporaryFile("ip = \"0.0.0.0\"\nhostname = \"mesos.example\"\n");
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");

@@ -24,7 +24,8 @@ public sealed class CtlScriptTests
     [InlineData("utf-8", "\r\n")]
     [InlineData("utf-8", "\r")]
     [InlineData("utf-16", "\r\n")]
-    public async Task A_file_runs_however_it_was_saved(string encoding, string lineEnd)
+    public async Task A_ctl_script_runs_whatever_its_encoding_and_line_endings(
+        string encoding, string lineEnd)
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var file = new TemporaryFile();
@@ -41,7 +42,7 @@ public sealed class CtlScriptTests
     [InlineData("")]
     [InlineData("-")]
     [InlineData("--file -")]
-    public async Task Standard_input_is_read_like_a_file(string arguments)
+    public async Task A_ctl_script_can_be_read_from_standard_input(string arguments)
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
 
@@ -52,7 +53,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task All_mistakes_of_a_file_are_told_and_nothing_is_done()
+    public async Task All_errors_in_a_ctl_script_are_reported_and_nothing_runs()
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var file = new TemporaryFile(
@@ -70,7 +71,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_first_refused_line_ends_the_run()
+    public async Task A_ctl_script_stops_at_the_first_refused_command()
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
 
@@ -83,7 +84,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_wait_sees_what_the_action_before_it_caused()
+    public async Task A_wait_in_a_ctl_script_sees_what_the_preceding_action_caused()
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
         using var framework = await Subscriber.SubscribeAsync(mock.Port);
@@ -97,7 +98,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_file_without_a_line_does_not_pass()
+    public async Task A_ctl_script_without_commands_does_not_pass()
     {
         using var file = new TemporaryFile("# nothing\n");
 
@@ -108,7 +109,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_missing_file_is_named()
+    public async Task The_error_for_a_missing_ctl_script_names_the_file()
     {
         var (exitCode, _, errors) = await MockCommand.RunAsync("ctl", "--file", "no/lines.txt");
 

@@ -4,7 +4,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class CtlTests
 {
     [LinuxFact(Linux.Processes)]
-    public async Task A_line_is_done_and_told_and_exit_codes_say_how_it_went()
+    public async Task The_ctl_command_prints_each_result_and_sets_its_exit_code()
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7");
         var url = $"--url=http://127.0.0.1:{mock.Port}";
@@ -34,7 +34,7 @@ public sealed class CtlTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Nobody_there_is_exit_code_3()
+    public async Task An_unreachable_mock_makes_ctl_exit_with_3()
     {
         var (exitCode, _, error) = await MockCommand.RunAsync(
             "ctl", "--url", "http://127.0.0.1:1", "panic");
@@ -44,7 +44,7 @@ public sealed class CtlTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_console_without_a_terminal_is_refused_in_one_line()
+    public async Task Opening_the_console_without_a_terminal_gives_a_one_line_error()
     {
         var (exitCode, output, error) = await MockProcess.RunAsync(
             "console", "--url", "http://127.0.0.1:1");

@@ -6,7 +6,7 @@ public sealed class DemoCommandTests
     private const string ServicesRun = "count(task(state=RUNNING,name=web-*)) == 3";
 
     [LinuxFact(Linux.Processes)]
-    public async Task What_is_broken_runs_again()
+    public async Task The_demo_keeps_its_services_running_after_injected_failures()
     {
         // At a higher speed, a short stall makes the demo give a task up before the test fails it.
         await using var mock = await MockProcess.StartAsync("demo");

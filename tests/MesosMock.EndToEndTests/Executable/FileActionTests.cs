@@ -20,7 +20,7 @@ public sealed class FileActionTests
         """;
 
     [LinuxFact(Linux.Processes)]
-    public async Task Values_are_saved_as_they_would_be_written_by_hand_and_comments_stay()
+    public async Task Saving_ratios_writes_readable_values_and_keeps_the_config_file_comments()
     {
         using var file = new TemporaryFile(Before);
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
@@ -49,7 +49,7 @@ public sealed class FileActionTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_file_that_somebody_broke_is_left_alone_and_the_run_goes_on()
+    public async Task Saving_ratios_leaves_an_invalid_config_file_unchanged_and_the_mock_running()
     {
         using var file = new TemporaryFile(Before);
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
@@ -65,7 +65,7 @@ public sealed class FileActionTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_journal_is_recorded_from_start_to_stop_in_a_new_file_nearby()
+    public async Task Record_start_and_record_stop_write_the_journal_to_a_new_local_file()
     {
         var name = $"record-{Guid.NewGuid():N}.jsonl";
         await using var mock = await MockProcess.StartAsync();
@@ -90,7 +90,7 @@ public sealed class FileActionTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_save_that_failed_is_refused_in_the_log_and_in_a_replay()
+    public async Task A_failed_ratio_save_shows_as_refused_in_the_log_and_in_a_replayed_record()
     {
         using var file = new TemporaryFile(Before);
         using var record = new TemporaryFile();
@@ -129,7 +129,7 @@ public sealed class FileActionTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task An_older_record_stays_until_the_run_has_begun_and_is_private_then()
+    public async Task An_old_record_file_is_replaced_by_an_owner_only_file_only_if_startup_works()
     {
         using var record = new TemporaryFile(new string('x', 100_000));
 

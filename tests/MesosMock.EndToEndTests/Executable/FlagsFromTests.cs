@@ -7,7 +7,7 @@ public sealed class FlagsFromTests
 {
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task The_flags_show_in_the_state_and_its_summary()
+    public async Task Imported_Mesos_master_flags_show_in_the_state_and_state_summary_endpoints()
     {
         using var flags = new TemporaryFile("MESOS_CLUSTER=prod\nMESOS_MAX_SLAVE_PING_TIMEOUTS=3");
         await using var mock = await MockProcess.StartAsync("--flags-from", flags.Path);

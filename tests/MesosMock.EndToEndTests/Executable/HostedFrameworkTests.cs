@@ -7,7 +7,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class HostedFrameworkTests
 {
     [LinuxFact(Linux.Processes)]
-    public async Task A_command_that_cannot_start_gets_one_line()
+    public async Task A_framework_command_that_cannot_start_gets_a_one_line_error()
     {
         using var folder = new TemporaryFolder();
         var script = Path.Combine(folder.Path, "framework");
@@ -23,7 +23,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Its_output_and_its_exit_are_logged_as_text()
+    public async Task The_output_and_exit_of_the_framework_are_logged_as_text()
     {
         await using var mock = await MockProcess.StartAsync(
             "--", "sh", "-c", @"printf '\033[2Jat %s\n' $0; exit 7", "{url}");
@@ -37,7 +37,8 @@ public sealed class HostedFrameworkTests
     [LinuxTheory(Linux.Processes)]
     [InlineData(0, 200)]
     [InlineData(7, 408)]
-    public async Task Its_exit_ends_only_the_waits_that_ask_for_it(int code, int statusIfMet)
+    public async Task A_framework_exit_ends_only_the_waits_that_set_fail_on_exit(
+        int code, int statusIfMet)
     {
         await using var mock = await MockProcess.StartAsync("--", "sh", "-c", $"exit {code}");
 
@@ -56,7 +57,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_test_can_demand_that_its_action_has_hit_something()
+    public async Task A_test_can_require_that_its_injected_failure_affected_the_framework()
     {
         await using var mock = await MockProcess.StartAsync(
             "--like-mesos", "--agents", "1", "--", MockProgram.Path, "demo-framework", "{url}");
@@ -76,7 +77,8 @@ public sealed class HostedFrameworkTests
     [InlineData("10m", true, 200)]
     [InlineData("2h", true, 408)]
     [InlineData("2h", false, 408)]
-    public async Task Only_a_batch_job_may_exit_with_0(string runTime, bool isRemoved, int expected)
+    public async Task A_framework_process_may_exit_with_0_only_if_it_is_a_batch_job(
+        string runTime, bool isRemoved, int expected)
     {
         const string Script = """
             "$0" demo-framework "$1" &
@@ -110,7 +112,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Its_children_end_with_a_restart_a_replay_and_the_mock()
+    public async Task Framework_child_processes_end_on_scheduler_restart_or_replay_and_mock_exit()
     {
         await using var mock = await MockProcess.StartAsync(
             "--", "sh", "-c", "sleep 600 & echo child $! {port} {state_dir}; wait");
@@ -137,7 +139,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_line_after_a_replay_reaches_the_fresh_cluster()
+    public async Task The_request_after_a_scheduler_replay_action_reaches_the_fresh_cluster()
     {
         await using var mock = await MockProcess.StartAsync("--", "sleep", "600");
 
@@ -152,7 +154,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_replay_whose_cluster_cannot_start_is_refused()
+    public async Task A_scheduler_replay_action_is_refused_if_the_fresh_cluster_cannot_start()
     {
         using var folder = new TemporaryFolder();
         await using var mock = await MockProcess.StartAsync(
@@ -166,7 +168,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Each_action_on_the_process_is_done_when_it_is_answered()
+    public async Task Each_action_on_the_scheduler_process_completes_before_its_response_is_sent()
     {
         await using var mock = await MockProcess.StartAsync("--", "sleep", "600");
         string[] verbs =
@@ -183,7 +185,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_record_has_the_answers_of_the_process()
+    public async Task A_recording_with_actions_on_the_scheduler_process_replays_identically()
     {
         using var folder = new TemporaryFolder();
         var record = Path.Combine(folder.Path, "run.log");
@@ -202,7 +204,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Without_a_command_the_actions_say_how_to_give_one()
+    public async Task Without_a_framework_command_scheduler_actions_say_how_to_give_one()
     {
         await using var mock = await MockProcess.StartAsync();
 
@@ -213,7 +215,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Each_cluster_gets_a_reset_a_start_and_work_in_this_order()
+    public async Task The_reset_framework_and_work_commands_run_in_that_order_for_each_cluster()
     {
         using var notes = new TemporaryFile("");
         await using var mock = await MockProcess.StartAsync(
@@ -236,7 +238,7 @@ public sealed class HostedFrameworkTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("--reset=echo locked; exit 3", "the command of --reset exited with code 3: locked")]
     [InlineData("--supervise", "--supervise: needs the framework's command after --")]
-    public async Task A_flag_that_cannot_work_ends_the_start(string flag, string expected)
+    public async Task An_unusable_flag_aborts_startup(string flag, string expected)
     {
         var (code, _, errors) = await MockProcess.RunAsync("--headless", "--port", "0", flag);
 
@@ -245,7 +247,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_scenario_waits_for_the_process_that_its_actions_have_stopped()
+    public async Task A_scenario_can_pause_kill_and_restart_the_framework_without_a_false_crash()
     {
         using var file = new TemporaryFile("""
             step = [
@@ -264,7 +266,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_test_in_the_console_needs_a_terminal_and_one_check()
+    public async Task The_console_flag_needs_a_terminal_and_when_grading_exactly_one_check()
     {
         using var file = new TemporaryFile("step = [{ wait = 'steady' }]");
 

@@ -13,7 +13,8 @@ public sealed class ProbeProcessTests
     [InlineData(@"seq 9000; printf '\033[31mdown'; exit 3", "^Unhealthy 3 8997,.*,9000,down$")]
     [InlineData("./no-such-probe", "^NotStarted 127 .*no-such-probe")]
     [InlineData("/dev/null", "^NotStarted 126 ")]
-    public async Task A_result_has_the_exit_code_and_the_last_lines(string line, string expected)
+    public async Task The_result_of_a_probe_command_has_its_exit_code_and_last_output_lines(
+        string line, string expected)
     {
         await using var mock = await StartAsync(line);
 
@@ -26,7 +27,7 @@ public sealed class ProbeProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_probe_that_hangs_is_pending_and_its_children_end_with_the_mock()
+    public async Task A_hanging_probe_command_is_pending_and_its_children_end_with_the_mock()
     {
         using var file = new TemporaryFile("");
         await using var mock = await StartAsync($"sleep 600 & echo $! > '{file.Path}'; wait");
@@ -43,7 +44,7 @@ public sealed class ProbeProcessTests
     }
 
     [Fact]
-    public async Task A_function_that_ignores_its_token_times_out_and_is_not_called_again()
+    public async Task A_probe_that_ignores_cancellation_times_out_and_is_not_called_again()
     {
         var calls = 0;
         var time = new FakeTimeProvider();

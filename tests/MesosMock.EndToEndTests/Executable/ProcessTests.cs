@@ -6,7 +6,7 @@ public sealed class ProcessTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("TERM")]
     [InlineData("INT")]
-    public async Task A_signal_ends_streams_in_good_order_and_the_run_with_a_summary(string signal)
+    public async Task A_signal_closes_streams_cleanly_and_ends_the_run_with_a_summary(string signal)
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7");
         var frameworks = await Task.WhenAll(Enumerable.Range(0, 20).Select(number =>
@@ -32,7 +32,7 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Completion_scripts_of_earlier_versions_are_still_answered()
+    public async Task Shell_completion_scripts_of_earlier_versions_still_get_suggestions()
     {
         var (_, output, _) = await MockProcess.RunAsync("[suggest:19]", "mesosmock config ex");
 
@@ -40,7 +40,7 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_port_in_use_is_one_line_and_exit_code_2()
+    public async Task A_port_in_use_gives_a_one_line_error_and_exit_code_2()
     {
         await using var first = await MockProcess.StartAsync();
 
@@ -54,7 +54,7 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_bad_configuration_is_one_line_a_problem_and_exit_code_2()
+    public async Task A_bad_configuration_gives_one_line_per_problem_and_exit_code_2()
     {
         using var file = new TemporaryFile(
             "prot = 1\n[emulation.task_state]\nratio_task_lost = 2\n");

@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class RecordTests
 {
     [LinuxFact(Linux.Processes)]
-    public async Task Every_command_is_a_line_after_the_header()
+    public async Task A_record_file_has_a_header_and_then_one_line_per_cluster_command()
     {
         using var configuration = new TemporaryFile(Lives.ShortLives);
         using var file = new TemporaryFile();
@@ -44,7 +44,7 @@ public sealed class RecordTests
     [InlineData("/", "this is a folder, not a file")]
     [InlineData("/nowhere/at/all/log", "the folder does not exist")]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_file_that_cannot_be_written_is_one_line_and_exit_code_2(
+    public async Task An_unwritable_record_file_gives_a_one_line_error_and_exit_code_2(
         string path, string reason)
     {
         var (exitCode, _, errors) =
@@ -57,7 +57,7 @@ public sealed class RecordTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task Killing_the_process_loses_nothing_that_was_answered()
+    public async Task Killing_the_mock_loses_no_answered_call_from_the_record_file()
     {
         using var file = new TemporaryFile();
         await using var mock = await MockProcess.StartAsync("--record", file.Path);

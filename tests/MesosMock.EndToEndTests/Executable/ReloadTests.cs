@@ -5,7 +5,7 @@ public sealed class ReloadTests
 {
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task What_changed_is_told_and_in_force_and_a_broken_file_changes_nothing()
+    public async Task A_config_reload_logs_and_applies_changes_and_ignores_an_invalid_file()
     {
         using var file = new TemporaryFile(WithFailed(0.125));
         using var record = new TemporaryFile();
@@ -37,7 +37,7 @@ public sealed class ReloadTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task Ratios_that_the_program_saves_itself_are_not_told()
+    public async Task A_config_reload_does_not_log_ratios_that_the_mock_saved_itself()
     {
         using var file = new TemporaryFile(WithFailed(0.125));
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");

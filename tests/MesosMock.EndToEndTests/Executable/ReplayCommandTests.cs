@@ -22,7 +22,7 @@ public sealed partial class ReplayCommandTests
         """;
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_run_happens_again_and_a_changed_call_is_found()
+    public async Task The_replay_command_reproduces_a_recording_and_detects_a_changed_call()
     {
         using var file = new TemporaryFile();
         await RecordAsync(file.Path, "TERM");
@@ -47,7 +47,7 @@ public sealed partial class ReplayCommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_run_that_was_killed_is_replayed_as_far_as_it_goes()
+    public async Task The_recording_of_a_killed_mock_is_replayed_as_far_as_it_goes()
     {
         using var file = new TemporaryFile();
         await RecordAsync(file.Path, "KILL");
@@ -77,7 +77,7 @@ public sealed partial class ReplayCommandTests
         "{\"format\":2,\"start\":5,\"cluster\":WHOLE}\n"
             + "{\"at\":6,\"effects\":0,\"digest\":\"\",\"command\":\"Destroy\"}\n",
         ":2: not a valid recording: \"Destroy\" is no command")]
-    public async Task A_file_that_is_no_record_is_one_line_and_exit_code_2(
+    public async Task Replaying_an_invalid_record_gives_a_one_line_error_and_exit_code_2(
         string content, string problem)
     {
         var whole = JsonSerializer.Serialize(
@@ -94,7 +94,7 @@ public sealed partial class ReplayCommandTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("/nowhere/at/all", "there is no such file")]
     [InlineData("/tmp", "cannot be read: ")]
-    public async Task A_file_that_cannot_be_read_is_one_line_and_exit_code_2(
+    public async Task Replaying_an_unreadable_file_gives_a_one_line_error_and_exit_code_2(
         string path, string problem)
     {
         var (exitCode, _, errors) = await MockCommand.RunAsync("replay", path);

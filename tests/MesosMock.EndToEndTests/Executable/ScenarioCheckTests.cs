@@ -11,7 +11,7 @@ public sealed class ScenarioCheckTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_samples_have_no_mistake()
+    public async Task The_sample_scenarios_are_valid()
     {
         var samples = Directory.GetFiles(Path.Combine(Checkout.Root, "samples", "scenarios"));
 
@@ -28,7 +28,7 @@ public sealed class ScenarioCheckTests : IDisposable
     [InlineData("do = 'panic'", "python3", "the framework's command follows --")]
     [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
     [InlineData("do = 'panic'", "--json=a.toml", "would be replaced by the report")]
-    public async Task A_mistake_makes_the_exit_code_2_before_anything_starts(
+    public async Task An_invalid_scenario_exits_with_2_before_anything_starts(
         string step, string option, string expected)
     {
         File.WriteAllText(_folder.PathOf("a.toml"), $"step = [{{ {step} }}]");

@@ -9,7 +9,7 @@ public sealed class ScenarioProcessTests
     private const string Awkward = "/tmp/a b/$(echo x)'\"`;.pem";
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_value_stays_text_in_the_shell_whatever_quotes_it_stands_in()
+    public async Task A_placeholder_value_in_a_shell_command_stays_literal_in_any_quoting()
     {
         const string Line = """printf '%s\n' {ca_file} "<{ca_file}>" \' '<{ca_file}>' '{json}'"""
             + " \"$(printf %s {ca_file})\"";
@@ -21,7 +21,7 @@ public sealed class ScenarioProcessTests
     }
 
     [Fact]
-    public void A_path_with_a_space_gets_the_quotes_of_Windows_once()
+    public void A_path_with_a_space_is_quoted_once_on_Windows()
     {
         var line = ProgramStart.Fill("x {file} \"{file}\"", _ => @"C:\a b", isOfWindows: true);
 

@@ -14,7 +14,7 @@ public sealed class ServedLogTests : IDisposable
 
     [LinuxFact(Linux.Processes)]
     [Trait("Fact", "E-106")]
-    public async Task The_command_and_its_output_are_logged_but_not_served()
+    public async Task The_framework_command_and_output_are_logged_but_not_served_over_HTTP()
     {
         await using var mock = await StartWithFrameworkAsync();
 
@@ -26,7 +26,7 @@ public sealed class ServedLogTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task What_a_failed_wait_and_a_replay_quote_is_not_served()
+    public async Task Framework_output_quoted_by_a_wait_or_scheduler_replay_is_not_served_as_log()
     {
         await using var mock = await StartWithFrameworkAsync();
 
@@ -40,7 +40,7 @@ public sealed class ServedLogTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task What_another_run_wrote_to_the_same_file_is_not_served()
+    public async Task Lines_that_an_earlier_mock_wrote_to_the_log_file_are_not_served_over_HTTP()
     {
         await using var earlier = await StartWithFrameworkAsync();
         await earlier.StopAsync("TERM");

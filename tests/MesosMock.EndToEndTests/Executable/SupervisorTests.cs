@@ -42,7 +42,8 @@ public sealed class SupervisorTests : IDisposable
     [InlineData("grade")]
     [InlineData(nameof(MockCluster))]
     [InlineData(nameof(MockScenario))]
-    public Task Every_host_shows_probes_excuses_restarts_and_supervises_the_process(string host) =>
+    public Task Every_way_of_launching_a_framework_process_supervises_and_probes_it_alike(
+        string host) =>
         host switch
         {
             "run" => InRunAsync(),

@@ -8,7 +8,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class SurroundingsTests
 {
     [LinuxFact(Linux.Processes)]
-    public async Task A_standard_error_that_nobody_reads_stops_neither_the_cluster_nor_its_end()
+    public async Task An_unread_stderr_blocks_neither_the_cluster_nor_its_shutdown()
     {
         var (mock, port) = await StartAsync();
         using var control = new RawControl(port);
@@ -35,7 +35,7 @@ public sealed class SurroundingsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task It_ends_with_the_process_that_it_was_told()
+    public async Task The_mock_exits_when_the_process_given_to_its_exit_with_option_ends()
     {
         using var owner = Process.Start("sleep", "600");
         var (mock, _) = await StartAsync("--exit-with", $"{owner.Id}");
@@ -53,7 +53,7 @@ public sealed class SurroundingsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_closed_terminal_ends_it_in_order()
+    public async Task Closing_the_terminal_shuts_the_mock_down_cleanly()
     {
         using var port = new TemporaryFile(null);
         await using var mock = await MockProcess.StartAsync("--port-file", port.Path);
@@ -64,7 +64,7 @@ public sealed class SurroundingsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_variable_that_the_file_overrides_is_named()
+    public async Task Config_explain_names_an_environment_variable_that_the_file_overrides()
     {
         using var file = new TemporaryFile("ip = '127.0.0.1'");
 

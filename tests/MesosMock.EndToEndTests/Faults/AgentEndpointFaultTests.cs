@@ -36,7 +36,7 @@ public sealed class AgentEndpointFaultTests
     }
 
     [Fact]
-    public async Task A_read_fault_can_follow_partitions()
+    public async Task A_read_fault_can_target_agents_that_become_unreachable_later()
     {
         await using var own = await StartAsync(new());
         var (first, _) = await PortsAsync(own);
@@ -49,7 +49,7 @@ public sealed class AgentEndpointFaultTests
     }
 
     [Fact]
-    public async Task Agents_can_ask_for_the_credentials_of_the_master()
+    public async Task Agent_endpoints_can_require_the_same_credentials_as_the_master()
     {
         const string Credential = "Authorization: Basic YTpi";
         await using var own = await StartAsync(

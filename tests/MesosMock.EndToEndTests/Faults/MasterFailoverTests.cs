@@ -6,7 +6,7 @@ public sealed class MasterFailoverTests
     private const string OperatorPath = "/api/v1";
 
     [Fact]
-    public async Task Streams_break_off_and_calls_are_503_until_the_next_master_has_recovered()
+    public async Task In_a_failover_streams_break_and_calls_get_503_until_the_master_recovers()
     {
         await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port);

@@ -12,7 +12,7 @@ public sealed class ReadFaultTests
     [InlineData("/master/state")]
     [InlineData("/metrics/snapshot")]
     [InlineData("/version")]
-    public async Task A_read_is_refused_in_the_words_of_a_master_without_a_leader(string path)
+    public async Task The_refused_read_fault_answers_503_No_leader_elected(string path)
     {
         await using var master = await StartAsync("read.refused");
         using var client = new HttpClient();
@@ -26,7 +26,7 @@ public sealed class ReadFaultTests
     }
 
     [Fact]
-    public async Task A_read_of_the_operator_api_comes_late_and_a_change_does_not()
+    public async Task A_read_fault_delays_operator_API_reads_but_not_changes()
     {
         var delay = TimeSpan.FromSeconds(7);
         await using var master = await StartAsync("read.slow", "delay=7");
@@ -46,7 +46,8 @@ public sealed class ReadFaultTests
     [LinuxTheory(Linux.Sockets)]
     [InlineData("fin", false)]
     [InlineData("rst", true)]
-    public async Task A_read_breaks_off_in_the_middle(string how, bool isReset)
+    public async Task The_cut_read_fault_breaks_off_an_HTTP_response_in_the_middle_of_its_body(
+        string how, bool isReset)
     {
         await using var master = await StartAsync("read.cut", $"how={how}", "share=0.5");
         using var connection = new RawConnection(master.Port);
@@ -61,7 +62,7 @@ public sealed class ReadFaultTests
     }
 
     [Fact]
-    public async Task A_read_that_ends_early_looks_whole()
+    public async Task The_cut_read_fault_can_send_truncated_JSON_as_a_complete_HTTP_response()
     {
         await using var master = await StartAsync("read.cut", "how=short");
         using var client = new HttpClient();
@@ -73,7 +74,7 @@ public sealed class ReadFaultTests
     }
 
     [Fact]
-    public async Task A_stale_read_shows_what_was()
+    public async Task The_stale_read_fault_makes_an_endpoint_return_an_earlier_cluster_state()
     {
         await using var master = await StartAsync("read.stale");
         using var framework = await Subscriber.SubscribeAsync(master.Port);

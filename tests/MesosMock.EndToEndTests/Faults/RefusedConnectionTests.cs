@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Faults;
 public sealed class RefusedConnectionTests
 {
     [LinuxFact(Linux.Sockets)]
-    public async Task No_other_program_can_take_a_port_that_refuses()
+    public async Task No_other_program_can_bind_the_port_while_a_fault_refuses_connections()
     {
         await using var master = await OwnMaster.StartAsync();
         await master.Control.DoAsync("fault add conn.refused lasts=1h");
@@ -16,7 +16,7 @@ public sealed class RefusedConnectionTests
     }
 
     [Fact]
-    public async Task The_port_refuses_connections_until_an_open_one_heals_the_fault()
+    public async Task New_connections_are_refused_until_the_fault_is_healed_over_an_open_one()
     {
         await using var master = await OwnMaster.StartAsync();
 

@@ -19,7 +19,7 @@ public sealed class WireFaultTests
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(7);
 
     [Fact]
-    public async Task A_silent_stream_stays_open_and_says_all_but_its_heartbeats_later()
+    public async Task A_stream_silenced_by_a_fault_stays_open_and_later_sends_all_but_heartbeats()
     {
         await using var master = await StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -37,7 +37,8 @@ public sealed class WireFaultTests
     [Theory]
     [InlineData("buffer", true)]
     [InlineData("discard", false)]
-    public async Task Events_of_a_silent_stream_come_later_or_never(string events, bool comeLater)
+    public async Task The_silent_stream_fault_delays_or_drops_events_as_configured(
+        string events, bool comeLater)
     {
         await using var master = await StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -54,7 +55,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task One_way_the_calls_are_403_and_the_stream_stays_up_until_it_is_closed()
+    public async Task A_one_way_fault_answers_calls_with_403_and_later_closes_the_stream()
     {
         await using var master = await StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -72,7 +73,7 @@ public sealed class WireFaultTests
     [InlineData("rst", true, "")]
     [InlineData("fin", false, "")]
     [InlineData("mid-record", true, "5\r\n100\n{\r\n")]
-    public async Task A_stream_breaks_off(string how, bool isReset, string last)
+    public async Task A_fault_aborts_the_event_stream(string how, bool isReset, string last)
     {
         await using var master = await StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -88,7 +89,8 @@ public sealed class WireFaultTests
     [Theory]
     [InlineData("bytes", 1)]
     [InlineData("random", 16)]
-    public async Task Records_come_in_small_chunks(string split, int sizeMax)
+    public async Task A_fault_splits_RecordIO_records_into_small_HTTP_chunks(
+        string split, int sizeMax)
     {
         await using var master = await StartAsync(Fault("wire.fragment", $"split={split}"));
         using var connection = await OpenAsync(master.Port);
@@ -103,7 +105,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task Several_records_come_in_one_chunk()
+    public async Task A_fault_merges_several_RecordIO_records_into_one_HTTP_chunk()
     {
         await using var master = await StartAsync(
             Fault("wire.fragment", "split=none", "coalesce=2"));
@@ -121,7 +123,8 @@ public sealed class WireFaultTests
     [InlineData("json")]
     [InlineData("utf8")]
     [InlineData("bitflip")]
-    public async Task A_record_is_spoilt(string kind)
+    public async Task Each_kind_of_corruption_fault_damages_its_part_of_a_RecordIO_record(
+        string kind)
     {
         await using var sound = await StartAsync();
         await using var spoilt = await StartAsync(
@@ -143,7 +146,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_truncated_record_is_the_last_thing_that_comes()
+    public async Task Nothing_is_sent_after_a_fault_truncates_a_RecordIO_record()
     {
         await using var master = await StartAsync(
             Fault("wire.corrupt", "kind=truncate", "event=SUBSCRIBED"));
@@ -160,7 +163,7 @@ public sealed class WireFaultTests
     [InlineData("field", "mesosmock_unknown")]
     [InlineData("event-type", "MESOSMOCK_UNKNOWN")]
     [InlineData("null", "\"message\":null")]
-    public async Task What_nobody_knows_is_in_a_record_of_the_right_length(
+    public async Task A_RecordIO_record_with_injected_unknown_content_has_the_right_length(
         string kind, string word)
     {
         await using var master = await StartAsync(
@@ -173,7 +176,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_slow_stream_takes_its_time()
+    public async Task The_slow_connection_fault_delays_the_delivery_of_events()
     {
         await using var master = await StartAsync(Fault("conn.slow", "latency=7", "jitter=0"));
         using var connection = await OpenAsync(master.Port);
@@ -187,7 +190,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_slow_stream_heals_at_once()
+    public async Task Healing_the_slow_connection_fault_delivers_the_delayed_event_at_once()
     {
         await using var master = await StartAsync(Fault("conn.slow", "latency=7", "jitter=0"));
         using var connection = await OpenAsync(master.Port);
@@ -199,7 +202,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_call_hangs_and_is_reset_in_the_end()
+    public async Task The_hang_fault_leaves_a_call_unanswered_and_then_resets_its_connection()
     {
         await using var master = await StartAsync(Fault("call.hang", "call=REVIVE", "for=7"));
         using var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -212,7 +215,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_stale_call_is_redirected_to_the_leader()
+    public async Task The_stale_call_fault_can_answer_a_call_with_a_redirect_to_the_leader()
     {
         await using var master = await StartAsync(Fault("call.stale", "answer=redirect"));
         using var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -225,7 +228,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task An_ambiguous_call_is_carried_out_and_its_answer_lost()
+    public async Task The_ambiguous_call_fault_carries_out_a_call_and_loses_its_response()
     {
         await using var master = await StartAsync(Fault("call.ambiguous", "call=TEARDOWN"));
         using var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -237,7 +240,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task Status_noise_meets_a_subscribe_before_its_200()
+    public async Task The_status_noise_fault_can_answer_SUBSCRIBE_with_503()
     {
         await using var master = await StartAsync(
             Fault("call.status-noise", "status=503") with { Max = 1 });
@@ -252,7 +255,7 @@ public sealed class WireFaultTests
     }
 
     [Fact]
-    public async Task A_mute_subscription_has_headers_and_speaks_when_it_heals()
+    public async Task The_mute_fault_answers_SUBSCRIBE_with_headers_but_no_events_until_healed()
     {
         await using var master = await StartAsync(Fault("subscribe.mute"));
         using var connection = Open(master.Port);

@@ -9,7 +9,7 @@ namespace MesosMock.EndToEndTests.Faults;
 public sealed class ZooKeeperAwayTests
 {
     [Fact]
-    public async Task The_fault_closes_connections_until_it_is_healed()
+    public async Task The_ZooKeeper_fault_closes_connections_until_it_is_healed()
     {
         using var zooKeeper = new TcpListener(IPAddress.Loopback, 0);
         zooKeeper.Start();
@@ -36,7 +36,7 @@ public sealed class ZooKeeperAwayTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task The_mock_announces_its_relay_and_an_action_cuts_it()
+    public async Task The_mock_logs_the_address_of_its_ZooKeeper_relay_and_an_action_cuts_it_off()
     {
         using var zooKeeper = new TcpListener(IPAddress.Loopback, 0);
         zooKeeper.Start();

@@ -16,7 +16,7 @@ public sealed class HostNameTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task The_control_api_answers_to_the_names_that_it_was_given()
+    public async Task The_control_API_accepts_the_configured_names_in_the_Host_header()
     {
         string[] known =
         [
@@ -37,7 +37,7 @@ public sealed class HostNameTests
     }
 
     [Fact]
-    public async Task The_refusal_of_a_name_says_what_allows_it()
+    public async Task The_error_for_a_refused_host_name_says_how_to_allow_it()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -51,7 +51,8 @@ public sealed class HostNameTests
     [InlineData("Authorization: Bearer secret", 200)]
     [InlineData("Authorization: Bearer other", 401)]
     [InlineData("Accept: */*", 401)]
-    public async Task Any_other_name_needs_the_token(string header, int expected)
+    public async Task A_control_API_request_with_an_unlisted_Host_header_needs_the_token(
+        string header, int expected)
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlToken = "secret" });
@@ -65,7 +66,7 @@ public sealed class HostNameTests
     [InlineData("http://any:1", "Authorization: Bearer secret", 200)]
     [InlineData("http://any:1", "Accept: */*", 403)]
     [InlineData("http://evil.example", "Authorization: Bearer secret", 403)]
-    public async Task A_page_under_another_name_needs_the_token_and_its_own_origin(
+    public async Task A_web_page_on_an_unlisted_host_needs_the_control_token_and_the_same_origin(
         string origin, string header, int expected)
     {
         await using var master = await OwnMaster.StartAsync(
@@ -84,7 +85,7 @@ public sealed class HostNameTests
     [InlineData("mock", "localhost:32768", "localhost:32768")]
     [InlineData("mock", "localhost:PORT", "mock:PORT")]
     [InlineData("localhost", "mock:0", "mock:PORT")]
-    public async Task A_redirect_leads_to_where_the_client_is(
+    public async Task A_redirect_uses_the_address_that_the_client_used(
         string hostname, string host, string expected)
     {
         await using var master = await StartForAllAsync(hostname);
@@ -99,7 +100,7 @@ public sealed class HostNameTests
     [InlineData("localhost:5050", "localhost", 5050)]
     [InlineData("other:5050", "mock", 5050)]
     [InlineData("other", "other", 80)]
-    public void A_client_on_another_computer_is_told_what_leads_through_its_mapped_port(
+    public void A_remote_client_gets_an_address_that_works_through_its_mapped_port(
         string used, string host, int port)
     {
         var context = new DefaultHttpContext { Request = { Host = new(used) } };
@@ -112,7 +113,7 @@ public sealed class HostNameTests
     }
 
     [Fact]
-    public async Task A_mock_on_the_loopback_tells_its_own_address()
+    public async Task A_mock_on_loopback_advertises_its_own_address()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -122,7 +123,7 @@ public sealed class HostNameTests
     }
 
     [Fact]
-    public async Task The_leader_is_where_the_client_is()
+    public async Task The_leader_address_follows_the_Host_header_of_the_request()
     {
         await using var master = await StartForAllAsync("localhost");
         using var http = new HttpClient { BaseAddress = new($"http://127.0.0.1:{master.Port}") };
@@ -142,7 +143,7 @@ public sealed class HostNameTests
     }
 
     [Fact]
-    public async Task A_scheduler_is_told_master_and_agents_by_the_name_that_it_used()
+    public async Task A_scheduler_gets_master_and_agent_addresses_with_the_host_it_used()
     {
         await using var master = await OwnMaster.StartAsync(options => options with
         {

@@ -36,7 +36,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task It_is_written_no_faster_than_it_is_read()
+    public async Task A_long_response_is_written_no_faster_than_it_is_read()
     {
         using var stalled = Ask("/counted");
         await stalled.ReadBytesAsync(1);
@@ -53,7 +53,7 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task It_ends_when_its_client_goes()
+    public async Task A_long_response_ends_when_its_client_disconnects()
     {
         using var client = Ask("/");
         await client.ReadBytesAsync(2 << 20);

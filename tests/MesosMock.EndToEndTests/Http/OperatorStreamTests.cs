@@ -10,7 +10,7 @@ public sealed class OperatorStreamTests
 
     [Fact]
     [Trait("Fact", "O-127, O-128, O-129, O-131")]
-    public async Task A_stream_is_chunked_and_begins_with_state_and_heartbeat()
+    public async Task An_operator_event_stream_is_chunked_and_begins_with_state_and_heartbeat()
     {
         await using var master = await OwnMaster.StartAsync(options => options with
         {
@@ -35,7 +35,7 @@ public sealed class OperatorStreamTests
     }
 
     [Fact]
-    public async Task Events_follow_in_order_on_every_stream()
+    public async Task Every_operator_event_stream_gets_the_same_events_in_order()
     {
         await using var master = await OwnMaster.StartAsync();
         using var first = await BegunAsync(master.Port);
@@ -77,7 +77,7 @@ public sealed class OperatorStreamTests
 
     [Fact]
     [Trait("Fact", "O-130")]
-    public async Task Heartbeats_go_on_at_their_interval()
+    public async Task An_operator_event_stream_sends_a_heartbeat_every_15_seconds()
     {
         await using var master = await OwnMaster.StartAsync();
         using var stream = await BegunAsync(master.Port);
@@ -91,7 +91,7 @@ public sealed class OperatorStreamTests
 
     [Fact]
     [Trait("Fact", "O-132, O-133")]
-    public async Task The_oldest_stream_ends_in_good_order_for_one_too_many()
+    public async Task An_operator_event_stream_over_the_limit_closes_the_oldest_one_cleanly()
     {
         await using var master = await OwnMaster.StartAsync(options => options with
         {
@@ -110,7 +110,7 @@ public sealed class OperatorStreamTests
     }
 
     [Fact]
-    public async Task A_stream_in_protobuf_has_records_in_protobuf()
+    public async Task An_operator_event_stream_is_in_protobuf_if_the_client_accepts_protobuf()
     {
         await using var master = await OwnMaster.StartAsync();
         using var stream = new RawConnection(master.Port);
@@ -123,7 +123,7 @@ public sealed class OperatorStreamTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_large_cluster_is_one_record_in_several_chunks_and_nobody_is_cut_for_it()
+    public async Task An_operator_stream_sends_a_large_state_as_one_chunked_record_and_stays_up()
     {
         await using var master = await OwnMaster.StartAsync(
             options => WithAgents(options, ManyAgents));
@@ -149,7 +149,7 @@ public sealed class OperatorStreamTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_client_that_does_not_read_its_first_record_does_not_hold_up_the_end()
+    public async Task An_operator_stream_client_that_stops_reading_does_not_block_shutdown()
     {
         // More than the 4 MiB that Linux may keep for a connection.
         await using var master = await OwnMaster.StartAsync(

@@ -21,7 +21,7 @@ public sealed class PageTests
     [InlineData("POST", "/api/v1/scheduler", "Origin", Evil)]
     [InlineData("POST", "/mesosmock/v1/actions", "Origin", Evil)]
     [InlineData("GET", "/logging/toggle?level=1&duration=1secs", "Sec-Fetch-Site", "cross-site")]
-    public async Task A_page_from_elsewhere_changes_nothing(
+    public async Task A_cross_origin_web_page_gets_403_for_requests_that_change_the_cluster(
         string method, string path, string header, string value)
     {
         await using var master = await OwnMaster.StartAsync();
@@ -36,7 +36,7 @@ public sealed class PageTests
     [InlineData(null, null, 400)]
     [InlineData("Sec-Fetch-Site", "same-origin", 400)]
     [InlineData("Sec-Fetch-Site", "none", 400)]
-    public async Task A_client_and_a_page_of_the_master_are_answered_as_ever(
+    public async Task Plain_clients_and_same_origin_pages_are_served_normally(
         string? header, string? value, int expected)
     {
         await using var master = await OwnMaster.StartAsync();
@@ -48,7 +48,7 @@ public sealed class PageTests
     }
 
     [Fact]
-    public async Task A_name_that_resolves_to_this_computer_is_no_way_in_for_a_page()
+    public async Task DNS_rebinding_gives_a_web_page_no_access()
     {
         await using var master = await OwnMaster.StartAsync();
         var host = $"evil.example:{master.Port}";

@@ -29,7 +29,8 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData(Scheduler, "DELETE")]
     [InlineData(Operator, "GET")]
     [InlineData(Operator, "PUT")]
-    public async Task Other_methods_than_POST_are_named_in_a_405(string path, string method)
+    public async Task A_v1_API_request_that_is_not_a_POST_gets_a_405_that_names_its_method(
+        string path, string method)
     {
         var response = await AskAsync(method, path, "", "Content-Type: text/plain");
 
@@ -61,7 +62,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("/master/api/v1/scheduler")]
     [InlineData("/api/v1/scheduler/")]
     [InlineData("/api/v1/scheduler/whatever")]
-    public async Task Every_form_of_the_path_reaches_the_scheduler_endpoint(string path) =>
+    public async Task Every_spelling_of_the_scheduler_API_path_reaches_that_endpoint(string path) =>
         AssertIs(await AskAsync("POST", path, Unsubscribable, Json), 400, NoSubscribe);
 
     [Theory]
@@ -73,7 +74,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("/master/api/v1/operator")]
     [InlineData("/api/v1?jsonp=callback")]
     [InlineData("/%6daster/api/v1")]
-    public async Task Every_form_of_the_path_reaches_the_operators_endpoint(string path)
+    public async Task Every_spelling_of_the_operator_API_path_reaches_that_endpoint(string path)
     {
         var response = await AskAsync("POST", path, Health, Json);
 
@@ -87,7 +88,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("/%61pi/v1")]
     [InlineData("/master/api/%761")]
     [InlineData("/master%2Fapi/v1")]
-    public async Task A_path_that_leads_nowhere_is_404(string path) =>
+    public async Task An_unknown_path_gets_404(string path) =>
         AssertIs(await AskAsync("POST", path, Unsubscribable, Json), 404, "404 Not Found.");
 
     [Theory]
@@ -109,7 +110,8 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData(Operator, "application/json; charset=utf-8")]
     [InlineData(Operator, "Application/JSON")]
     [InlineData(Operator, "application/x-www-form-urlencoded")]
-    public async Task A_content_type_is_matched_to_the_letter(string path, string contentType) =>
+    public async Task A_v1_API_call_gets_415_unless_its_content_type_matches_exactly(
+        string path, string contentType) =>
         AssertIs(
             await AskAsync(
                 "POST",
@@ -152,7 +154,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
         Operator,
         """{"type":"TEARDOWN"}""",
         "Failed to validate master::Call: Expecting 'teardown' to be present")]
-    public async Task A_body_that_is_no_call_is_400_before_anything_else(
+    public async Task An_unparsable_call_gets_400_before_the_Accept_header_is_checked(
         string path, string body, string text)
     {
         var response = await AskAsync("POST", path, body, Json, "Accept: text/html");
@@ -167,7 +169,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [Trait("Fact", "S-012, O-008")]
     [InlineData(Scheduler)]
     [InlineData(Operator)]
-    public async Task A_body_that_is_no_protobuf_is_400(string path) => AssertIs(
+    public async Task A_call_with_an_unparsable_protobuf_body_gets_400(string path) => AssertIs(
         await AskAsync("POST", path, "garbage", Protobuf),
         400,
         "Failed to parse body into Call protobuf");
@@ -181,7 +183,8 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
         {"type":"RECONCILE_OPERATIONS","framework_id":{"value":"f"},"reconcile_operations":{}}
         """)]
     [InlineData(Operator, Health)]
-    public async Task A_call_that_accepts_neither_format_is_406(string path, string body) =>
+    public async Task A_call_whose_Accept_header_allows_neither_JSON_nor_protobuf_gets_406(
+        string path, string body) =>
         AssertIs(
             await AskAsync("POST", path, body, Json, "Accept: text/html"),
             406,
@@ -201,7 +204,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("KILL", ""","kill":{"task_id":{"value":"t"}} """, "Framework cannot be found")]
     [InlineData(
         "KILL", "", "Failed to validate scheduler::Call: Expecting 'kill' to be present")]
-    public async Task A_call_for_an_unknown_framework_is_400_and_a_malformed_one_before(
+    public async Task A_call_is_validated_before_its_unknown_framework_is_refused_with_400(
         string type, string rest, string error)
     {
         var call = $$$"""{"type":"{{{type}}}","framework_id":{"value":"nobody"}{{{rest}}}}""";
@@ -211,14 +214,14 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
 
     [Fact]
     [Trait("Fact", "O-013")]
-    public async Task A_call_of_type_UNKNOWN_is_501() => AssertIs(
+    public async Task An_operator_call_of_type_UNKNOWN_gets_501() => AssertIs(
         await AskAsync("POST", Operator, """{"type":"UNKNOWN"}""", Json),
         501,
         "501 Not Implemented.");
 
     [Fact]
     [Trait("Fact", "O-014")]
-    public async Task Keys_that_nobody_knows_are_ignored() => AssertIs(
+    public async Task Unknown_JSON_keys_in_an_operator_call_are_ignored() => AssertIs(
         await AskAsync(
             "POST", Operator, """{"extra":[1],"type":"GET_HEALTH","get_agents":{}}""", Json),
         200,
@@ -231,12 +234,13 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("Accept: application/*")]
     [InlineData("Accept: application/x-protobuf, application/json")]
     [InlineData("Accept: application/x-protobuf;q=1, application/json;q=0.1")]
-    public async Task JSON_is_answered_wherever_it_is_acceptable(params string[] accept) =>
+    public async Task The_response_is_JSON_whenever_the_client_accepts_JSON(
+        params string[] accept) =>
         AssertIs(await AskAsync("POST", Operator, Health, [Json, .. accept]), 200, Healthy);
 
     [Fact]
     [Trait("Fact", "O-017")]
-    public async Task Protobuf_is_answered_to_those_who_take_nothing_else()
+    public async Task The_response_is_protobuf_if_the_client_accepts_nothing_else()
     {
         // Call.type = GET_HEALTH, and Response.type = GET_HEALTH with get_health.healthy = true.
         var response = await AskAsync(
@@ -248,7 +252,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
 
     [Fact]
     [Trait("Fact", "O-022")]
-    public async Task An_answer_without_content_has_no_content_type()
+    public async Task An_operator_API_response_without_a_body_has_no_content_type()
     {
         var response = await AskAsync(
             "POST",
@@ -265,7 +269,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
 
     [Fact]
     [Trait("Fact", "O-027")]
-    public async Task A_long_answer_is_compressed_for_those_who_take_that()
+    public async Task A_long_response_is_compressed_if_the_client_accepts_it()
     {
         using var client = new HttpClient { BaseAddress = master.Url };
         using var content = new StringContent("""{"type":"GET_FLAGS"}""");
@@ -309,7 +313,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData(Json, "Content-Type: text/plain", 415)]
     [InlineData("Accept: text/html", "Accept: application/json", 200)]
     [InlineData("Accept: application/json", "Accept: text/html", 406)]
-    public async Task Of_a_header_that_comes_twice_the_last_counts(
+    public async Task The_last_value_of_a_repeated_header_wins(
         string first, string last, int expected)
     {
         var response = await AskAsync("POST", Operator, Health, Json, first, last);
@@ -321,7 +325,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("GET", "/files/browse?path=x", "")]
     [InlineData("GET", "/files/read?path=x", "")]
     [InlineData("POST", Operator, """{"type":"LIST_FILES","list_files":{"path":"x"}}""")]
-    public async Task An_error_without_a_text_has_a_content_type(
+    public async Task A_404_response_without_its_own_error_text_still_has_a_content_type(
         string method, string path, string body)
     {
         var response = await AskAsync(method, path, body, Json);

@@ -11,7 +11,7 @@ public sealed class SlowReaderTests
     private const int SmallBound = 64 * 1024;
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_reader_that_falls_behind_is_cut_and_others_go_on()
+    public async Task A_scheduler_that_reads_events_too_slowly_is_dropped_and_others_continue()
     {
         await using var own = await OwnMaster.StartAsync(options => options with
         {
@@ -38,7 +38,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task An_operator_that_falls_behind_is_cut_and_others_go_on()
+    public async Task An_operator_client_that_reads_events_too_slowly_is_dropped_but_others_stay()
     {
         await using var own = await OwnMaster.StartAsync(
             options => options with { StreamBacklogBytesMax = 4 << 20 });
@@ -70,7 +70,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task One_record_always_fits()
+    public async Task A_single_event_larger_than_the_stream_buffer_limit_is_still_delivered()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
         using var stream = RawConnection.WithSmallBuffer(own.Port);
@@ -86,7 +86,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_reader_that_pauses_below_the_bound_loses_nothing()
+    public async Task A_scheduler_that_pauses_reading_below_the_buffer_limit_loses_no_event()
     {
         await using var own = await OwnMaster.StartInRealTimeAsync(options =>
         {
@@ -110,7 +110,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_reader_behind_the_bound_is_cut_when_its_stream_ends()
+    public async Task A_slow_scheduler_over_the_buffer_limit_is_disconnected_on_TEARDOWN()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
         using var stream = RawConnection.WithSmallBuffer(own.Port);
@@ -125,7 +125,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_reader_behind_the_bound_is_cut_when_it_would_miss_its_ERROR()
+    public async Task A_scheduler_over_the_buffer_limit_is_dropped_if_it_would_miss_its_ERROR()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
         using var stream = RawConnection.WithSmallBuffer(own.Port);
@@ -141,7 +141,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_slow_reader_below_the_bound_gets_everything_and_the_last_chunk()
+    public async Task A_slow_scheduler_below_the_buffer_limit_gets_all_events_and_the_last_chunk()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, 64 << 20));
         using var stream = RawConnection.WithSmallBuffer(own.Port);
@@ -159,7 +159,8 @@ public sealed class SlowReaderTests
     [LinuxTheory(Linux.Sockets)]
     [InlineData(SmallBound)]
     [InlineData(64 << 20)]
-    public async Task Readers_that_do_not_read_do_not_keep_the_server_from_stopping(int bound)
+    public async Task Schedulers_that_do_not_read_their_event_streams_do_not_block_shutdown(
+        int bound)
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, bound));
         using var open = RawConnection.WithSmallBuffer(own.Port);

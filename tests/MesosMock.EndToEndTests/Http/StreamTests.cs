@@ -14,7 +14,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-024, S-025, S-027")]
-    public async Task A_stream_is_chunked_and_has_an_id_of_its_own()
+    public async Task Each_scheduler_event_stream_is_chunked_and_has_its_own_stream_id()
     {
         using var first = await Subscriber.SubscribeAsync(master.Port);
         using var second = await Subscriber.SubscribeAsync(master.Port);
@@ -29,7 +29,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-026, S-072, S-074")]
-    public async Task Each_record_is_one_chunk_and_HEARTBEAT_follows_SUBSCRIBED()
+    public async Task Each_RecordIO_record_is_one_HTTP_chunk_and_HEARTBEAT_follows_SUBSCRIBED()
     {
         using var connection = new RawConnection(master.Port);
         connection.Send("POST", Subscriber.Path, Subscribe, Json);
@@ -45,7 +45,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     }
 
     [Fact]
-    public async Task A_client_that_knows_no_chunks_gets_bare_records()
+    public async Task An_HTTP_1_0_scheduler_gets_RecordIO_records_without_chunked_encoding()
     {
         using var connection = new RawConnection(master.Port);
         connection.Send(
@@ -64,7 +64,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-074")]
-    public async Task Heartbeats_go_on_at_their_interval()
+    public async Task A_scheduler_event_stream_sends_a_heartbeat_every_15_seconds()
     {
         await using var own = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(own.Port, Subscriber.IdleInfo);
@@ -82,7 +82,8 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     [InlineData("application/x-protobuf", "application/x-protobuf")]
     [InlineData("application/x-protobuf, application/json;q=0.1", "application/json")]
     [InlineData("application/json;q=0, */*", "application/x-protobuf")]
-    public async Task Accept_chooses_the_format_of_the_stream(string? accept, string contentType)
+    public async Task The_Accept_header_selects_the_format_of_the_stream(
+        string? accept, string contentType)
     {
         using var connection = new RawConnection(master.Port);
         connection.Send(
@@ -100,7 +101,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     [Trait("Fact", "S-015, S-041")]
     [InlineData("application/json")]
     [InlineData("text/html")]
-    public async Task A_call_is_taken_with_202_and_nothing_else(string accept)
+    public async Task An_accepted_call_gets_202_with_an_empty_body(string accept)
     {
         using var framework = await Subscriber.SubscribeAsync(master.Port);
 
@@ -132,7 +133,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-018, S-030")]
-    public async Task A_call_with_another_stream_id_is_400()
+    public async Task A_scheduler_call_with_the_wrong_stream_id_gets_400()
     {
         using var framework = await Subscriber.SubscribeAsync(master.Port);
         using var other = await Subscriber.SubscribeAsync(master.Port);
@@ -151,7 +152,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-040")]
-    public async Task A_call_of_unknown_type_is_501()
+    public async Task A_scheduler_call_of_type_UNKNOWN_gets_501()
     {
         using var framework = await Subscriber.SubscribeAsync(master.Port);
 
@@ -192,7 +193,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-090")]
-    public async Task A_second_subscription_ends_the_first_stream_with_an_error()
+    public async Task A_second_SUBSCRIBE_with_the_same_framework_id_ends_the_old_stream_in_ERROR()
     {
         using var loser = await Subscriber.SubscribeAsync(master.Port);
         var id = loser.FrameworkId;
@@ -207,7 +208,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     }
 
     [Fact]
-    public async Task Stopping_the_server_ends_streams_in_good_order()
+    public async Task Stopping_the_server_closes_streams_cleanly()
     {
         await using var own = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(own.Port);

@@ -14,7 +14,7 @@ public sealed class LintTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_mistake_is_in_the_log_in_ctl_and_in_the_exit_code()
+    public async Task A_lint_finding_shows_in_the_log_in_ctl_and_in_the_exit_code()
     {
         await using var mock = await MockProcess.StartAsync("--fail-on", "error");
         using var framework = await Subscriber.SubscribeAsync(
@@ -38,7 +38,7 @@ public sealed class LintTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task An_ignored_finding_is_listed_and_fails_nothing()
+    public async Task An_ignored_lint_finding_is_listed_but_does_not_affect_exit_codes()
     {
         using var file = new TemporaryFile("lint.ignore = ['call-*@n']");
         await using var mock = await MockProcess.StartAsync("--fail-on=hint", "-c", file.Path);
@@ -55,7 +55,7 @@ public sealed class LintTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_linter_that_is_off_never_looks_like_a_framework_without_mistakes()
+    public async Task Asking_for_lint_results_while_the_linter_is_disabled_is_an_error()
     {
         using var file = new TemporaryFile("lint.enabled = false");
         await using var mock = await MockProcess.StartAsync("-c", file.Path);
@@ -75,7 +75,7 @@ public sealed class LintTests
     [InlineData("--fail-on warn --port 0", "allowed: hint, warning, error")]
     [InlineData("ctl --file LINES", "did you mean \"ACK-MISSING\"?")]
     [InlineData("config validate RULES", "did you mean \"OFFER-HELD\"?")]
-    public async Task A_misspelt_rule_or_severity_is_a_mistake(string line, string expected)
+    public async Task A_misspelt_lint_rule_or_severity_is_an_error(string line, string expected)
     {
         using var lines = new TemporaryFile("wait lint(ACK-MISING)");
         using var rules = new TemporaryFile("lint.ignore = ['OFER-HELD']");
@@ -89,7 +89,7 @@ public sealed class LintTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_run_with_findings_is_replayed_with_the_same_numbers()
+    public async Task A_recording_with_lint_findings_replays_with_the_same_journal_entry_numbers()
     {
         using var record = new TemporaryFile();
         await using var mock = await MockProcess.StartAsync("--record", record.Path);
@@ -110,7 +110,7 @@ public sealed class LintTests
     }
 
     [Fact]
-    public async Task An_acknowledgement_is_owed_in_real_time_while_the_cluster_stands_still()
+    public async Task The_linter_reports_a_missing_acknowledgement_even_while_time_is_paused()
     {
         await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -124,7 +124,7 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_framework_that_calls_and_does_not_read_is_found_by_its_socket()
+    public async Task The_linter_detects_a_framework_that_sends_calls_but_never_reads_its_socket()
     {
         // The agents' offers are 14 MB, more than the system buffers.
         await using var master = await OwnMaster.StartAsync(options => options with
@@ -142,7 +142,7 @@ public sealed class LintTests
     }
 
     [Fact]
-    public async Task A_client_that_waits_for_ever_for_an_answer_is_found()
+    public async Task The_linter_reports_a_client_that_waits_forever_for_a_response()
     {
         await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port, Subscriber.IdleInfo);

@@ -9,7 +9,8 @@ public sealed class SubscribeLintTests
     [Theory]
     [InlineData(true, false)]
     [InlineData(false, true)]
-    public async Task Only_streams_that_were_open_together_are_a_fight(bool closes, bool isFight)
+    public async Task Only_overlapping_subscriptions_trigger_the_SUB_FIGHT_lint_rule(
+        bool closes, bool isFight)
     {
         await using var master = await OwnMaster.StartAsync();
         var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -35,7 +36,7 @@ public sealed class SubscribeLintTests
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
-    public async Task A_hot_loop_without_a_leader_is_found(int masters)
+    public async Task The_linter_reports_a_hot_subscribe_loop_while_there_is_no_leader(int masters)
     {
         await using var master = await StartAsync(masters, "fault add master.no-leader");
 
@@ -46,7 +47,7 @@ public sealed class SubscribeLintTests
     }
 
     [Fact]
-    public async Task Asking_each_master_in_turn_is_one_try()
+    public async Task The_linter_counts_subscribing_to_each_master_in_turn_as_one_attempt()
     {
         await using var master = await StartAsync(3, "fault add master.no-leader");
 
@@ -59,7 +60,7 @@ public sealed class SubscribeLintTests
     }
 
     [Fact]
-    public async Task A_hot_loop_that_ignores_redirects_is_found()
+    public async Task The_linter_reports_a_hot_subscribe_loop_that_ignores_redirects()
     {
         await using var master = await StartAsync(3);
 
@@ -69,7 +70,7 @@ public sealed class SubscribeLintTests
     }
 
     [Fact]
-    public async Task Redirects_that_are_followed_are_no_failures()
+    public async Task The_linter_does_not_count_followed_redirects_as_failed_subscriptions()
     {
         await using var master = await StartAsync(3);
 
@@ -85,7 +86,7 @@ public sealed class SubscribeLintTests
     }
 
     [Fact]
-    public async Task Redirects_that_a_fault_has_spoilt_are_no_failures()
+    public async Task The_linter_does_not_count_redirects_broken_by_a_fault_as_failed_subscribes()
     {
         await using var master = await StartAsync(3, "fault add master.bad-redirect");
 

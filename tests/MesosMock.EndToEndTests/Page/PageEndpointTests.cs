@@ -4,7 +4,7 @@ namespace MesosMock.EndToEndTests.Page;
 public sealed class PageEndpointTests
 {
     [Fact]
-    public async Task The_policy_allows_only_the_script_and_style_of_this_answer()
+    public async Task The_CSP_of_the_web_page_allows_only_the_script_and_style_with_its_nonce()
     {
         await using var master = await OwnMaster.StartAsync();
         using var http = new HttpClient();
@@ -25,7 +25,7 @@ public sealed class PageEndpointTests
     }
 
     [Fact]
-    public async Task The_overview_is_sent_only_to_those_who_name_it()
+    public async Task The_control_API_state_includes_the_web_page_overview_only_on_request()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -40,7 +40,7 @@ public sealed class PageEndpointTests
     }
 
     [Fact]
-    public async Task The_overview_has_only_events_that_the_page_does_not_know()
+    public async Task The_web_page_overview_has_only_events_newer_than_the_last_one_fetched()
     {
         await using var master = await OwnMaster.StartAsync();
         await master.Control.DoAsync("time pause");

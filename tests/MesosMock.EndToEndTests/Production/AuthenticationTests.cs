@@ -45,7 +45,7 @@ public sealed class AuthenticationTests
 
     [Fact]
     [Trait("Fact", "P-001")]
-    public async Task Without_the_flags_a_header_is_not_looked_at()
+    public async Task Without_authentication_flags_the_Authorization_header_is_ignored()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -58,7 +58,7 @@ public sealed class AuthenticationTests
     [Trait("Fact", "P-002")]
     [Trait("Fact", "P-016")]
     [Trait("Fact", "S-036")]
-    public async Task All_that_is_not_exactly_a_credential_gets_the_same_401()
+    public async Task Every_invalid_credential_gets_the_same_401()
     {
         await using var master = await StartAsync(Everywhere);
         string[] headers =
@@ -84,7 +84,7 @@ public sealed class AuthenticationTests
     [Trait("Fact", "P-009")]
     [Trait("Fact", "O-029")]
     [Trait("Fact", "E-018")]
-    public async Task Each_endpoint_has_its_realm_and_asks_before_it_looks_at_the_method()
+    public async Task Each_endpoint_has_its_realm_and_authenticates_before_the_method_check()
     {
         await using var master = await StartAsync(Everywhere);
         (string? Realm, string Paths)[] expected =
@@ -115,7 +115,7 @@ public sealed class AuthenticationTests
     [Fact]
     [Trait("Fact", "P-012")]
     [Trait("Fact", "P-013")]
-    public async Task With_readwrite_alone_the_state_is_open_and_GET_STATE_is_not()
+    public async Task With_only_readwrite_auth_the_state_endpoint_is_open_and_GET_STATE_is_not()
     {
         const string GetState = """{"type":"GET_STATE"}""";
         await using var master = await StartAsync(
@@ -132,7 +132,7 @@ public sealed class AuthenticationTests
     [Fact]
     [Trait("Fact", "P-005")]
     [Trait("Fact", "S-037")]
-    public async Task A_framework_cannot_subscribe_as_somebody_else()
+    public async Task A_framework_cannot_subscribe_as_another_principal()
     {
         await using var master = await StartAsync(Everywhere);
         var asBob = Subscribe.Replace("\"user\"", "\"principal\":\"bob\",\"user\"");
@@ -151,7 +151,7 @@ public sealed class AuthenticationTests
     [Trait("Fact", "P-008")]
     [Trait("Fact", "S-038")]
     [Trait("Fact", "S-039")]
-    public async Task A_framework_gets_its_principal_and_needs_it_for_every_call()
+    public async Task A_framework_must_send_every_call_as_the_principal_that_it_subscribed_as()
     {
         const string Revive = "\"type\":\"REVIVE\"";
         await using var master = await StartAsync(Everywhere);
@@ -173,7 +173,7 @@ public sealed class AuthenticationTests
     [MemberData(nameof(BadTokens))]
     [Trait("Fact", "P-017")]
     [Trait("Fact", "P-020")]
-    public async Task A_bad_token_is_told_why(string header, string description)
+    public async Task An_invalid_JWT_is_refused_with_the_reason(string header, string description)
     {
         await using var master = await StartAsync(WithTokens);
 
@@ -190,7 +190,7 @@ public sealed class AuthenticationTests
     [InlineData("""{"uid":"alice"}""", 200)]
     [InlineData("""{"fid":"x"}""", 403)]
     [Trait("Fact", "P-019")]
-    public async Task A_token_must_name_somebody(string claims, int status)
+    public async Task A_JWT_must_name_a_principal(string claims, int status)
     {
         await using var master = await StartAsync(WithTokens);
 
@@ -204,7 +204,7 @@ public sealed class AuthenticationTests
 
     [Fact]
     [Trait("Fact", "P-021")]
-    public async Task Of_several_schemes_one_is_enough_and_a_refusal_names_all()
+    public async Task Any_one_configured_authentication_scheme_suffices_and_a_401_lists_them_all()
     {
         await using var master = await StartAsync(
             WithTokens with { Schemes = [AuthenticationScheme.Basic, AuthenticationScheme.Jwt] });
@@ -224,7 +224,7 @@ public sealed class AuthenticationTests
     }
 
     [Fact]
-    public async Task With_credentials_the_control_API_asks_for_one_of_them_or_its_token()
+    public async Task If_the_master_has_credentials_the_control_API_needs_one_or_its_own_token()
     {
         const string State = "/mesosmock/v1/state";
         await using var master = await OwnMaster.StartAsync(options => options with

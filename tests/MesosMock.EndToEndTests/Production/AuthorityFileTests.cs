@@ -11,7 +11,7 @@ public sealed class AuthorityFileTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
-    public async Task A_restart_changes_no_file_and_keys_are_private()
+    public async Task A_mock_restart_keeps_its_CA_files_and_only_their_owner_can_read_the_keys()
     {
         var first = await RunAsync();
         var files = ReadAll();
@@ -28,7 +28,7 @@ public sealed class AuthorityFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Half_a_key_is_named_with_the_way_out()
+    public async Task A_truncated_CA_key_file_is_reported_with_the_remedy()
     {
         await RunAsync();
         File.WriteAllText(PathOf(Key), ReadAll()[Key][..300]);
@@ -39,7 +39,7 @@ public sealed class AuthorityFileTests : IDisposable
     }
 
     [Fact]
-    public async Task Mocks_that_start_together_agree_on_one_authority()
+    public async Task Mocks_that_start_together_share_one_certificate_authority()
     {
         var all = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(RunAsync)));
 
@@ -49,7 +49,7 @@ public sealed class AuthorityFileTests : IDisposable
     [Theory]
     [InlineData(Authority, true)]
     [InlineData(Key, false)]
-    public async Task A_lost_file_is_made_again(string lost, bool isSame)
+    public async Task A_missing_CA_file_is_recreated(string lost, bool isSame)
     {
         var first = await RunAsync();
         var client = ReadAll()[Client];
@@ -62,7 +62,7 @@ public sealed class AuthorityFileTests : IDisposable
     }
 
     [Fact]
-    public async Task An_empty_file_is_filled()
+    public async Task The_mock_writes_its_CA_certificate_into_an_existing_empty_CA_file()
     {
         await File.WriteAllTextAsync(PathOf(Authority), "");
 
@@ -73,7 +73,7 @@ public sealed class AuthorityFileTests : IDisposable
     [InlineData(Authority)]
     [InlineData(Key)]
     [InlineData(Client)]
-    public async Task A_file_of_somebody_else_stays_and_ends_the_start(string name)
+    public async Task A_CA_file_not_written_by_a_mock_is_kept_and_aborts_startup(string name)
     {
         await File.WriteAllTextAsync(PathOf(name), "mine");
 

@@ -15,7 +15,8 @@ public sealed class AuthorizationTests
     [Trait("Fact", "P-030, P-043")]
     [InlineData("GET", "/flags", "")]
     [InlineData("POST", "/api/v1", """{"type":"GET_FLAGS"}""")]
-    public async Task The_principal_of_a_request_decides(string method, string path, string body)
+    public async Task ACLs_allow_or_forbid_a_request_by_its_principal(
+        string method, string path, string body)
     {
         await using var master = await OwnMaster.StartAsync(options => options with
         {

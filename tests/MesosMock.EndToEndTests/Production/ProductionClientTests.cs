@@ -62,7 +62,7 @@ public sealed class ProductionClientTests
     [InlineData("tls.expire", "has a certificate that has expired")]
     [InlineData("master.bad-redirect", "the redirects do not end")]
     [InlineData("master.no-leader", "503 No leader elected")]
-    public async Task The_demo_framework_tells_of_a_fault_and_recovers(string fault, string line)
+    public async Task The_demo_framework_reports_a_fault_and_recovers(string fault, string line)
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
         await cluster.ActAsync($"fault add {fault}");
@@ -88,7 +88,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Ctl_ends_a_fault_of_the_certificate_only_when_told_not_to_check()
+    public async Task Ctl_heals_a_certificate_fault_only_with_verification_turned_off()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
         var flags = $"--url {cluster.Url} --ca-file {cluster.CaFile} --credential {Credential}";
@@ -100,7 +100,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Ctl_says_what_is_missing_until_it_gets_in()
+    public async Task Ctl_reports_what_is_missing_until_it_gets_access()
     {
         await using var cluster =
             await MockCluster.StartAsync(Protected with { RequireClientCertificate = true });
@@ -118,7 +118,7 @@ public sealed class ProductionClientTests
     }
 
     [Fact]
-    public async Task Https_to_a_plain_port_is_told_apart()
+    public async Task HTTPS_to_a_plain_port_reports_that_the_port_has_no_TLS()
     {
         await using var cluster = await MockCluster.StartAsync();
 
@@ -129,7 +129,7 @@ public sealed class ProductionClientTests
     }
 
     [Fact]
-    public async Task A_test_connects_with_the_access_of_a_cluster()
+    public async Task A_test_can_connect_to_a_secured_MockCluster_with_its_Access_settings()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
 
@@ -140,7 +140,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_framework_is_told_all_masters_and_the_authority()
+    public async Task A_launched_framework_process_gets_all_master_URLs_and_the_CA_file()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
 

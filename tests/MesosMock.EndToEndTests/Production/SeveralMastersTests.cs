@@ -68,7 +68,8 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [Trait("Fact", "O-023")]
     [Trait("Fact", "E-019")]
     [Trait("Fact", "E-020")]
-    public async Task A_follower_redirects_without_a_scheme(string method, string path, string to)
+    public async Task A_follower_master_redirects_to_the_leader_with_a_URL_that_has_no_scheme(
+        string method, string path, string to)
     {
         var answer = await RawConnection.AskAsync(Ports[2], method, path);
 
@@ -193,7 +194,8 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [InlineData("master.no-leader --for 30s", $"{NoLeader} | {NoLeader} | {NoLeader}")]
     [InlineData("master.bad-redirect --for 30s", "307 to 2 | 307 to 3 | 307 to 1")]
     [InlineData("master.follower-lost lasts=30s master=3", $"200 | 307 to 1 | {NoLeader}")]
-    public async Task A_fault_of_the_masters_lasts_for_its_time(string fault, string expected)
+    public async Task A_fault_injected_into_the_masters_ends_after_its_duration(
+        string fault, string expected)
     {
         await ActAsync($"fault add {fault}");
         var during = await AskAllAsync();
@@ -203,7 +205,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_lost_follower_is_not_elected_and_points_to_the_old_leader()
+    public async Task A_follower_that_lost_contact_is_not_elected_and_points_to_the_old_leader()
     {
         await ActAsync(
             "fault add master.follower-lost knows=old-leader", "master failover", "time step 5s");
@@ -217,7 +219,8 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [InlineData("wrong-port", "//localhost:0/master/state")]
     [InlineData("unknown-host", "//leader.mesos.invalid:{0}/master/state")]
     [InlineData("usual", "//localhost:{0}/master/state")]
-    public async Task A_bad_redirect_has_the_form_that_was_asked_for(string form, string location)
+    public async Task The_bad_redirect_fault_sends_the_configured_status_and_Location_form(
+        string form, string location)
     {
         await ActAsync($"fault add master.bad-redirect location={form} status=302");
 
@@ -229,7 +232,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_deposed_master_takes_calls_and_subscriptions_until_it_notices()
+    public async Task A_deposed_master_accepts_calls_and_subscriptions_until_it_notices()
     {
         using var old = await Subscriber.SubscribeAsync(Ports[0], Subscriber.IdleInfo);
         await ActAsync("fault add master.split-brain --for 30s");
@@ -288,7 +291,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Stale_reads_do_not_make_a_follower_claim_to_lead()
+    public async Task The_stale_read_fault_does_not_make_a_follower_master_claim_to_lead()
     {
         await ActAsync("fault add read.stale", "time step 1m");
 
@@ -298,7 +301,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_client_with_a_credential_gets_in_through_a_follower()
+    public async Task A_client_keeps_its_credential_when_a_follower_redirects_it_to_the_leader()
     {
         await _mock.DisposeAsync();
         await StartAsync(AuthenticationTests.Everywhere);
@@ -314,7 +317,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_an_operator_changes_at_a_deposed_master_is_lost()
+    public async Task Operator_changes_on_a_deposed_master_are_lost()
     {
         await ActAsync("fault add master.split-brain --for 30s");
 
@@ -326,7 +329,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_run_with_principals_and_a_split_brain_is_replayed()
+    public async Task A_recording_with_principals_and_a_split_brain_can_be_replayed()
     {
         using var record = new TemporaryFile();
         await _mock.DisposeAsync();
@@ -351,7 +354,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Expired_credentials_get_401_while_the_stream_and_the_control_API_stay()
+    public async Task Expired_credentials_get_401_but_the_event_stream_and_control_API_stay_up()
     {
         await _mock.DisposeAsync();
         await StartAsync(AuthenticationTests.Everywhere);
@@ -372,7 +375,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_control_API_of_a_master_that_is_down_tells_who_is_who()
+    public async Task The_control_API_of_a_down_master_reports_the_state_of_each_master()
     {
         await ActAsync("master failover", "time step 2s");
 

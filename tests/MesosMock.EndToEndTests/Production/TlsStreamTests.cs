@@ -12,7 +12,8 @@ public sealed class TlsStreamTests
     [InlineData("rst", true, false)]
     [InlineData("fin", false, false)]
     [InlineData("mid-record", true, true)]
-    public async Task A_stream_breaks_off(string how, bool isReset, bool isWithinRecord)
+    public async Task A_fault_aborts_an_event_stream_over_TLS(
+        string how, bool isReset, bool isWithinRecord)
     {
         await using var master = await TlsMaster.StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -30,7 +31,7 @@ public sealed class TlsStreamTests
     [LinuxTheory(Linux.Sockets)]
     [InlineData("fin", false)]
     [InlineData("rst", true)]
-    public async Task A_read_breaks_off_in_the_middle(string how, bool isReset)
+    public async Task A_fault_aborts_an_HTTP_response_midway_over_TLS(string how, bool isReset)
     {
         await using var master = await TlsMaster.StartAsync();
         await ActAsync(master, $"fault add read.cut how={how} share=0.5");
@@ -49,7 +50,7 @@ public sealed class TlsStreamTests
     [InlineData("close")]
     [InlineData("reset")]
     [InlineData("end TLS")]
-    public async Task A_stream_ends_when_its_client_goes(string how)
+    public async Task A_TLS_stream_ends_when_its_client_disconnects(string how)
     {
         await using var master = await TlsMaster.StartAsync();
         using var connection = new RawConnection(master.Port);
@@ -78,7 +79,8 @@ public sealed class TlsStreamTests
     [LinuxTheory(Linux.Sockets)]
     [InlineData(64 << 10, false)]
     [InlineData(64 << 20, true)]
-    public async Task A_slow_reader_is_cut_only_behind_the_bound(int bound, bool isWhole)
+    public async Task A_slow_TLS_reader_is_disconnected_only_over_the_buffer_limit(
+        int bound, bool isWhole)
     {
         await using var master = await TlsMaster.StartAsync(configure: options => options with
         {

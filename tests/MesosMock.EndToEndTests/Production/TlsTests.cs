@@ -19,7 +19,8 @@ public sealed class TlsTests
     [InlineData("::1")]
     [InlineData("master.example")]
     [InlineData("mock")]
-    public async Task The_same_port_speaks_HTTP_1_1_over_TLS_under_each_name(string host)
+    public async Task The_master_port_serves_HTTP_1_1_over_TLS_under_each_of_its_host_names(
+        string host)
     {
         await using var master = await TlsMaster.StartAsync(configure: options => options with
         {
@@ -39,7 +40,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-070, P-073")]
-    public async Task An_offer_says_http_and_its_agent_speaks_TLS()
+    public async Task With_TLS_an_offer_URL_has_the_http_scheme_although_its_agent_speaks_TLS()
     {
         await using var master = await TlsMaster.StartAsync(configure: options =>
             options with { Cluster = options.Cluster with { AgentPort = 0 } });
@@ -63,7 +64,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task The_description_of_the_control_API_names_https()
+    public async Task With_TLS_the_OpenAPI_document_of_the_control_API_has_an_https_URL()
     {
         await using var master = await TlsMaster.StartAsync();
 
@@ -74,7 +75,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-071")]
-    public async Task Plain_HTTP_gets_no_answer_and_the_log_tells_it_once()
+    public async Task Plain_HTTP_to_a_TLS_port_gets_no_response_and_is_logged_once()
     {
         await using var master = await TlsMaster.StartAsync();
 
@@ -90,7 +91,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-072")]
-    public async Task With_downgrade_one_port_speaks_both()
+    public async Task With_downgrade_one_port_serves_both_HTTP_and_HTTPS()
     {
         await using var master = await TlsMaster.StartAsync(new() { SupportsDowngrade = true });
 
@@ -101,7 +102,7 @@ public sealed class TlsTests
     [Theory]
     [InlineData("")]
     [InlineData("\u0016\u0003\u0001")]
-    public async Task A_peer_that_falls_silent_holds_up_nobody(string said)
+    public async Task A_stalled_TLS_handshake_blocks_neither_other_clients_nor_shutdown(string said)
     {
         await using var master = await TlsMaster.StartAsync();
         using var silent = new RawConnection(master.Port);
@@ -115,7 +116,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Bytes_that_only_begin_like_TLS_end_their_own_connection()
+    public async Task A_malformed_TLS_handshake_closes_only_its_own_connection()
     {
         await using var master = await TlsMaster.StartAsync();
         using var broken = new RawConnection(master.Port);
@@ -129,7 +130,7 @@ public sealed class TlsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Our_own_clients_take_the_old_ciphers_of_a_master()
+    public async Task Our_own_clients_accept_the_old_ciphers_of_a_master()
     {
         await using var master = await TlsMaster.StartAsync(new() { Ciphers = TlsCiphers.OfMesos });
         using var authority = new TemporaryFile(master.Server.Authority!);
@@ -143,7 +144,7 @@ public sealed class TlsTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("zk://ann:sesame@127.0.0.1:{0}/mesos")]
     [InlineData("http://ann:sesame@127.0.0.1:{0}")]
-    public async Task A_password_in_a_URL_is_not_repeated(string url)
+    public async Task A_password_in_a_URL_does_not_appear_in_the_error_messages_of_ctl(string url)
     {
         await using var master = await TlsMaster.StartAsync();
 
@@ -155,7 +156,7 @@ public sealed class TlsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_scenario_says_why_its_framework_did_not_get_in()
+    public async Task A_scenario_reports_why_its_framework_could_not_connect()
     {
         using var scenario = new TemporaryFile("""
             [cluster.tls]
@@ -173,7 +174,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task A_certificate_runs_out_by_a_fault_that_an_open_connection_can_heal()
+    public async Task A_certificate_expiry_fault_can_be_healed_over_an_open_connection()
     {
         await using var master = await TlsMaster.StartAsync();
         using var open = await master.ConnectAsync();
@@ -199,7 +200,7 @@ public sealed class TlsTests
     [InlineData(false, Old | New, Old)]
     [InlineData(true, Old | New, New)]
     [InlineData(false, New, SslProtocols.None)]
-    public async Task TLS_1_3_must_be_switched_on(
+    public async Task TLS_1_3_is_available_only_if_it_is_enabled_in_the_settings(
         bool isOn, SslProtocols offered, SslProtocols expected)
     {
         await using var master = await TlsMaster.StartAsync(new() { IsTls13Enabled = isOn });
@@ -221,7 +222,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-069")]
-    public async Task The_users_certificate_is_shown_and_nothing_is_written()
+    public async Task A_user_supplied_TLS_certificate_is_served_and_no_CA_file_is_written()
     {
         using var folder = new TemporaryFolder();
         var authority = CertificateAuthority.Create();
@@ -241,7 +242,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-074")]
-    public async Task A_client_needs_the_certificate_that_the_mock_wrote()
+    public async Task With_mutual_TLS_a_client_needs_the_client_certificate_that_the_mock_wrote()
     {
         using var folder = new TemporaryFolder();
         await using var master = await TlsMaster.StartAsync(new()
@@ -265,7 +266,7 @@ public sealed class TlsTests
     [InlineData("elsewhere.example", false, false, 200)]
     [InlineData("127.0.0.1", true, false, null)]
     [InlineData("127.0.0.1", true, true, 200)]
-    public async Task A_clients_certificate_must_name_its_host(
+    public async Task With_host_verification_on_a_client_certificate_must_name_the_client_host(
         string? name, bool verifiesName, bool verifiesAddress, int? expected)
     {
         var authority = CertificateAuthority.Create();
@@ -283,7 +284,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-075")]
-    public async Task A_clients_certificate_is_no_credential()
+    public async Task A_client_certificate_does_not_count_as_a_credential()
     {
         var authority = CertificateAuthority.Create();
         await using var master = await TlsMaster.StartAsync(

@@ -64,7 +64,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
     /// get_agent_address), and the web interface for a sandbox (src/webui/app/controllers.js).
     /// </summary>
     [Fact]
-    public async Task The_output_of_a_task_is_found_from_the_master_on()
+    public async Task Task_output_can_be_located_and_read_starting_from_the_master()
     {
         var address = await AddressOfAsync(_agentId);
         var state = await ReadAsync($"http://{address}/slave(1)/state?jsonp=f");
@@ -82,7 +82,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
     /// What mesos_exporter reads of an agent (mesos/mesos_exporter, slave.go and slave_monitor.go).
     /// </summary>
     [Fact]
-    public async Task Monitoring_finds_the_metrics_and_statistics_that_it_looks_up()
+    public async Task An_agent_serves_the_metrics_and_statistics_that_monitoring_tools_read()
     {
         var address = await AddressOfAsync(_agentId);
 
@@ -116,7 +116,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Agents_come_and_go_while_the_mock_runs()
+    public async Task Adding_an_agent_at_runtime_opens_its_HTTP_port_and_removing_it_closes_that()
     {
         await ActAsync("agents add 1");
         var agents = await AgentsAsync();
@@ -129,7 +129,7 @@ public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task A_port_that_others_have_is_named_at_the_start()
+    public async Task An_agent_port_in_use_is_reported_at_startup()
     {
         using var other = new TcpListener(System.Net.IPAddress.Loopback, 0);
         other.Start();

@@ -9,7 +9,7 @@ namespace MesosMock.EndToEndTests.Readers;
 public sealed class CommandLineTests(LivelyCluster cluster) : IClassFixture<LivelyCluster>
 {
     [Fact]
-    public async Task It_lists_agents_and_finds_where_they_listen()
+    public async Task The_Mesos_CLI_can_list_agents_and_find_their_addresses()
     {
         var agents = await ListAsync("/slaves", "slaves");
 
@@ -24,7 +24,7 @@ public sealed class CommandLineTests(LivelyCluster cluster) : IClassFixture<Live
     }
 
     [Fact]
-    public async Task It_lists_frameworks_with_a_slash_at_the_end()
+    public async Task The_Mesos_CLI_can_list_frameworks_with_a_trailing_slash()
     {
         var framework = Assert.Single(await ListAsync("/master/frameworks/", "frameworks"));
 
@@ -39,7 +39,7 @@ public sealed class CommandLineTests(LivelyCluster cluster) : IClassFixture<Live
     [Trait("Fact", "E-110")]
     [InlineData("/tasks?order=asc&limit=-1")]
     [InlineData("/tasks?task_id=web.1")]
-    public async Task It_lists_tasks_and_finds_their_containers(string path)
+    public async Task The_Mesos_CLI_can_list_tasks_and_find_their_containers(string path)
     {
         var task = Assert.Single(await ListAsync(path, "tasks"));
 

@@ -9,7 +9,7 @@ public sealed class MesosDnsTests(LivelyCluster cluster) : IClassFixture<LivelyC
 {
     [Fact]
     [Trait("Fact", "E-035, E-038, E-045, E-057")]
-    public async Task It_finds_the_leader_the_agents_and_the_running_tasks()
+    public async Task Mesos_DNS_finds_the_leader_the_agents_and_the_running_tasks()
     {
         var state = await cluster.ReadAsync<State>("/master/state");
 

@@ -58,7 +58,7 @@ public sealed class MesosExporterTests(LivelyCluster cluster) : IClassFixture<Li
     ];
 
     [Fact]
-    public async Task Every_metric_that_it_looks_up_is_there()
+    public async Task Every_metric_that_the_Mesos_exporter_reads_exists()
     {
         var metrics = await cluster.ReadAsync<Dictionary<string, double>>("/metrics/snapshot");
 
@@ -77,7 +77,7 @@ public sealed class MesosExporterTests(LivelyCluster cluster) : IClassFixture<Li
     }
 
     [Fact]
-    public async Task Names_that_it_takes_apart_have_its_forms()
+    public async Task Metric_names_have_the_forms_that_the_Mesos_exporter_parses()
     {
         var metrics = await cluster.ReadAsync<Dictionary<string, double>>("/metrics/snapshot");
 
@@ -89,7 +89,7 @@ public sealed class MesosExporterTests(LivelyCluster cluster) : IClassFixture<Li
 
     [Fact]
     [Trait("Fact", "E-037, E-041")]
-    public async Task The_state_has_what_it_sums_up()
+    public async Task The_state_has_the_fields_that_the_Mesos_exporter_sums()
     {
         var state = await cluster.ReadAsync<State>("/state");
 

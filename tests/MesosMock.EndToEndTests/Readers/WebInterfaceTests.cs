@@ -13,7 +13,7 @@ public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<Liv
 
     [Fact]
     [Trait("Fact", "E-107, E-109")]
-    public async Task Its_first_request_tells_it_where_to_ask_from_then_on()
+    public async Task The_first_request_of_the_Mesos_web_UI_returns_the_leader_address()
     {
         var state = await CallAsync("/master/state");
 
@@ -37,7 +37,7 @@ public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task It_can_draw_every_agent_and_every_framework()
+    public async Task The_Mesos_web_UI_gets_the_fields_for_every_agent_and_framework()
     {
         var state = await CallAsync("/master/state");
 
@@ -66,7 +66,7 @@ public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task It_can_draw_its_other_pages()
+    public async Task The_Mesos_web_UI_gets_the_data_for_pages_such_as_metrics_and_roles()
     {
         var metrics = await CallAsync("/metrics/snapshot");
         Assert.Equal(1, metrics.GetProperty("master/tasks_running").GetDouble());
@@ -83,7 +83,7 @@ public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<Liv
     }
 
     [Fact]
-    public async Task Pages_from_elsewhere_get_scripts_and_no_leave_to_read_anything_else()
+    public async Task A_cross_origin_state_request_gets_no_CORS_headers()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/master/state");
         request.Headers.Add("Origin", "http://elsewhere.example");

@@ -23,7 +23,8 @@ public sealed class CommandTests
     [InlineData("exit 137", "TASK_FAILED", "Command exited with status 137")]
     [InlineData("kill -9 $$", "TASK_FAILED", "Command terminated with signal Killed")]
     [InlineData("kill -PIPE $$", "TASK_FAILED", "Command terminated with signal Broken pipe")]
-    public async Task A_task_ends_as_its_process_does(string line, string state, string message)
+    public async Task The_terminal_state_of_a_real_task_follows_from_how_its_process_exited(
+        string line, string state, string message)
     {
         await using var scheduler = await StartAsync();
 
@@ -35,7 +36,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Arguments_stay_text_without_a_shell()
+    public async Task With_shell_false_the_arguments_of_a_real_task_are_passed_literally()
     {
         await using var scheduler = await StartAsync();
 
@@ -46,7 +47,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_missing_program_fails_and_the_journal_says_why()
+    public async Task A_real_task_whose_program_is_missing_fails_and_the_journal_says_why()
     {
         await using var scheduler = await StartAsync();
 
@@ -59,7 +60,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_task_has_the_environment_of_an_agent_and_no_other()
+    public async Task A_real_task_gets_only_the_environment_variables_that_an_agent_would_set()
     {
         await using var scheduler = await StartAsync(
             options => options with { TaskEnvironment = [new("GIVEN", "2")] });
@@ -87,7 +88,7 @@ public sealed class CommandTests
     [InlineData("", 600, "Command terminated with signal Terminated")]
     [InlineData("trap 'exit 0' TERM;", 600, "Command exited with status 0")]
     [InlineData("trap '' TERM;", 0.1, "Command terminated with signal Killed")]
-    public async Task A_kill_is_SIGTERM_and_SIGKILL_after_the_grace_period(
+    public async Task Killing_a_real_task_sends_SIGTERM_and_then_SIGKILL_after_the_grace_period(
         string trap, double seconds, string message)
     {
         await using var scheduler = await StartAsync();
@@ -102,7 +103,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task What_a_task_leaves_behind_ends_with_it()
+    public async Task Processes_that_a_task_leaves_behind_end_with_the_task()
     {
         await using var scheduler = await StartAsync();
 
@@ -117,7 +118,7 @@ public sealed class CommandTests
     [InlineData("tasks force all FAILED")]
     [InlineData("tasks crash all")]
     [InlineData("frameworks remove all")]
-    public async Task An_action_that_ends_a_task_ends_its_processes(string action)
+    public async Task A_control_action_that_ends_a_real_task_also_ends_its_processes(string action)
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(Shell($"{Family}; wait"));
@@ -130,7 +131,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_paused_task_stands_still_until_panic()
+    public async Task The_processes_of_a_paused_task_stay_stopped_until_the_panic_action()
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(Shell($"{Family}; wait"));
@@ -145,7 +146,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_command_health_check_runs_in_the_sandbox_and_kills_a_sick_task()
+    public async Task A_command_health_check_runs_in_the_sandbox_and_kills_an_unhealthy_task()
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(Shell("touch well; echo ready; sleep 999") + $$"""
@@ -160,7 +161,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_check_that_hangs_fails_after_its_timeout()
+    public async Task A_command_health_check_that_hangs_fails_after_its_timeout()
     {
         await using var scheduler = await StartAsync();
 
@@ -173,7 +174,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_TCP_check_reports_each_change()
+    public async Task The_TCP_check_of_a_real_task_reports_each_change_of_its_result()
     {
         using var socket =
             new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
@@ -192,7 +193,8 @@ public sealed class CommandTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("/health", "\"status_code\":200", Healthy)]
     [InlineData("/nothing", "\"status_code\":404", Unhealthy)]
-    public async Task HTTP_checks_report_the_status(string path, string check, string health)
+    public async Task The_HTTP_check_and_health_check_of_a_real_task_reflect_the_response_status(
+        string path, string check, string health)
     {
         await using var scheduler = await StartAsync();
         var port = scheduler.Master.Port;

@@ -17,7 +17,7 @@ public sealed class ExecutorApiTests
     private const string Running = $"\"state\":\"TASK_RUNNING\",{Source}";
 
     [LinuxFact(Linux.Processes)]
-    public async Task Mistakes_get_the_answers_of_an_agent()
+    public async Task Invalid_executor_calls_get_the_responses_of_a_real_agent()
     {
         await using var scheduler = await LaunchAsync();
         var sender = $"executor x of framework {scheduler.Framework.FrameworkId}";
@@ -89,7 +89,7 @@ public sealed class ExecutorApiTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_stream_has_a_heartbeat_every_half_hour_and_can_end_with_an_error()
+    public async Task An_executor_stream_has_a_heartbeat_every_half_hour_and_can_end_with_ERROR()
     {
         var clock = new TestClock();
         await using var scheduler = await LaunchAsync(clock);

@@ -24,7 +24,8 @@ public sealed class FetchTests : IDisposable
     [InlineData("echo later | gzip >a.tgz", "a.tgz", "no archive")]
     [InlineData("mkdir a", "a", "it is a folder")]
     [InlineData("touch \"it's\"", "it's", "Illegal characters")]
-    public async Task A_bad_file_fails_the_launch(string setup, string name, string cause)
+    public async Task A_bad_local_file_in_the_URIs_of_a_task_fails_the_launch(
+        string setup, string name, string cause)
     {
         await PrepareAsync(setup);
 
@@ -37,7 +38,8 @@ public sealed class FetchTests : IDisposable
     [InlineData("touch x; tar czf a x; echo signature >>a", "a.tgz", "[ -f x ]")]
     [InlineData("echo 1 | gzip >a", "dl/x.gz", "[ -s x -a -s dl/x.gz ]")]
     [InlineData("mkdir d; touch d/x; ln -s d l; tar cf a d l", "d/a.tar", "[ -f l/x -a -L l ]")]
-    public async Task An_archive_is_unpacked_as_by_an_agent(string setup, string name, string test)
+    public async Task The_fetcher_unpacks_an_archive_as_a_Mesos_agent_does(
+        string setup, string name, string test)
     {
         await PrepareAsync(setup);
 
@@ -47,7 +49,7 @@ public sealed class FetchTests : IDisposable
     [LinuxTheory(Linux.Processes)]
     [InlineData("a.zip")]
     [InlineData("a.tgz")]
-    public async Task A_zip_keeps_its_links_and_modes(string name)
+    public async Task The_fetcher_keeps_symlinks_and_file_modes_when_it_unpacks_a_zip(string name)
     {
         Zip(name, ("lib/x", Link, "x.1"), ("lib/x.1", Executable, "code"));
 
@@ -55,7 +57,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_zip_may_have_private_folders_names_of_Windows_and_entries_behind_a_link()
+    public async Task A_fetched_zip_may_have_private_folders_backslashes_and_paths_via_a_symlink()
     {
         const int PrivateFolder = 0x41C0; // drwx------
         Zip("a.zip", ("d/", PrivateFolder, ""), ("l", Link, "d"), (@"l\x", Executable, "1"));
@@ -64,7 +66,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_URL_reaches_its_server_as_it_was_written()
+    public async Task The_fetcher_requests_a_URL_without_changing_its_percent_escapes()
     {
         await using var echo = new CannedServer(head => $"200 OK\r\n\r\n{head}");
 
@@ -74,11 +76,12 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public Task Output_goes_after_what_a_task_has_appended_itself() => FinishAsync(Shell(
-        "echo one >>stdout; echo two; until grep -q two stdout; do :; done; grep one stdout"));
+    public Task Task_output_does_not_overwrite_text_that_the_task_appended_to_stdout() =>
+        FinishAsync(Shell(
+            "echo one >>stdout; echo two; until grep -q two stdout; do :; done; grep one stdout"));
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_zip_with_a_changed_byte_fails_the_launch()
+    public async Task A_fetched_zip_with_a_wrong_checksum_fails_the_task_launch()
     {
         Zip("a.zip", ("x", Executable, "right"));
         await PrepareAsync("sed -i s/right/might/ a.zip");
@@ -94,7 +97,8 @@ public sealed class FetchTests : IDisposable
     [InlineData("empty", "both.tar", "b.tar")]
     [InlineData("empty", "both.zip", "b.zip")]
     [InlineData("empty", "up.zip", "b.zip")]
-    public async Task Nothing_is_written_outside_a_sandbox(string first, string second, string name)
+    public async Task Unpacking_a_fetched_archive_writes_nothing_outside_the_sandbox(
+        string first, string second, string name)
     {
         await PrepareAsync("mkdir mine; ln -s $PWD/mine out; touch empty out/x; "
             + "tar cf link.tar out; tar cf file.tar out/x; tar cf both.tar out out/x; rm out/x");
@@ -109,7 +113,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Links_too_deep_for_realpath_lead_no_entry_out_of_the_sandbox()
+    public async Task Symlinks_too_deep_for_realpath_let_no_zip_entry_escape_the_sandbox()
     {
         await PrepareAsync("mkdir mine");
         var deep = string.Join('/', Enumerable.Repeat(new string('d', 250), 9));
@@ -125,7 +129,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_fetch_writes_into_a_volume_of_the_agent_but_not_into_one_of_the_host()
+    public async Task The_fetcher_writes_into_a_sandbox_volume_but_not_into_a_host_path_volume()
     {
         const string Shared = """
             ,"container":{"type":"MESOS","volumes":[{"mode":"RW","container_path":"data",
@@ -144,7 +148,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_volume_inside_a_host_volume_changes_no_link_of_the_user()
+    public async Task A_volume_nested_in_a_host_volume_does_not_replace_a_symlink_on_the_host()
     {
         await PrepareAsync("ln -s v1 current");
 
@@ -158,7 +162,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_missing_host_path_fails_the_launch()
+    public async Task A_volume_whose_host_path_does_not_exist_fails_the_task_launch()
     {
         var cause = await FailAsync(Uris(), HostVolume(_folder.PathOf("typo")));
 
@@ -179,7 +183,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_credential_of_a_URL_goes_to_its_server_only()
+    public async Task The_fetcher_does_not_pass_URL_credentials_to_another_server_on_a_redirect()
     {
         await using var echo = new CannedServer(head => $"200 OK\r\n\r\n{head}");
         await using var server = new CannedServer(head =>
@@ -200,7 +204,8 @@ public sealed class FetchTests : IDisposable
     [InlineData("302 Found\r\nLocation: /\r\n\r\n")]
     [InlineData("302 Found\r\nLocation: http://\r\n\r\n")]
     [InlineData("302 Found\r\nLocation: http://127.0.0.1:99999/\r\n\r\n")]
-    public async Task An_HTTP_check_fails_where_curl_does(string response)
+    public async Task An_HTTP_health_check_fails_on_the_responses_that_make_curl_fail(
+        string response)
     {
         await using var server = new CannedServer(_ => response);
         await using var scheduler = await StartAsync();
@@ -215,7 +220,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_program_is_found_in_the_sandbox_first_and_needs_no_interpreter_line()
+    public async Task A_task_program_is_looked_up_in_the_sandbox_first_and_needs_no_shebang()
     {
         await PrepareAsync("echo '[ \"$1\" = one ]' >false; chmod +x false");
 
@@ -224,7 +229,7 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_search_for_a_program_skips_files_that_are_not_executable()
+    public async Task The_PATH_search_for_a_task_program_skips_files_that_are_not_executable()
     {
         await PrepareAsync("touch true");
 

@@ -31,7 +31,7 @@ public sealed class SafetyTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_record_replays_without_starting_anything_and_sandboxes_can_be_kept()
+    public async Task Replaying_a_recording_starts_no_task_process_and_sandboxes_can_be_kept()
     {
         using var folder = new TemporaryFolder();
         var (record, runs) = (folder.PathOf("record"), folder.PathOf("runs"));
@@ -56,7 +56,7 @@ public sealed class SafetyTests
     }
 
     [Fact]
-    public async Task A_file_does_not_turn_real_tasks_on()
+    public async Task A_configuration_file_cannot_enable_real_tasks()
     {
         using var file = new TemporaryFile("[run_tasks]\nmatch = \"task(*)\"");
         await using var cluster = await MockCluster.StartAsync(new() { ConfigFile = file.Path });
@@ -70,7 +70,7 @@ public sealed class SafetyTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_test_library_runs_the_tasks_of_the_demo()
+    public async Task With_RunTasks_the_test_library_runs_the_demo_tasks_as_real_processes()
     {
         await using var cluster = await MockCluster.StartAsync(new() { RunTasks = true });
         cluster.StartDemoFramework();
@@ -84,7 +84,7 @@ public sealed class SafetyTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public void Other_computers_must_authenticate()
+    public void Real_tasks_need_authentication_if_other_hosts_can_reach_the_mock()
     {
         var open = Real with { Address = IPAddress.Any };
         var closed = open with
@@ -105,7 +105,8 @@ public sealed class SafetyTests
     [InlineData("--task-env A=1", "--task-env: needs --run-tasks")]
     [InlineData("--run-tasks --task-env NO_SUCH", "--task-env: NO_SUCH is not set")]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task Unsafe_or_useless_flags_are_refused(string flags, string problem)
+    public async Task Unsafe_or_ineffective_command_line_flags_for_real_tasks_are_refused(
+        string flags, string problem)
     {
         var (exitCode, _, errors) =
             await MockProcess.RunAsync(["--headless", "--port", "0", .. flags.Split(' ')]);
@@ -115,7 +116,7 @@ public sealed class SafetyTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public void Agents_that_other_computers_reach_ask_for_credentials()
+    public void With_real_tasks_agents_that_other_computers_can_reach_require_credentials()
     {
         using var folder = new TemporaryFolder();
         var local = Real with
@@ -140,7 +141,8 @@ public sealed class SafetyTests
     [InlineData("POST /api/v1/scheduler", "Host: localhost", 400)]
     [InlineData("POST /api/v1/scheduler", "Host: localhost\r\nOrigin: http://page.example", 403)]
     [InlineData("POST /api/v1/scheduler", "Host: page.example\r\nOrigin: http://page.example", 403)]
-    public async Task Web_pages_can_neither_launch_nor_read(string line, string headers, int status)
+    public async Task A_web_page_can_neither_launch_real_tasks_nor_read_from_their_agents(
+        string line, string headers, int status)
     {
         await using var scheduler = await StartAsync(options => options with
         {

@@ -17,7 +17,7 @@ public sealed class SandboxTests
     [InlineData("pipe", 200, "")]
     [InlineData("outside", 404, null)]
     [InlineData("up/passwd", 404, null)]
-    public async Task Files_shows_the_sandbox_and_nothing_outside(
+    public async Task The_files_endpoint_serves_the_sandbox_and_nothing_outside_it(
         string name, int status, string? text)
     {
         await using var scheduler = await StartAsync();
@@ -36,7 +36,7 @@ public sealed class SandboxTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task A_file_of_any_name_can_be_downloaded()
+    public async Task A_sandbox_file_with_special_characters_in_its_name_can_be_downloaded()
     {
         const string Name = "résumé\n.txt";
         await using var scheduler = await StartAsync();
@@ -127,7 +127,7 @@ public sealed class SandboxTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_link_above_a_sandbox_does_not_lead_its_deletion_elsewhere()
+    public void Deleting_a_sandbox_does_not_follow_a_symlink_in_its_parent_path()
     {
         using var work = new TemporaryFolder();
         using var users = new TemporaryFolder();
@@ -141,7 +141,7 @@ public sealed class SandboxTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_linked_file_keeps_its_bytes_and_its_mode()
+    public async Task A_host_file_linked_into_a_sandbox_keeps_its_content_and_its_mode()
     {
         using var key = new TemporaryFile("secret");
         using var other = new TemporaryFile("other");
@@ -220,7 +220,7 @@ public sealed class SandboxTests
     }
 
     [LinuxFact(Linux.Addresses)]
-    public async Task Each_agent_answers_under_its_host_name_and_has_ports_of_its_own()
+    public async Task With_real_tasks_each_agent_answers_at_its_host_name_and_has_its_own_ports()
     {
         await using var scheduler = await StartAsync(options => options with
         {

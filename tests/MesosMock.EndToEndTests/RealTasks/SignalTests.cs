@@ -24,7 +24,7 @@ public sealed class SignalTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_child_of_a_killed_shell_has_time_to_shut_down()
+    public async Task When_a_shell_task_is_killed_its_child_process_has_time_to_shut_down()
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(
@@ -44,7 +44,7 @@ public sealed class SignalTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_output_of_a_command_is_complete_at_its_end_while_a_child_runs_on()
+    public async Task Task_output_is_complete_when_the_command_exits_even_if_a_child_runs_on()
     {
         await using var scheduler = await StartAsync();
 
@@ -56,7 +56,7 @@ public sealed class SignalTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_paused_command_takes_its_SIGTERM()
+    public async Task Killing_a_paused_real_task_still_delivers_SIGTERM_to_its_process()
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(Shell($"trap 'exit 5' TERM; {Idle}"));
@@ -72,7 +72,7 @@ public sealed class SignalTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task SIGTERM_ends_a_task_of_a_pod_that_still_fetches()
+    public async Task SIGTERM_ends_a_pod_task_that_is_still_fetching_its_URIs()
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         silent.Start();

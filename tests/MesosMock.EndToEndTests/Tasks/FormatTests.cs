@@ -20,7 +20,7 @@ public sealed class FormatTests
 
     [Fact]
     [Trait("Fact", "S-026")]
-    public async Task Hand_made_bytes_get_records_of_protobuf_one_a_chunk()
+    public async Task A_raw_protobuf_request_gets_one_protobuf_record_per_chunk()
     {
         await using var own = await OwnMaster.StartAsync();
         using var stream = new RawConnection(own.Port);
@@ -51,7 +51,8 @@ public sealed class FormatTests
     [InlineData(WireFormat.Protobuf, WireFormat.Json)]
     [InlineData(WireFormat.Json, WireFormat.Protobuf)]
     [InlineData(WireFormat.Json, WireFormat.Json)]
-    public async Task A_task_lives_in_any_mix_of_formats(WireFormat calls, WireFormat events)
+    public async Task A_task_runs_with_any_mix_of_JSON_and_protobuf(
+        WireFormat calls, WireFormat events)
     {
         await using var own = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
         using var stream = new RawConnection(own.Port);

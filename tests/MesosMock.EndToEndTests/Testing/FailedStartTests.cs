@@ -43,7 +43,7 @@ public sealed partial class FailedStartTests : IDisposable
     }
 
     [Fact]
-    public async Task A_task_rule_with_an_invalid_selector_is_named()
+    public async Task The_startup_error_for_a_task_rule_with_an_invalid_selector_names_the_rule()
     {
         var error = await Assert.ThrowsAsync<ArgumentException>(() => MockCluster.StartAsync(
             new() { Configure = options => options with { TaskRules = [Invalid] } }));

@@ -13,7 +13,7 @@ public sealed class FileAndScenarioTests : IDisposable
     private MockScenarioOptions Options => new() { JournalFolder = _folder.Path };
 
     [Fact]
-    public async Task A_file_describes_the_cluster_but_not_its_address()
+    public async Task MockCluster_takes_its_cluster_but_not_its_address_from_a_config_file()
     {
         var file = Write("""
             seed = 7
@@ -32,7 +32,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
-    public async Task Options_that_are_set_replace_the_keys_of_the_file()
+    public async Task Explicit_MockCluster_options_override_the_settings_of_the_config_file()
     {
         var file = Write("seed = 7\nspeed = 4\nmesos.agent_count = 5");
 
@@ -44,7 +44,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
-    public async Task A_mistake_in_the_file_is_named_with_its_line()
+    public async Task MockCluster_reports_an_error_in_its_config_file_with_the_line_number()
     {
         var file = Write("[lint]\nignor = []");
 
@@ -57,7 +57,8 @@ public sealed class FileAndScenarioTests : IDisposable
     [Theory]
     [InlineData("", true)]
     [InlineData("lint.ignore = ['*']", false)]
-    public async Task A_finding_fails_the_expectation_unless_it_is_ignored(string keys, bool fails)
+    public async Task ExpectNoFindings_fails_on_a_lint_finding_unless_the_finding_is_ignored(
+        string keys, bool fails)
     {
         await using var cluster = await StartAsync(keys);
         await cluster.ExpectNoFindingsAsync("hint");
@@ -73,7 +74,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
-    public async Task Steady_learns_the_tasks_and_then_misses_those_that_are_gone()
+    public async Task ExpectSteady_learns_which_tasks_run_and_later_reports_the_missing_ones()
     {
         await using var cluster = await StartAsync("speed = 5");
         cluster.StartDemoFramework();
@@ -88,7 +89,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
-    public async Task A_scenario_restarts_a_scheduler_of_this_process_and_gives_it_work()
+    public async Task MockScenario_restarts_an_in_process_scheduler_and_calls_its_work_callback()
     {
         var (starts, works) = (0, 0);
         var file = Write($$"""
@@ -124,7 +125,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
-    public async Task A_failed_step_fails_the_test_with_its_line_and_the_journal()
+    public async Task A_failed_scenario_step_fails_the_test_with_its_line_number_and_the_journal()
     {
         var file = Write("step = [\n{ expect = 'count(agent(*)) == 9', within = '0s' }]");
 
@@ -132,7 +133,7 @@ public sealed class FileAndScenarioTests : IDisposable
             () => MockScenario.RunAsync(file, cluster => cluster.StartDemoFramework(), Options));
 
         Assert.Contains(":2: step 1:", error.Message);
-        Assert.Contains($"{nameof(FileAndScenarioTests)}.A_failed_step", error.Message);
+        Assert.Contains($"{nameof(FileAndScenarioTests)}.A_failed_scenario_step", error.Message);
         Assert.Contains(error.Journal, entry => entry.Type == "SUBSCRIBE");
     }
 
@@ -150,7 +151,8 @@ public sealed class FileAndScenarioTests : IDisposable
     [Theory]
     [InlineData("step = [{ wiat = 'steady' }]", "did you mean \"wait\"?")]
     [InlineData("step = [{ do = 'work' }]", "needs the option Work")]
-    public async Task A_scenario_that_cannot_run_is_refused(string text, string expected)
+    public async Task MockScenario_throws_an_ArgumentException_for_a_scenario_that_cannot_run(
+        string text, string expected)
     {
         var error = await Assert.ThrowsAsync<ArgumentException>(
             () => MockScenario.RunAsync(Write(text), cluster => cluster.StartDemoFramework()));

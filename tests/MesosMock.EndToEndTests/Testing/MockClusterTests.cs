@@ -16,7 +16,7 @@ public sealed class MockClusterTests
     };
 
     [LinuxFact(Linux.Addresses)]
-    public async Task A_realistic_cluster_has_host_names_that_resolve()
+    public async Task With_the_Realistic_option_agents_have_loopback_addresses_as_host_names()
     {
         await using var cluster = await MockCluster.StartAsync(new() { Realistic = true });
 
@@ -26,7 +26,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public void Like_Mesos_is_what_the_key_of_a_file_gives()
+    public void The_LikeMesos_option_has_the_same_effect_as_like_mesos_in_a_config_file()
     {
         using var file = new TemporaryFile("like_mesos = true");
 
@@ -39,7 +39,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public void Like_Mesos_keeps_the_keys_of_a_file()
+    public void The_LikeMesos_option_does_not_override_settings_of_the_config_file()
     {
         const string Keys = """
             emulation.task_state.delay_task_starting = "9s"
@@ -57,7 +57,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task Clusters_at_the_same_time_do_not_meet()
+    public async Task Concurrent_clusters_are_isolated_from_each_other()
     {
         await using var one = await MockCluster.StartAsync(Patient with { Seed = 7, Agents = 3 });
         await using var other = await MockCluster.StartAsync(Patient with { Seed = 8 });
@@ -71,7 +71,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task What_the_control_API_says_is_all_in_the_types()
+    public async Task The_client_types_cover_every_field_of_the_control_API_responses()
     {
         await using var cluster = await MockCluster.StartAsync(Patient with { Speed = 20 });
         await cluster.Faults.AddAsync(new("update.duplicate")
@@ -98,7 +98,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task A_call_that_came_before_the_expectation_counts_unless_told_otherwise()
+    public async Task By_default_ExpectCall_also_matches_a_scheduler_call_made_before_it()
     {
         await using var cluster = await MockCluster.StartAsync(Patient);
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
@@ -113,7 +113,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task A_failure_tells_the_story_and_keeps_the_journal()
+    public async Task A_failed_expectation_reports_what_happened_and_keeps_the_journal()
     {
         using var folder = new TemporaryFolder();
         await using var cluster = await MockCluster.StartAsync(
@@ -134,7 +134,7 @@ public sealed class MockClusterTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_same_test_drives_a_mock_in_another_process()
+    public async Task The_MockCluster_API_can_drive_a_mock_in_another_process()
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7", "-logLevel=error");
         using var framework = await Subscriber.SubscribeAsync(mock.Port);
@@ -150,7 +150,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task A_rule_is_fired_and_healed_by_its_number()
+    public async Task The_test_library_fires_and_heals_a_fault_rule_by_its_number()
     {
         await using var cluster = await MockCluster.StartAsync(Patient);
 
@@ -181,7 +181,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task The_state_tells_what_waits_for_a_framework()
+    public async Task The_control_API_state_lists_offers_that_a_framework_has_not_answered()
     {
         await using var cluster = await MockCluster.StartAsync(Patient);
         await cluster.Time.PauseAsync();
@@ -199,7 +199,7 @@ public sealed class MockClusterTests
     }
 
     [Fact]
-    public async Task The_journal_is_told_as_it_grows()
+    public async Task The_control_API_client_can_stream_the_journal()
     {
         await using var cluster = await MockCluster.StartAsync(Patient);
 

@@ -10,7 +10,7 @@ public sealed class RunningFrameworkTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
-    public async Task Tasks_of_the_demo_keep_running_and_one_is_where_a_first_test_strikes()
+    public async Task Demo_tasks_keep_running_and_one_of_them_is_on_agent_S0()
     {
         await using var cluster = await StartAsync();
         var demo = cluster.StartDemoFramework();
@@ -26,7 +26,7 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [Fact]
-    public async Task The_story_of_an_action_tells_how_the_framework_recovered()
+    public async Task The_story_of_an_action_shows_how_the_framework_recovered()
     {
         await using var cluster = await StartAsync();
         cluster.StartDemoFramework();
@@ -41,7 +41,7 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [Fact]
-    public async Task A_program_that_is_missing_is_named()
+    public async Task StartFramework_reports_the_path_of_a_program_that_does_not_exist()
     {
         await using var cluster = await StartAsync();
 
@@ -51,7 +51,7 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_program_can_be_started_twice_and_a_carriage_return_ends_its_lines()
+    public async Task StartFramework_can_reuse_a_start_info_and_splits_output_at_carriage_return()
     {
         await using var cluster = await StartAsync();
         var start = new ProcessStartInfo("sh", ["-c", @"printf 'a\rb\r\n'; exec sleep 600"]);

@@ -10,21 +10,22 @@ public sealed class BindingTests
     internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
 
     [Fact]
-    public void The_manual_shows_each_first_test() => Assert.All(Binding.All, binding =>
-    {
-        var shown = Binding.Blocks.Single(block => block.Language == binding.Language).Text;
-        var source = Recipe.TextOf($"bindings/{binding.Name}/{binding.FirstTest}");
+    public void The_manual_shows_the_first_test_of_each_language_binding() =>
+        Assert.All(Binding.All, binding =>
+        {
+            var shown = Binding.Blocks.Single(block => block.Language == binding.Language).Text;
+            var source = Recipe.TextOf($"bindings/{binding.Name}/{binding.FirstTest}");
 
-        Assert.Contains(Regex.Replace(shown, @"\s+", " "), Regex.Replace(source, @"\s+", " "));
-    });
+            Assert.Contains(Regex.Replace(shown, @"\s+", " "), Regex.Replace(source, @"\s+", " "));
+        });
 
     /// <summary>The cases mostly wait, so all languages run at once.</summary>
     [FactAfterPacking]
-    public Task Each_binding_passes_all_cases_without_dotnet() =>
+    public Task Each_language_binding_passes_all_test_cases_without_dotnet() =>
         AssertPassAsync(Binding.All.Select(binding => FindProblemsAsync(binding, Cases)));
 
     [FactAfterPacking]
-    public async Task Each_released_binding_passes_its_cases_with_this_program()
+    public async Task Each_released_language_binding_passes_its_test_cases_with_the_current_mock()
     {
         foreach (var release in ReleaseFolders.With("bindings"))
         {
@@ -37,7 +38,7 @@ public sealed class BindingTests
     /// <summary>The current list of cases covers the long ones, so they are left out here. Java has
     /// no package.</summary>
     [FactAfterPacking]
-    public async Task Released_tests_pass_with_the_new_packages()
+    public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
     {
         foreach (var release in ReleaseFolders.With("bindings"))
         {

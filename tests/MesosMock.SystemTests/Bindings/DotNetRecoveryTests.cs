@@ -14,7 +14,7 @@ public sealed class DotNetRecoveryTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [FactWith("python3")]
-    public async Task The_sample_passes_once_it_has_killed_the_old_copy()
+    public async Task ExpectRecovery_passes_once_the_sample_framework_kills_a_duplicate_task()
     {
         await using var cluster = await StartAsync(Sample, Stated);
 
@@ -24,7 +24,7 @@ public sealed class DotNetRecoveryTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task A_sample_that_never_kills_the_old_copy_fails_in_the_stated_time()
+    public async Task ExpectRecovery_times_out_as_configured_if_a_duplicate_task_is_never_killed()
     {
         var broken = Sample.ReplaceOnce("if now() >= due]", "if False]");
         await using var cluster = await StartAsync(broken, Stated);
@@ -37,7 +37,7 @@ public sealed class DotNetRecoveryTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task A_test_may_change_the_workload_between_two_failures()
+    public async Task A_test_may_change_the_workload_between_two_ExpectRecovery_calls()
     {
         const string Method = "def do_what_is_due(self):";
         var scaling = Sample.ReplaceOnce(Method, $"""

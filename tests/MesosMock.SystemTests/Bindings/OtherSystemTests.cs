@@ -36,11 +36,11 @@ public sealed class OtherSystemTests
     };
 
     [FactAfterPacking]
-    public Task Pip_finds_a_wheel_that_uses_the_program_on_PATH() =>
+    public Task On_other_platforms_pip_finds_a_wheel_that_uses_the_mesosmock_on_PATH() =>
         AssertUsesPathAsync(Find("python") with { Install = InstallWheel });
 
     [FactAfterPacking]
-    public async Task Each_npm_package_installs_and_uses_the_program_on_PATH()
+    public async Task On_other_platforms_each_npm_package_installs_and_uses_mesosmock_on_PATH()
     {
         var node = Find("node");
 
@@ -58,7 +58,7 @@ public sealed class OtherSystemTests
     }
 
     [FactAfterPacking]
-    public async Task Go_and_Java_use_the_program_on_PATH()
+    public async Task On_other_platforms_the_Go_and_Java_bindings_use_the_mesosmock_on_PATH()
     {
         await AssertUsesPathAsync(Find("go"));
         await AssertUsesPathAsync(Find("java"));

@@ -23,11 +23,12 @@ public sealed class RunnerTests
     [InlineData("node/runners/jest.test.js")]
     [InlineData("node/runners/vitest.test.mjs")]
     [InlineData("node/runners/mocha.test.mjs")]
-    public void The_manual_shows_the_test_of_each_runner(string file) => Assert.Contains(
+    public void The_manual_shows_the_example_test_for_each_supported_test_runner(
+        string file) => Assert.Contains(
         Recipe.TextOf($"bindings/{file}"), Recipe.TextOf("docs/BINDINGS.md"));
 
     [FactAfterPacking]
-    public async Task Pytest_works_with_asyncio_with_workers_and_after_Ctrl_C()
+    public async Task The_Python_binding_works_in_pytest_with_asyncio_with_workers_and_on_Ctrl_C()
     {
         using var project = await InstallAsync("python");
         var interrupted = new BindingCase(
@@ -43,7 +44,7 @@ public sealed class RunnerTests
     }
 
     [FactAfterPacking]
-    public async Task Jest_Vitest_and_Mocha_work_with_their_default_settings()
+    public async Task The_Node_binding_works_with_the_default_settings_of_Jest_Vitest_and_Mocha()
     {
         using var project = await InstallAsync("node");
         var bin = $"'{NodeRunners}'/.bin";
@@ -60,7 +61,7 @@ public sealed class RunnerTests
     }
 
     [FactAfterPacking]
-    public async Task Go_test_repeats_no_pass_after_a_change_and_others_can_import_the_module()
+    public async Task A_framework_change_voids_the_Go_test_cache_and_the_Go_module_is_importable()
     {
         using var project = await InstallAsync("go");
 
@@ -90,7 +91,7 @@ public sealed class RunnerTests
     }
 
     [FactAfterPacking]
-    public async Task Go_test_notices_a_change_of_a_file_that_an_option_names_below_Dir()
+    public async Task The_Go_test_cache_is_voided_by_a_change_to_an_input_file_relative_to_Dir()
     {
         using var project = await InstallAsync("go");
         const string Test = """

@@ -5,7 +5,7 @@ namespace MesosMock.SystemTests.Clients;
 public sealed class NodeClientTests
 {
     [FactWith("node")]
-    public async Task A_stock_scheduler_sees_its_tasks_run_and_finish()
+    public async Task A_scheduler_on_a_stock_Node_client_sees_its_tasks_run_and_finish()
     {
         using var file = new TemporaryFile(Lives.ShortLives);
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");
@@ -20,7 +20,7 @@ public sealed class NodeClientTests
     }
 
     [FactWith("node")]
-    public async Task A_stock_scheduler_sees_a_ratio_and_its_undo()
+    public async Task Tasks_of_a_stock_Node_client_fail_until_the_failure_ratio_is_undone()
     {
         await using var mock = await MockProcess.StartAsync("--speed", "3");
 

@@ -10,7 +10,7 @@ public sealed class StartedProgramTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [FactWith("bash", "curl")]
-    public async Task A_program_gets_the_URL_and_ends_with_the_cluster()
+    public async Task A_framework_process_gets_the_master_URL_and_ends_with_its_MockCluster()
     {
         var cluster = await StartAsync();
         var start = new ProcessStartInfo("bash",
@@ -41,7 +41,7 @@ public sealed class StartedProgramTests : IDisposable
     }
 
     [FactWith("bash")]
-    public async Task A_failure_shows_how_a_program_ended_and_what_it_wrote()
+    public async Task A_failed_expectation_shows_the_exit_code_and_output_of_the_framework()
     {
         await using var cluster = await StartAsync();
         cluster.StartFramework(
@@ -58,7 +58,7 @@ public sealed class StartedProgramTests : IDisposable
     }
 
     [FactWith("bash")]
-    public async Task A_launcher_that_has_left_a_child_behind_is_not_said_to_run()
+    public async Task A_framework_launcher_is_reported_as_exited_even_if_its_child_still_runs()
     {
         await using var cluster = await StartAsync();
         var mark = _folder.PathOf("mark");

@@ -10,7 +10,7 @@ public sealed class StockToolTests
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"curl"}}}""";
 
     [FactWith("promtool")]
-    public async Task Promtool_has_nothing_to_say_against_the_metrics()
+    public async Task The_metrics_pass_promtool()
     {
         await using var master = await OwnMaster.StartAsync();
         using var framework = await Subscriber.SubscribeAsync(master.Port);
@@ -24,7 +24,7 @@ public sealed class StockToolTests
 
     [FactWith("curl")]
     [Trait("Fact", "P-077")]
-    public async Task The_ciphers_of_Mesos_refuse_a_client_that_insists_on_ECDHE()
+    public async Task With_the_Mesos_cipher_list_the_mock_refuses_a_client_that_insists_on_ECDHE()
     {
         using var folder = new TemporaryFolder();
         var authority = Path.Combine(folder.Path, "ca.pem");

@@ -7,13 +7,13 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class CompletionTests
 {
     [FactWith("tmux", "bash")]
-    public Task Bash_completes_at_the_key() => PressTabAsync("", "bash");
+    public Task Bash_completes_on_Tab() => PressTabAsync("", "bash");
 
     [FactWith("tmux", "zsh")]
-    public Task Zsh_completes_at_the_key() => PressTabAsync("zsh -f", "zsh");
+    public Task Zsh_completes_on_Tab() => PressTabAsync("zsh -f", "zsh");
 
     [FactWith("fish")]
-    public async Task Fish_completes()
+    public async Task Fish_completes_mesosmock_commands_and_file_names()
     {
         var output = await RunAsync("fish", "--no-config", "-c", $"""
             {LineOfThePage("fish")}
@@ -25,7 +25,7 @@ public sealed class CompletionTests
     }
 
     [FactWith("pwsh")]
-    public async Task PowerShell_completes()
+    public async Task PowerShell_completes_mesosmock_commands()
     {
         var output = await RunAsync("pwsh", "-NoProfile", "-Command", $$"""
             {{LineOfThePage("pwsh")}}

@@ -9,7 +9,8 @@ public sealed class DemoFrameworkCommandTests
     [InlineData("--profile quick --jobs 11", "", 0)]
     [InlineData("--only task-failed --timeout 10s", "--bug no-relaunch", 1)]
     [InlineData("--only stream-closed --timeout 10s", "--bug forgets-id", 1)]
-    public async Task Its_grade_fails_only_with_a_bug(string checks, string bug, int expected)
+    public async Task The_demo_framework_fails_its_grade_only_with_a_bug(
+        string checks, string bug, int expected)
     {
         using var folder = new TemporaryFolder();
         var line = $"grade {checks} --kind service -- mesosmock demo-framework {{url}} {bug}";

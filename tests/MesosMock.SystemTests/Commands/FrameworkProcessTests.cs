@@ -5,7 +5,7 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class FrameworkProcessTests
 {
     [FactWith("bash", "setsid")]
-    public async Task The_framework_gets_no_runtime_setting_of_the_mock()
+    public async Task A_framework_process_does_not_inherit_dotnet_runtime_variables_of_the_mock()
     {
         using var folder = new TemporaryFolder();
         const string Show = "echo count=$((100 + $(env | grep -c INLINE_COMPLETIONS)))";
@@ -18,7 +18,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_framework_ignores_no_signal_even_if_the_mock_does()
+    public async Task A_framework_process_does_not_inherit_the_ignored_signals_of_the_mock()
     {
         using var folder = new TemporaryFolder();
         const string Start =
@@ -33,7 +33,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task The_mock_ends_with_an_owner_that_nobody_reaps()
+    public async Task The_mock_exits_when_its_owner_process_becomes_a_zombie()
     {
         const string Script = """
             import subprocess, sys
@@ -52,7 +52,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task A_mock_without_file_descriptors_says_so_and_runs_on()
+    public async Task A_mock_that_runs_out_of_file_descriptors_logs_that_and_keeps_running()
     {
         const string Script = """
             import re, socket, subprocess, sys
@@ -74,7 +74,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("setsid", "timeout")]
-    public async Task A_kill_reaches_an_orphan_that_has_its_own_process_group()
+    public async Task Killing_a_framework_process_also_kills_an_orphan_in_its_own_process_group()
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var wrapper = new ChildProcess(
@@ -93,7 +93,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("sh", "ps")]
-    public async Task Without_a_process_group_a_pause_reaches_the_framework_of_a_wrapper()
+    public async Task Without_a_process_group_pausing_a_wrapper_script_also_pauses_its_child()
     {
         var started = new TaskCompletionSource<string>(
             TaskCreationOptions.RunContinuationsAsynchronously);

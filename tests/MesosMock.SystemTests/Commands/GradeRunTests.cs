@@ -15,7 +15,8 @@ public sealed class GradeRunTests : IDisposable
     /// <summary>One test, since each run takes 35 s in which it mostly waits.</summary>
     [BrowserTheory]
     [InlineData("report.mjs")]
-    public async Task A_failure_is_in_all_reports_and_a_baseline_excuses_it(string script)
+    public async Task A_failed_grading_check_is_in_all_reports_and_a_baseline_file_excuses_it(
+        string script)
     {
         await File.WriteAllTextAsync(PathOf("known.toml"), GradeTests.BlockOf("toml"));
 
@@ -41,7 +42,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("python3", "sh")]
-    public async Task A_real_process_survives_a_crash_point_and_a_pause_with_its_state()
+    public async Task A_framework_process_keeps_its_state_through_a_scenario_crash_and_a_pause()
     {
         await File.WriteAllTextAsync(PathOf("a.toml"), """
             step = [
@@ -64,7 +65,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task Explore_finds_nothing_in_the_sample_and_says_what_it_never_reached()
+    public async Task Explore_finds_no_bug_in_the_sample_framework_and_lists_what_it_did_not_try()
     {
         var line = Pages.Blocks.First(block => block.Page == "docs/EXPLORE.md").Text
             .Replace("10m --jobs 16", "1s --jobs 2 --kind service", StringComparison.Ordinal)
@@ -78,7 +79,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("sh")]
-    public async Task A_reset_that_fails_ends_the_run_with_its_last_line()
+    public async Task A_failing_reset_command_aborts_grading_and_its_last_output_line_is_shown()
     {
         var (exitCode, _, errors) = await RunAsync("--reset", "echo no table; exit 3", "--", "sh");
 
@@ -87,7 +88,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("sh")]
-    public async Task A_framework_that_never_subscribes_makes_the_exit_code_3()
+    public async Task The_grade_command_exits_with_3_if_the_framework_never_subscribes()
     {
         var (exitCode, output, _) =
             await RunAsync("--", "sh", "-c", "echo no master at {address}; exit 7");
@@ -98,7 +99,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("sh")]
-    public async Task A_signal_ends_the_run_with_a_report()
+    public async Task The_grade_command_still_writes_its_reports_when_it_gets_SIGTERM()
     {
         var (exitCode, output, _) = await RunAsync(
             "--junit", "a.xml", "--json", "a.json", "--", "sh", "-c",

@@ -9,7 +9,7 @@ public sealed class InitTests
         ["unshare", "--map-root-user", "--pid", "--kill-child", "--mount-proc"];
 
     [FactWith("unshare")]
-    public async Task Process_1_reaps_orphans_and_keeps_the_status_of_a_task()
+    public async Task As_PID_1_the_mock_reaps_orphans_and_keeps_the_exit_status_of_a_task()
     {
         using var folder = new TemporaryFolder();
         await using var mock = await MockProcess.StartUnderAsync(

@@ -18,7 +18,7 @@ public sealed class LoopbackNameTests
         """;
 
     [FactWith("unshare", "mount", "ip")]
-    public async Task Agents_get_names_that_lead_there_and_the_record_replays_elsewhere()
+    public async Task Agents_get_loopback_names_and_the_recording_replays_on_another_computer()
     {
         using var folder = new TemporaryFolder();
         string[] words = ["-rmn", "sh", "-ec", Script, MockProgram.Path];

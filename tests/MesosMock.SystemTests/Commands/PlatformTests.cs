@@ -6,7 +6,7 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class PlatformTests
 {
     [FactAfterPacking]
-    public async Task A_framework_recovers_from_a_failover()
+    public async Task With_the_mock_on_an_old_glibc_a_framework_recovers_from_a_failover()
     {
         var sample = Path.Combine(Checkout.Root, "samples", "python", "framework.py");
         await using var mock = await MockProcess.StartUnderAsync(
@@ -20,7 +20,7 @@ public sealed class PlatformTests
     }
 
     [FactAfterPacking]
-    public async Task A_real_task_has_its_sandbox_its_name_and_no_descriptor_of_the_mock()
+    public async Task On_an_old_glibc_a_real_task_has_its_sandbox_its_argv0_and_no_leaked_fd()
     {
         string[] parent = ["sh", "-c", "exec \"$@\" 7>/dev/null", "sh", .. Loader()];
         await using var mock = await MockProcess.StartUnderAsync(parent, "--run-tasks");
@@ -42,7 +42,7 @@ public sealed class PlatformTests
     }
 
     [FactAfterPacking]
-    public async Task A_real_task_whose_program_is_missing_says_so()
+    public async Task On_an_old_glibc_the_journal_reports_the_missing_program_of_a_real_task()
     {
         await using var mock = await MockProcess.StartUnderAsync(Loader(), "--run-tasks");
         await using var scheduler = await SubscribeAsync(mock.Port, mock.Control);
@@ -56,7 +56,7 @@ public sealed class PlatformTests
     }
 
     [FactAfterPacking]
-    public void The_wheel_is_tagged_for_that_library() => Assert.Single(
+    public void The_wheel_has_the_manylinux_2_28_tag() => Assert.Single(
         Directory.GetFiles($"{Packed.Folder}", $"*-manylinux_2_28_{Machine()}.whl"));
 
     private static string[] Loader()

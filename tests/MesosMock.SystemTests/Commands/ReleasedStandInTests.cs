@@ -6,7 +6,7 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class ReleasedStandInTests
 {
     [FactWith("python3")]
-    public async Task A_suite_that_passed_with_a_release_passes_with_its_scripts()
+    public async Task The_suite_and_stand_in_scripts_of_a_past_release_pass_on_the_current_mock()
     {
         foreach (var release in ReleaseFolders.With("stand-ins"))
         {

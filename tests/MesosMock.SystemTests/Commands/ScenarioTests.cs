@@ -27,7 +27,7 @@ public sealed class ScenarioTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [FactWith("python3")]
-    public async Task The_examples_of_the_manual_pass_the_sample_and_fail_a_broken_one()
+    public async Task Scenarios_in_the_manual_pass_the_sample_framework_and_fail_a_broken_one()
     {
         string[] examples =
         [
@@ -54,7 +54,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3", "sh", "setsid")]
-    public async Task A_framework_that_recovers_passes_and_no_process_is_left()
+    public async Task A_scenario_passes_if_the_framework_recovers_and_it_leaves_no_process()
     {
         Write("a.toml", Recovery);
 
@@ -71,7 +71,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task A_framework_that_does_not_recover_fails()
+    public async Task A_scenario_fails_if_the_framework_does_not_recover()
     {
         Write("a.toml", Recovery);
         Write("framework.py", Read("framework.py").Replace(
@@ -89,7 +89,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task Each_file_has_its_verdict_and_a_broken_one_makes_the_exit_code_4()
+    public async Task Each_scenario_file_gets_a_verdict_and_a_broken_scenario_gives_exit_code_4()
     {
         Write("a.toml", """step = [{ need = "call(MESSAGE)", within = "1s" }]""");
         Write("b.toml", """step = [{ do = "work" }, { do = "tasks force task(none) FAILED" }]""");
@@ -103,7 +103,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("sh")]
-    public async Task A_framework_that_never_subscribes_makes_the_exit_code_3()
+    public async Task A_scenario_run_exits_with_3_if_the_framework_never_subscribes()
     {
         Write("a.toml", Recovery);
 
@@ -115,7 +115,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("sh", "setsid")]
-    public async Task A_run_that_is_killed_takes_its_framework_along()
+    public async Task Killing_a_scenario_run_also_ends_its_framework()
     {
         Write("a.toml", Recovery);
 
@@ -131,7 +131,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3")]
-    public async Task Texts_of_a_run_are_no_commands_for_GitHub_and_each_run_is_a_case_for_JUnit()
+    public async Task Scenario_output_cannot_inject_GitHub_commands_and_each_run_is_a_JUnit_case()
     {
         Write("a.toml", """step = [{ do = "agents add" }]""");
         var start = new ProcessStartInfo(
@@ -148,7 +148,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("sh", "setsid")]
-    public async Task A_signal_ends_the_run_with_a_report_and_no_process_is_left()
+    public async Task SIGTERM_ends_a_scenario_run_with_a_report_and_leaves_no_process()
     {
         Write("a.toml", Recovery);
 
@@ -162,7 +162,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3", "sh", "setsid")]
-    public async Task A_closed_terminal_takes_the_framework_along()
+    public async Task Closing_the_terminal_of_a_scenario_run_also_ends_the_framework_process()
     {
         Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "panic" }]""");
 
@@ -184,7 +184,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("sh", "pgrep")]
-    public async Task Without_a_process_group_the_framework_of_a_wrapper_ends_too()
+    public async Task Without_a_process_group_stopping_a_wrapper_script_also_ends_its_child()
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var wrapper = new ChildProcess(
@@ -203,7 +203,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3", "sh")]
-    public async Task A_standstill_of_the_mock_is_not_blamed_on_the_framework()
+    public async Task A_stall_of_the_mock_is_not_blamed_on_the_framework()
     {
         var file = Write("stall.toml", """
             cluster.master.heartbeat_interval = "1s"

@@ -47,7 +47,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task Two_words_start_masters_that_differ_in_their_ids_despite_a_seed()
+    public async Task The_mesos_master_command_gives_distinct_ids_despite_a_fixed_seed()
     {
         File.WriteAllText(_folder.PathOf("seed.toml"), "seed = 7");
         await WriteAsync("--config", _folder.PathOf("seed.toml"));
@@ -64,7 +64,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task Flags_and_variables_count_and_the_others_are_named_once()
+    public async Task Stand_ins_for_Mesos_apply_flags_and_variables_and_list_ignored_ones_once()
     {
         await WriteAsync();
         var master = await StartMasterAsync("--registry=in_memory", "--run-tasks");
@@ -84,7 +84,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task An_agent_with_other_resources_starts_only_in_an_empty_work_directory()
+    public async Task A_stand_in_agent_with_changed_resources_needs_an_empty_work_directory()
     {
         await WriteAsync();
         await StartMasterAsync();
@@ -108,7 +108,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task A_stopped_agent_is_unreachable_and_one_that_is_gone_exits()
+    public async Task A_stand_in_agent_is_unreachable_after_SIGSTOP_and_exits_when_marked_gone()
     {
         await WriteAsync();
         await StartMasterAsync("--agent_ping_timeout=1secs", "--max_agent_ping_timeouts=1");
@@ -125,7 +125,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_guards_of_real_tasks_hold_and_no_web_page_is_an_agent()
+    public async Task A_stand_in_master_refuses_to_expose_real_tasks_or_register_an_agent_by_GET()
     {
         await WriteAsync("--run-tasks");
         await StartMasterAsync();
@@ -140,7 +140,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task An_agent_reaches_a_master_whose_configuration_has_TLS()
+    public async Task A_stand_in_agent_registers_with_a_master_that_is_configured_for_TLS()
     {
         File.WriteAllText(_folder.PathOf("tls.toml"), "[tls]\nenabled = true\n");
         await WriteAsync("--config", _folder.PathOf("tls.toml"));
@@ -150,7 +150,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task Secrets_keep_other_users_from_the_script_and_from_adding_agents()
+    public async Task With_secrets_other_users_can_neither_read_a_stand_in_script_nor_add_agents()
     {
         var file = _folder.PathOf("token.toml");
         File.WriteAllText(file, "[control]\ntoken = 'secret'\n");
@@ -167,7 +167,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_files_of_a_real_Mesos_are_kept()
+    public async Task Stand_ins_overwrite_neither_binaries_nor_work_directories_of_a_real_Mesos()
     {
         await WriteAsync();
         Directory.CreateDirectory(_folder.PathOf("work/meta/slaves/latest/frameworks"));
@@ -184,7 +184,8 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     [InlineData("mesos-master", "--port=x", "port")]
     [InlineData("mesos-agent", "--resources=cpus", "--resources")]
     [InlineData("mesos-slave", "--port=0", "--master: is missing")]
-    public async Task A_link_stands_in_and_names_a_mistake(string name, string flag, string text)
+    public async Task A_symlink_to_the_mock_acts_as_a_stand_in_and_reports_a_bad_flag(
+        string name, string flag, string text)
     {
         var link = File.CreateSymbolicLink(_folder.PathOf(name), MockProgram.Path);
 

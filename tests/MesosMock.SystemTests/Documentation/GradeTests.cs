@@ -9,7 +9,7 @@ public sealed class GradeTests
         && block.Language == language).Text;
 
     [FactWith("python3", "sh")]
-    public Task The_quick_profile_passes_the_sample_and_fails_one_that_forgets_its_id() =>
+    public Task Quick_grading_passes_the_sample_framework_but_not_one_that_forgets_its_id() =>
         RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, GradeAsync);
 
     private static async Task<(int ExitCode, string Output)> GradeAsync(RecipeRun run)

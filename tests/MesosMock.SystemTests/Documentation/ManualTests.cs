@@ -24,8 +24,9 @@ public sealed class ManualTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Every_page_that_names_this_class_has_a_test_in_it() => Assert.Empty(
-        Pages.Blocks.Where(IsOurs).Select(block => block.Page).Except(PagesOfTests));
+    public void Every_manual_page_that_refers_to_ManualTests_has_a_test_in_that_class() =>
+        Assert.Empty(
+            Pages.Blocks.Where(IsOurs).Select(block => block.Page).Except(PagesOfTests));
 
     [FactWith("bash", "node", "npm")]
     public async Task The_scheduler_of_the_walkthrough_sees_tasks_finish_fail_and_finish()
@@ -47,7 +48,7 @@ public sealed class ManualTests : IDisposable
     }
 
     [FactWith("bash", "curl")]
-    public async Task A_saved_state_gives_a_configuration_and_a_cluster_with_its_tasks()
+    public async Task Saved_master_state_can_be_imported_as_a_configuration_and_with_its_tasks()
     {
         var lines = BlocksOf("docs/CONFIGURATION.md", count: 1)[0].Split('\n');
         await using var original = await StartAsync("mesosmock demo");
@@ -68,7 +69,7 @@ public sealed class ManualTests : IDisposable
     }
 
     [FactWith("bash", "curl")]
-    public async Task An_agent_answers_on_its_own_port()
+    public async Task An_agent_answers_on_its_own_port_as_the_manual_shows()
     {
         var blocks = BlocksOf("docs/CLIENTS.md", count: 1);
         await using var mock = await StartAsync(

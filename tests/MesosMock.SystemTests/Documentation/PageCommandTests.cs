@@ -17,7 +17,7 @@ public sealed class PageCommandTests
 
     [TheoryWith("bash", "curl", "python3")]
     [MemberData(nameof(PagesWithCommands))]
-    public async Task The_commands_of_a_page_do_what_it_says(string page)
+    public async Task The_commands_on_each_manual_page_work_as_documented(string page)
     {
         var blocks = Pages.Blocks.Where(block => block.Page == page && IsRunHere(block)).ToArray();
         using var folder = LikeCheckout();

@@ -7,17 +7,18 @@ public sealed class ReadmeScriptTests
         [.. Pages.Blocks.Where(block => block.OtherTest == nameof(ReadmeScriptTests))];
 
     [Fact]
-    public void Each_block_has_a_test() => Assert.Equal(2, Blocks.Length);
+    public void Each_code_block_of_the_readme_has_a_test() => Assert.Equal(2, Blocks.Length);
 
     [FactWith("sh", "python3")]
-    public Task The_first_failures_show_a_lost_task_and_a_forgotten_id() => Task.WhenAll(
-        RecipeRun.AssertFindsAsync(SampleBug.ReplacesNoTask, run => BreakAsync(run, "90s")),
-        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, run => BreakAsync(run, "2m")));
+    public Task Failures_injected_as_in_the_readme_expose_a_lost_task_and_a_forgotten_id() =>
+        Task.WhenAll(
+            RecipeRun.AssertFindsAsync(SampleBug.ReplacesNoTask, run => BreakAsync(run, "90s")),
+            RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, run => BreakAsync(run, "2m")));
 
     /// <summary>A process that the script leaves running would keep the output open, and this test
     /// would not return.</summary>
     [FactWith("sh", "python3")]
-    public Task The_script_fails_a_framework_that_forgets_its_id_and_leaves_no_process() =>
+    public Task The_readme_script_fails_a_framework_that_forgets_its_id_and_cleans_up() =>
         RecipeRun.AssertFindsAsync(
             SampleBug.ForgetsId,
             run => run.RunAsync("sh", "-c", run.Shorten(Blocks[0].Text, "2m", "15s")));

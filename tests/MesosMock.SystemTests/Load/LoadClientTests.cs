@@ -8,7 +8,7 @@ public sealed class LoadClientTests
     private const int TasksEnough = 20;
 
     [Fact]
-    public async Task Tasks_of_a_load_come_to_their_ends_without_an_error()
+    public async Task Tasks_of_a_load_run_end_without_an_error()
     {
         var tally = await RunAsync(
             new() { Frameworks = 2, TasksPerOffer = 2, InFlightMax = 4, Connections = 2 },
@@ -21,7 +21,7 @@ public sealed class LoadClientTests
     }
 
     [Fact]
-    public async Task A_reader_that_stalls_does_not_keep_events_from_the_others()
+    public async Task In_a_load_test_a_stalled_subscriber_does_not_block_events_for_the_others()
     {
         var tally = await RunAsync(
             new() { OperatorSubscribers = 2, HasStalledReader = true },
@@ -31,7 +31,7 @@ public sealed class LoadClientTests
     }
 
     [Fact]
-    public async Task Declined_offers_come_again()
+    public async Task In_a_load_test_declined_resources_are_offered_again()
     {
         var tally = await RunAsync(new() { Declines = true }, seen => seen.Offers > TasksEnough);
 
@@ -40,7 +40,7 @@ public sealed class LoadClientTests
     }
 
     [Fact]
-    public async Task Answers_that_are_not_good_are_errors()
+    public async Task The_load_client_counts_a_400_response_as_an_error()
     {
         await using var master = await StartAsync();
         using var caller = new Caller(new(IPAddress.Loopback, master.Port));

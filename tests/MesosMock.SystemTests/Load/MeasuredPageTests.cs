@@ -11,7 +11,7 @@ public sealed class MeasuredPageTests : IDisposable
     [Theory]
     [InlineData("\n")]
     [InlineData("\r\n")]
-    public void Only_the_table_after_its_comment_is_replaced(string lineEnd)
+    public void Updating_benchmark_results_replaces_only_the_table_after_its_marker(string lineEnd)
     {
         const string Page = "| own |\n\n<!-- measured: a -->\n\n| old |\n| 1 |\n\ntext\n| own |\n";
         File.WriteAllText(_file.Path, Page.ReplaceLineEndings(lineEnd));
@@ -24,7 +24,7 @@ public sealed class MeasuredPageTests : IDisposable
     }
 
     [Fact]
-    public void A_page_without_a_place_for_a_table_is_refused()
+    public void A_docs_page_without_the_marker_for_a_benchmark_table_is_refused()
     {
         var error = Assert.Throws<UsageException>(() => MeasuredPage.Read(_file.Path, ["a"]));
 
@@ -32,7 +32,8 @@ public sealed class MeasuredPageTests : IDisposable
     }
 
     [Fact]
-    public void The_manual_has_a_place_for_every_table() => Assert.Null(Record.Exception(
-        () => MeasuredPage.Read(
-            Path.Combine(Checkout.Root, "docs", "PERFORMANCE.md"), AllCommand.Tables)));
+    public void The_performance_page_has_a_marker_for_every_benchmark_table() =>
+        Assert.Null(Record.Exception(
+            () => MeasuredPage.Read(
+                Path.Combine(Checkout.Root, "docs", "PERFORMANCE.md"), AllCommand.Tables)));
 }

@@ -20,7 +20,7 @@ public sealed class YardstickTests : IDisposable
     public void Dispose() => _parts.Dispose();
 
     [Fact]
-    public async Task Its_events_of_an_offer_and_a_task_have_the_fields_of_the_mocks()
+    public async Task The_load_test_reference_server_sends_the_same_event_fields_as_the_mock()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
         var server = new IPEndPoint(IPAddress.Loopback, master.Port);

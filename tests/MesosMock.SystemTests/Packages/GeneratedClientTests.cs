@@ -46,7 +46,7 @@ public sealed class GeneratedClientTests
         """;
 
     [Fact]
-    public async Task The_generated_client_acts_waits_reads_and_is_refused()
+    public async Task A_client_generated_from_OpenAPI_can_act_wait_read_state_and_see_refusals()
     {
         await using var master = await BusyMaster.StartAsync();
         using var reader = new ReaderFolder();

@@ -33,7 +33,7 @@ public sealed class InstallTests : IDisposable
     /// <summary>One test, since the tool, the archive and the image's program share the build of
     /// one clone.</summary>
     [FactWith("git", "bash", "tar")]
-    public async Task Tool_archive_and_the_program_of_the_image_are_made_from_a_git_url()
+    public async Task The_dotnet_tool_the_archive_and_the_image_binary_build_from_a_git_URL()
     {
         var blocks = Pages.Blocks
             .Where(block => block is { Page: "docs/INSTALL.md", OtherTest: nameof(InstallTests) })

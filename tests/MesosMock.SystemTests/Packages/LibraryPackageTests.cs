@@ -21,7 +21,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 
     [Theory]
     [MemberData(nameof(Commits))]
-    public async Task The_package_has_all_that_is_public_in_a_released_one(string commit)
+    public async Task The_package_keeps_the_whole_public_API_of_a_released_one(string commit)
     {
         var folder = Releases.Single(release => NameOf(release) == commit);
 

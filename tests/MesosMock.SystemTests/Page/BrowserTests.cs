@@ -10,7 +10,7 @@ public sealed class BrowserTests
     [InlineData("breaking.mjs")]
     [InlineData("guarding.mjs")]
     [InlineData("naming.mjs")]
-    public Task The_page_works_in_a_browser(string script) =>
+    public Task The_web_page_of_the_mock_works_in_a_browser(string script) =>
         RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
 
     /// <summary>Runs a script with a variable of the environment, and asserts that it passes.

@@ -10,7 +10,7 @@ public sealed class RecipeSyntaxTests
         PassesAsync("actionlint", Recipe.GitHub, ".github/workflows/build.yml");
 
     [FactWith("docker-compose")]
-    public Task Compose_reads_its_file() =>
+    public Task Docker_Compose_accepts_the_sample_Compose_file() =>
         PassesAsync("docker-compose", "--file", Recipe.Compose, "config", "--quiet");
 
     [FactWith("dockerfile-utils")]
@@ -18,7 +18,7 @@ public sealed class RecipeSyntaxTests
         PassesAsync("dockerfile-utils", "lint", Recipe.Dockerfile);
 
     [Fact]
-    public void The_jobs_for_GitLab_have_the_shape_that_it_demands()
+    public void The_GitLab_jobs_have_the_structure_that_GitLab_requires()
     {
         var pipeline = Recipe.Read(Recipe.GitLab);
         var jobs = pipeline.AsObject().Select(job => job.Key).Where(key => key != "stages");
@@ -42,7 +42,7 @@ public sealed class RecipeSyntaxTests
 
     /// <summary>The program embeds pages, themes and the example of a configuration.</summary>
     [Fact]
-    public void Only_what_git_and_builds_leave_is_kept_from_the_image_s_build() => Assert.Subset(
+    public void The_dockerignore_file_excludes_only_git_data_and_build_output() => Assert.Subset(
         new HashSet<string> { "**/bin", "**/obj", "**/node_modules", ".git", "artifacts", "out" },
         Recipe.TextOf(".dockerignore").Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .ToHashSet());

@@ -18,7 +18,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
     /// <summary>Another loopback address stands in for the wildcard address.</summary>
     [FactWith("bash", "setsid")]
-    public async Task The_image_listens_where_its_variable_says_whatever_its_arguments_are()
+    public async Task The_Docker_image_listens_on_the_IP_of_its_environment_with_any_arguments()
     {
         var variable = Recipe.Instructions("ENV").Select(line => line.Split('='))
             .Single(pair => pair[1] == "0.0.0.0")[0];
@@ -33,7 +33,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_image_is_healthy_with_TLS_and_credentials()
+    public async Task The_Docker_image_passes_its_health_check_with_TLS_and_credentials()
     {
         var url = await StartImageAsync(["demo", "--production"]);
 
@@ -41,7 +41,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task The_services_of_Compose_run_three_tasks_and_the_mock_answers_to_its_name()
+    public async Task The_Compose_sample_runs_three_tasks_and_reaches_the_mock_by_service_name()
     {
         var services = Recipe.Read(Recipe.Compose).At("services");
         var command = CommandOf("framework");
@@ -69,7 +69,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_token_of_Testcontainers_opens_the_mock_under_any_name()
+    public async Task The_Testcontainers_token_gives_control_API_access_under_any_host_name()
     {
         var url = await StartImageAsync(MockContainer.Arguments, MockContainer.Variables);
         using var http = new HttpClient { BaseAddress = url };

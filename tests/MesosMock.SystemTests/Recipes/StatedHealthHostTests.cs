@@ -39,7 +39,8 @@ public sealed class StatedHealthHostTests
     [InlineData("scenario")]
     [InlineData("grade")]
     [InlineData("run")]
-    public Task A_probe_finds_an_old_copy_that_stays_after_its_agent_has_returned(string host) =>
+    public Task A_health_probe_detects_a_duplicate_task_left_after_its_agent_has_returned(
+        string host) =>
         RecipeRun.AssertFindsAsync(KeepsOldCopy, run =>
         {
             run.Save("probe.sh", Probe);

@@ -53,7 +53,7 @@ public sealed class RealTaskTests
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task A_scenario_breaks_real_tasks_only_with_the_flag()
+    public async Task A_scenario_can_pause_and_crash_real_tasks_only_with_the_run_tasks_flag()
     {
         using var scenario = new TemporaryFile($$"""
             [[step]]

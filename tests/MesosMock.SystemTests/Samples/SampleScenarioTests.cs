@@ -32,7 +32,7 @@ public sealed class SampleScenarioTests
 
     /// <summary>One test, since the runs mostly wait.</summary>
     [FactWith("python3", "sh")]
-    public async Task Each_file_passes_a_correct_framework_and_fails_a_broken_one()
+    public async Task Each_sample_scenario_passes_a_correct_framework_and_fails_a_broken_one()
     {
         var tests = new Dictionary<string, Func<string, Task>>
         {

@@ -44,7 +44,8 @@ public sealed class SampleTests
     [Sample("go")]
     [Sample("java")]
     [Sample("dotnet")]
-    public async Task A_sample_keeps_three_tasks_running_whatever_breaks(string program)
+    public async Task A_sample_framework_keeps_three_tasks_running_through_injected_failures(
+        string program)
     {
         using var configuration = new TemporaryFile(Hurry);
         await using var mock = await MockProcess.StartAsync(

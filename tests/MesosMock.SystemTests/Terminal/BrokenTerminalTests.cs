@@ -8,7 +8,7 @@ public sealed class BrokenTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task A_terminal_that_is_closed_ends_the_process(string option)
+    public async Task Closing_the_terminal_of_the_console_ends_the_mock_process(string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
         using var mock = Process.GetProcessById(screen.MockId);
@@ -21,7 +21,7 @@ public sealed class BrokenTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task A_terminal_that_stops_reading_does_not_keep_the_process(string option)
+    public async Task A_terminal_that_stops_reading_does_not_block_process_exit(string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
         using var mock = Process.GetProcessById(screen.MockId);
@@ -48,7 +48,8 @@ public sealed class BrokenTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task A_run_that_breaks_leaves_the_terminal_as_it_was_and_says_why(string option)
+    public async Task A_mock_that_fails_to_start_restores_the_terminal_and_prints_the_reason(
+        string option)
     {
         await using var screen = await TmuxScreen.OpenAsync();
 

@@ -19,7 +19,7 @@ public sealed class ConsoleSessionTests
         """;
 
     [FactWith("tmux", "node")]
-    public async Task A_framework_is_watched_and_broken_by_keys()
+    public async Task Console_keys_inspect_a_framework_and_inject_failures()
     {
         using var file = new TemporaryFile(LongLives);
         await using var screen = await TmuxScreen.OpenMockAsync($"-config={file.Path}");

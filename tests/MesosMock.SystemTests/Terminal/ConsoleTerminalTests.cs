@@ -8,7 +8,8 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task Keys_act_on_agents_and_q_leaves_the_terminal_as_it_was(string option)
+    public async Task Console_keys_act_on_agents_and_quitting_with_q_restores_the_terminal(
+        string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
 
@@ -29,7 +30,7 @@ public sealed class ConsoleTerminalTests
     [InlineData("HUP")]
     [InlineData("QUIT")]
     [InlineData("KILL")]
-    public async Task However_it_ends_the_terminal_is_as_it_was(string signal)
+    public async Task The_terminal_is_restored_whichever_signal_ends_the_console(string signal)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
 
@@ -48,7 +49,7 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("q")]
     [InlineData("C-c")]
-    public async Task Keys_that_end_it_leave_a_clean_prompt(string key)
+    public async Task The_quit_keys_leave_a_clean_prompt(string key)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
 
@@ -61,7 +62,7 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task Stopped_by_keys_it_leaves_the_terminal_and_comes_back(string option)
+    public async Task Ctrl_Z_releases_the_terminal_and_the_console_can_be_resumed(string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
 
@@ -74,7 +75,7 @@ public sealed class ConsoleTerminalTests
     }
 
     [FactWith("tmux")]
-    public async Task Without_a_shell_that_could_continue_it_keys_do_not_stop_it()
+    public async Task Ctrl_Z_does_not_suspend_the_console_without_a_parent_shell()
     {
         await using var screen = await TmuxScreen.OpenAsync();
         await screen.EnterAsync($"exec {MockProgram.Path} --port 0");
@@ -90,7 +91,7 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
-    public async Task Stopped_from_outside_it_takes_the_terminal_again(string option)
+    public async Task The_console_takes_the_terminal_back_when_resumed_after_SIGSTOP(string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
 
@@ -105,7 +106,7 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("TERM=dumb", "running headless: TERM is dumb")]
     [InlineData("TERM=", "running headless: TERM is not set")]
-    public async Task Without_a_good_terminal_it_runs_headless_and_says_so(
+    public async Task Without_a_usable_terminal_the_mock_runs_headless_and_says_so(
         string variable, string expected)
     {
         await using var screen = await TmuxScreen.OpenAsync();

@@ -21,7 +21,7 @@ public sealed class DebugTerminalTests
     private static string Mended => Recipe.TextOf(Crashes.Sample);
 
     [FactWith("tmux", "python3")]
-    public async Task A_red_scenario_is_stopped_mended_and_green_also_in_a_remote_console()
+    public async Task A_failed_scenario_halts_for_a_fix_and_then_passes_in_a_remote_console_too()
     {
         await using var screen = await OpenAsync(Crashes.BrokenSource);
         var command = Pages.Blocks.Single(block => block.OtherTest == nameof(DebugTerminalTests));
@@ -54,7 +54,7 @@ public sealed class DebugTerminalTests
     }
 
     [FactWith("tmux", "python3")]
-    public async Task A_check_of_grade_is_red_until_the_code_is_fixed()
+    public async Task A_grading_check_in_the_console_fails_until_the_framework_code_is_fixed()
     {
         await using var screen = await OpenAsync(Crashes.BrokenSource);
 
@@ -69,7 +69,7 @@ public sealed class DebugTerminalTests
     }
 
     [FactWith("tmux", "python3")]
-    public async Task The_cluster_stands_still_while_the_user_talks_to_pdb()
+    public async Task The_cluster_is_paused_while_the_user_is_in_pdb()
     {
         var source = Mended.ReplaceOnce(AtEnd, $"breakpoint(); {AtEnd}");
         await using var screen = await OpenAsync(source);
@@ -87,7 +87,7 @@ public sealed class DebugTerminalTests
     }
 
     [FactWith("tmux", "python3")]
-    public async Task A_replay_says_that_it_waits_for_work()
+    public async Task A_scheduler_replay_says_that_it_is_waiting_if_the_framework_runs_no_task()
     {
         await using var screen =
             await OpenAsync(Mended.ReplaceOnce("if not slot.task and now()", "if False and now()"));

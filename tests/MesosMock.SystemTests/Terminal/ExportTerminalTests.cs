@@ -4,7 +4,7 @@ namespace MesosMock.SystemTests.Terminal;
 public sealed class ExportTerminalTests
 {
     [FactWith("tmux")]
-    public async Task The_export_of_the_demo_names_the_demo_framework()
+    public async Task A_scenario_exported_from_the_demo_has_the_command_of_the_demo_framework()
     {
         await using var screen = await TmuxScreen.OpenAsync();
         await screen.EnterAsync($"cd {screen.Folder}");
@@ -20,7 +20,7 @@ public sealed class ExportTerminalTests
     }
 
     [FactWith("tmux")]
-    public async Task What_was_done_is_exported_once_and_passes_the_check()
+    public async Task Console_actions_are_exported_once_as_a_valid_scenario()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 24);
         await screen.EnterAsync($"cd {screen.Folder}");

@@ -4,7 +4,7 @@ namespace MesosMock.SystemTests.Terminal;
 public sealed class FirstStepsTests
 {
     [FactWith("tmux")]
-    public async Task An_empty_console_leads_to_a_broken_framework()
+    public async Task Hints_in_an_empty_console_guide_the_user_to_start_and_break_a_framework()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
         await screen.StartMockAsync("--speed 5");

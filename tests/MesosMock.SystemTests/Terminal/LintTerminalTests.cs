@@ -9,7 +9,7 @@ public sealed class LintTerminalTests
     private const string Json = "Content-Type: application/json";
 
     [FactWith("tmux")]
-    public async Task A_call_without_its_stream_id_is_shown_with_remedy_and_evidence()
+    public async Task The_Lint_pane_shows_a_call_without_its_stream_id_with_remedy_and_evidence()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
         await screen.StartMockAsync();

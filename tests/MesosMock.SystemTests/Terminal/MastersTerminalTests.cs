@@ -4,7 +4,7 @@ namespace MesosMock.SystemTests.Terminal;
 public sealed class MastersTerminalTests
 {
     [FactWith("tmux")]
-    public async Task The_board_tells_who_leads_before_and_after_a_failover_by_key()
+    public async Task The_console_board_shows_the_leader_before_and_after_a_keyboard_failover()
     {
         using var configuration = new TemporaryFile("speed = 10\n[master]\ncount = 3");
         await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 24);

@@ -17,7 +17,7 @@ public sealed class ReplayTerminalTests
     private readonly List<(string Screen, string Caption)> _scenes = [];
 
     [FactWith("tmux", "python3")]
-    public async Task A_crash_is_red_until_the_code_is_fixed_and_its_export_agrees()
+    public async Task A_crash_is_red_until_the_framework_is_fixed_and_its_scenario_export_agrees()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 32);
         var framework = await StartAsync(screen, CrashesAtDrop.BrokenSource);
@@ -45,7 +45,7 @@ public sealed class ReplayTerminalTests
     }
 
     [FactWith("tmux", "python3")]
-    public async Task A_check_that_kills_the_process_fails_until_the_code_is_fixed()
+    public async Task The_scheduler_restart_grading_check_fails_until_the_framework_is_fixed()
     {
         var bug = new SampleBug("if STATE_FILE and os", "if False and os", "restart, fail");
         await using var screen = await TmuxScreen.OpenAsync();

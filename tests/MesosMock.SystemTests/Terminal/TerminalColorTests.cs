@@ -15,7 +15,7 @@ public sealed class TerminalColorTests
     [InlineData("TERM=xterm", "--color 256", "256")]
     [InlineData("TERM=xterm-256color", "--color 16", "16")]
     [InlineData("TERM=xterm-256color", "--color mono", "")]
-    public async Task Colours_are_those_of_the_terminal(
+    public async Task The_console_uses_the_colour_depth_of_the_terminal(
         string variables, string options, string expected)
     {
         var sent = await RecordAsync($"-u COLORTERM {variables}", options);
@@ -33,7 +33,8 @@ public sealed class TerminalColorTests
     [InlineData("LC_ALL=C", "")]
     [InlineData("LC_ALL= LANG=de_DE.ISO-8859-1", "")]
     [InlineData("LC_ALL=C.UTF-8", "--ascii")]
-    public async Task Letters_are_those_of_the_terminal(string variables, string options)
+    public async Task The_console_sends_only_ASCII_to_an_ASCII_terminal(
+        string variables, string options)
     {
         var sent = await RecordAsync(variables, options);
 

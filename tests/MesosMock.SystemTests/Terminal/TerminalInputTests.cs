@@ -11,7 +11,7 @@ public sealed class TerminalInputTests
     [InlineData("screen", "\e[Z", "\e[24~", "\e[6~", "\u007f", "\e[4~")]
     [InlineData("linux", "\e[Z", "\e[24~", "\e[6~", "\u007f", "\e[4~")]
     [InlineData("rxvt", "\e[Z", "\e[24~", "\e[6~", "\b", "\e[8~")]
-    public async Task Keys_arrive_as_every_terminal_sends_them(
+    public async Task Key_sequences_of_every_terminal_are_recognised(
         string term, string backTab, string f12, string pageDown, string backspace, string end)
     {
         await using var screen = await TmuxScreen.OpenMockAsync("", $"TERM={term}");
@@ -36,7 +36,7 @@ public sealed class TerminalInputTests
     [InlineData("grün")]
     [InlineData("日本語")]
     [InlineData("😀")]
-    public async Task Letters_of_all_kinds_are_typed_into_fields(string letters)
+    public async Task Console_text_fields_accept_letters_of_all_kinds(string letters)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
 
@@ -51,7 +51,7 @@ public sealed class TerminalInputTests
     [InlineData("3")] // a list
     [InlineData("3/")] // a filter
     [InlineData("3:")] // the palette
-    public async Task A_huge_paste_is_no_keys(string keys)
+    public async Task A_huge_paste_is_not_treated_as_key_presses(string keys)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
         await screen.TypeAsync(keys);
@@ -73,7 +73,7 @@ public sealed class TerminalInputTests
     [InlineData("\e]52;c;cXF5\a\eP1$rq\e\\")]
     [InlineData("\e[<0;1")]
     [InlineData("\e[<35;500;500M\e[<0;500;500M\e[<0;500;500m\e[M !!")]
-    public async Task Noise_is_no_keys(string noise)
+    public async Task Garbage_input_is_not_treated_as_key_presses(string noise)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
 
@@ -89,7 +89,7 @@ public sealed class TerminalInputTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--ascii")]
-    public async Task Many_new_sizes_disturb_nothing(string option)
+    public async Task The_console_survives_many_resizes(string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
         for (var i = 0; i < 200; i++)
@@ -110,7 +110,8 @@ public sealed class TerminalInputTests
     [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--ascii")]
-    public async Task Names_cannot_disturb_the_screen(string option)
+    public async Task Control_characters_in_a_framework_name_cannot_corrupt_the_console_screen(
+        string option)
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
         using var framework = await Subscriber.SubscribeAsync(

@@ -16,7 +16,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     private readonly Lines _log = new();
 
     [FactWithZooKeeper]
-    public async Task A_stand_in_for_an_agent_finds_its_master()
+    public async Task A_stand_in_agent_finds_its_master_through_ZooKeeper()
     {
         var url = $"zk://127.0.0.1:{server.Port}{_path}";
         await using var agent = new Samples.BackgroundProgram(
@@ -31,7 +31,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
     [FactWithZooKeeper]
     [Trait("Fact", "P-056")]
-    public async Task A_master_has_an_ephemeral_node_with_its_JSON_beside_log_replicas()
+    public async Task A_master_has_an_ephemeral_ZooKeeper_node_with_its_JSON_beside_log_replicas()
     {
         await using var group = Open($"127.0.0.1:{server.Port}");
 
@@ -71,7 +71,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task A_mock_on_all_addresses_publishes_the_address_of_its_name()
+    public async Task A_mock_bound_to_all_addresses_puts_the_IP_of_its_host_name_in_ZooKeeper()
     {
         var options = new MasterServerOptions
         {
@@ -92,7 +92,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
     [FactWithZooKeeper]
     [Trait("Fact", "P-056")]
-    public async Task A_stock_watcher_finds_the_new_leader_after_a_failover()
+    public async Task A_stock_ZooKeeper_watcher_finds_the_new_leader_after_a_failover()
     {
         // A log line could come before the line that announces the port.
         using var file = new TemporaryFile("[master]\ncount = 3\n[log]\nlevel = 'error'");
@@ -116,7 +116,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task After_no_step_of_a_change_a_third_master_leads()
+    public async Task ZooKeeper_never_shows_a_third_master_as_leader_during_a_leader_change()
     {
         await using var relay = new Relay(server.Port);
         var leaders = new ConcurrentQueue<string>();
@@ -139,7 +139,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task Nodes_that_can_stay_keep_their_numbers_and_all_go_with_an_empty_list()
+    public async Task Remaining_masters_keep_their_znodes_and_an_empty_master_list_deletes_all()
     {
         await using var group = Open($"127.0.0.1:{server.Port}");
         Update(group, "a b c");
@@ -155,7 +155,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task With_a_password_others_may_only_read_and_the_log_hides_it()
+    public async Task A_ZooKeeper_password_makes_znodes_read_only_for_others_and_is_not_logged()
     {
         await using var group = Open($"mesos:s3@cret@127.0.0.1:{server.Port}");
         Update(group, "a");
@@ -172,7 +172,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task A_create_whose_answer_is_lost_leaves_one_node()
+    public async Task A_ZooKeeper_create_whose_response_is_lost_leaves_exactly_one_znode()
     {
         await using var relay = new Relay(server.Port);
         var lost = 0;
@@ -189,7 +189,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task An_absence_is_told_once_and_the_masters_return_after_the_session_expired()
+    public async Task A_ZooKeeper_outage_is_logged_once_and_masters_rejoin_after_session_expiry()
     {
         await using var relay = new Relay(server.Port);
         await using var group = Open($"127.0.0.1:{relay.Port}", sessionSeconds: 1.5);
@@ -212,7 +212,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task The_next_host_takes_over_the_session_with_its_nodes()
+    public async Task If_a_ZooKeeper_server_fails_the_session_and_znodes_carry_on_with_the_next()
     {
         await using var first = new Relay(server.Port);
         await using var group = Open($"127.0.0.1:{first.Port},127.0.0.1:{server.Port}");
@@ -229,7 +229,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task The_node_of_another_is_told_and_stays_and_a_deleted_one_returns()
+    public async Task A_foreign_znode_is_logged_and_kept_and_a_deleted_master_znode_is_recreated()
     {
         var foreign = await server.AskAsync("join", _path);
         await using var group = Open($"127.0.0.1:{server.Port}");
@@ -246,7 +246,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task A_peer_that_is_no_ZooKeeper_counts_as_away()
+    public async Task A_ZooKeeper_address_that_speaks_another_protocol_counts_as_unavailable()
     {
         byte[][] answers = ["HTTP/1.1 400 Bad Request"u8.ToArray(), [0, 0, 0, 1, 7]];
         foreach (var (index, answer) in answers.Index())
@@ -261,7 +261,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task The_end_does_not_wait_for_a_server_that_has_fallen_silent()
+    public async Task Shutdown_does_not_wait_for_an_unresponsive_ZooKeeper()
     {
         await using var relay = new Relay(server.Port);
         var group = Open($"127.0.0.1:{relay.Port}", sessionSeconds: 600);
@@ -276,7 +276,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task A_framework_that_knows_only_ZooKeeper_is_graded_on_mocks_side_by_side()
+    public async Task A_framework_that_finds_masters_via_ZooKeeper_is_graded_on_parallel_mocks()
     {
         using var folder = new TemporaryFolder("samples/python/framework.py");
         await File.WriteAllTextAsync(folder.PathOf("detect.py"), """

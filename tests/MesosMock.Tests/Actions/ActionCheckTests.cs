@@ -7,7 +7,7 @@ public sealed class ActionCheckTests
     private const int Tasks = 5_000;
 
     [Fact]
-    public void Lines_about_the_same_targets_look_for_them_once()
+    public void Validating_actions_with_the_same_targets_looks_them_up_once()
     {
         var cluster = new TestCluster(TestCluster.Options(resources: "cpus:5000;mem:5000"));
         var framework = cluster.Subscribe();

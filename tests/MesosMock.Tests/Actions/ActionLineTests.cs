@@ -27,7 +27,7 @@ public sealed class ActionLineTests
     [InlineData("fault add copies=3 update.duplicate", "fault add update.duplicate copies=3")]
     [InlineData(
         "frameworks error all --mode 1 It is over", "frameworks error all --mode 1 \"It is over\"")]
-    public void Line_reads_back_as_it_was_meant(string line, string expected)
+    public void An_action_line_survives_parsing_and_formatting(string line, string expected)
     {
         Assert.Null(ActionLineParser.Parse(line, out var parsed));
 
@@ -73,7 +73,8 @@ public sealed class ActionLineTests
     [InlineData("agents partition all --return-after nevr", "\"never\"?", "never")]
     [InlineData("agents add 0", "allowed: an integer from 1 to 10000", null)]
     [InlineData("agents add some", "n: \"some\" is not allowed", null)]
-    public void Wrong_line_is_told_what_is_wrong(string line, string expected, string? nearest)
+    public void An_invalid_action_line_is_refused_with_the_reason(
+        string line, string expected, string? nearest)
     {
         var refusal = ActionLineParser.Parse(line, out _);
 

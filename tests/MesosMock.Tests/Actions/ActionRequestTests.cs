@@ -17,6 +17,7 @@ public sealed class ActionRequestTests
     [InlineData(
         "tasks force x --message=\"5\"\" disk full\"",
         "tasks", "force", "x", "--message=5\" disk full")]
-    public void A_word_with_spaces_stays_one_word(string expected, params string[] words) =>
+    public void An_argument_with_spaces_stays_one_argument_in_an_action_line(
+        string expected, params string[] words) =>
         Assert.Equal(expected, ActionRequest.ToLine(words));
 }

@@ -9,7 +9,7 @@ public sealed class ControlDocumentTests
     private const string End = "<!-- end of actions -->";
 
     [Fact]
-    public void The_document_lists_every_action_as_the_catalogue_has_it()
+    public void The_control_API_manual_lists_every_action_of_the_action_catalogue()
     {
         var path = Path.Combine(Checkout.Root, "docs", "ACTIONS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
@@ -25,7 +25,7 @@ public sealed class ControlDocumentTests
     }
 
     [Fact]
-    public void No_two_actions_of_a_noun_share_a_key()
+    public void No_two_actions_of_one_command_group_share_a_keyboard_shortcut()
     {
         var keys = ActionCatalogue.Infos.Where(info => info.Key is not null)
             .Select(info => $"{info.Name.Split(' ')[0]} {info.Key}").ToArray();

@@ -17,7 +17,8 @@ public sealed class FaultDurationTests
     [InlineData("task.stuck-staging for=1h parameters.for=3s then=failed", "3s")]
     [InlineData("conn.silent for=1h every=5m", null)]
     [InlineData("task.stuck-staging for=1h every=5m then=failed", null)]
-    public void A_fault_lasts_as_long_as_it_was_told(string fault, string? expected)
+    public void The_duration_in_fault_add_becomes_a_parameter_of_the_fault(
+        string fault, string? expected)
     {
         _cluster.Act($"fault add {fault}");
 
@@ -30,7 +31,8 @@ public sealed class FaultDurationTests
     [InlineData("for = '10m'\nparameters.for = '3s'", "3s")]
     [InlineData("for = '10m'\nevery = '5m'", null)]
     [InlineData("for = 'off'\nmode = 'one'", null)]
-    public void A_table_means_the_same_as_a_line(string keys, string? expected)
+    public void A_fault_duration_means_the_same_in_a_config_file_as_in_a_fault_add_action(
+        string keys, string? expected)
     {
         var file = Encoding.UTF8.GetBytes($"[[fault]]\nfault = 'conn.silent'\n{keys}");
 
@@ -46,7 +48,7 @@ public sealed class FaultDurationTests
     [InlineData("tasks stick task(web-*) --for 3s then=failed", "write parameters.for=3s")]
     [InlineData("tasks stick all at=8s for=9s parameters.for=3s then=failed", "for=3s without")]
     [InlineData("fault add conn.silent at=1m for=30s", "before it fires")]
-    public void A_rule_that_would_heal_too_early_is_refused(string line, string expected)
+    public void A_fault_rule_that_would_heal_too_early_is_refused(string line, string expected)
     {
         var reply = _cluster.Apply(new Command.Act(line));
 

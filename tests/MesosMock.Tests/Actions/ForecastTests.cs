@@ -81,7 +81,7 @@ public sealed class ForecastTests
         "frameworks no-offers framework:web", "offers web nothing new; outstanding offers stay")]
     [InlineData("tasks kill task:web-1", "ends web-1 as TASK_KILLED")]
     [InlineData("tasks force task:web-* FAILED", "tells that 4 tasks are TASK_FAILED")]
-    public void A_line_is_put_into_words_before_it_is_done(string line, string expected) =>
+    public void A_forecast_describes_an_action_before_it_runs(string line, string expected) =>
         Assert.Equal(expected, Forecast(line));
 
     [Theory]
@@ -91,11 +91,11 @@ public sealed class ForecastTests
     [InlineData("agents kill all --mode 1")]
     [InlineData("agents reactivate agent:S0")]
     [InlineData("panic")]
-    public void Nothing_is_said_of_what_is_refused_or_left_to_chance(string line) =>
+    public void Refused_and_random_actions_have_no_forecast(string line) =>
         Assert.Null(Forecast(line));
 
     [Fact]
-    public void A_kill_is_foretold_for_tasks_under_a_rule_too()
+    public void The_forecast_of_a_kill_action_counts_tasks_governed_by_a_task_rule()
     {
         var cluster = new Stories.HandRun().Cluster;
 
@@ -103,7 +103,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void Nobody_knows_what_a_draw_will_decide()
+    public void An_agent_partition_forecast_does_not_predict_a_random_detection_delay()
     {
         _cluster.Simulator.AgentRatios = _cluster.Simulator.AgentRatios with
         {
@@ -118,7 +118,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void A_state_is_told_once_the_last_update_is_acknowledged()
+    public void The_forecast_of_forcing_a_task_state_names_a_pending_acknowledgement()
     {
         _web.Acknowledges = false;
         Launch(_web, 1, "late");
@@ -131,7 +131,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void What_is_foretold_of_an_agent_happens()
+    public void The_forecast_of_an_agent_partition_matches_its_effect()
     {
         var words = Forecast("agents partition agent:S0");
         _cluster.Act("agents partition agent:S0");
@@ -145,7 +145,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void A_console_that_cannot_foretell_says_nothing()
+    public void A_console_without_forecast_support_returns_no_forecasts()
     {
         IClusterConsole console = new OlderConsole();
         IReadOnlyList<string?> said = [];

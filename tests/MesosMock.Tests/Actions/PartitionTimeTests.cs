@@ -10,7 +10,7 @@ public sealed class PartitionTimeTests
     private int Back => _cluster.Simulator.AgentTable.All.Count(agent => agent.IsReachable);
 
     [Fact]
-    public void Each_agent_returns_after_a_time_of_its_own()
+    public void With_a_random_return_time_each_partitioned_agent_draws_its_own_delay()
     {
         var effect = _cluster.Act(Line);
 
@@ -24,6 +24,6 @@ public sealed class PartitionTimeTests
     }
 
     [Fact]
-    public void A_random_time_has_no_forecast() =>
+    public void An_agent_partition_with_a_random_return_time_has_no_forecast() =>
         Assert.Null(Assert.Single(_cluster.Cluster.Forecast([Line])));
 }

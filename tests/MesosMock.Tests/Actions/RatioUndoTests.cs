@@ -10,7 +10,7 @@ public sealed class RatioUndoTests
     [InlineData("ratio set failed=0.5 for 30s", 10)]
     [InlineData("ratio set failed=0.5 for 30s then=0", 10)]
     [InlineData("ratio set failed=0.5 for 30s then=0", 60)]
-    public void An_undo_gives_the_lasting_value_from_before(string line, double seconds)
+    public void Undo_restores_the_previous_permanent_ratio(string line, double seconds)
     {
         _cluster.Act("ratio set failed=0.2");
         _cluster.Act(line);
@@ -23,7 +23,7 @@ public sealed class RatioUndoTests
     }
 
     [Fact]
-    public void A_refusal_names_the_lasting_value_that_would_come_back()
+    public void A_ratio_is_refused_if_the_sum_would_exceed_1_once_temporary_values_end()
     {
         _cluster.Act("ratio set failed=0.8");
         _cluster.Act("ratio set failed=0.1 for 30s");
@@ -36,7 +36,7 @@ public sealed class RatioUndoTests
     [Theory]
     [InlineData("")]
     [InlineData(" then=0.2")]
-    public void What_went_back_to_the_value_from_before_is_over(string then)
+    public void Undo_is_refused_for_a_temporary_ratio_that_has_already_reverted(string then)
     {
         _cluster.Act("ratio set failed=0.2");
         _cluster.Act("ratio set failed=0.5 for 30s" + then);

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Actions;
 public sealed class TimeNextTests
 {
     [Fact]
-    public void It_does_not_jump_a_year_to_the_end_of_a_task_that_is_kept_running()
+    public void The_time_next_action_does_not_jump_a_year_to_the_end_of_a_long_task()
     {
         var world = new WorkWorld();
         world.Launch("a.1", "a");

@@ -6,7 +6,7 @@ public sealed class UndoTests
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 3));
 
     [Fact]
-    public void The_action_that_is_meant_is_undone_while_it_is_the_last()
+    public void A_conditional_undo_succeeds_while_its_action_is_the_latest()
     {
         var first = Do("agents deactivate agent:S0");
 
@@ -17,7 +17,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void Nothing_is_undone_when_somebody_else_acted_since()
+    public void A_conditional_undo_is_refused_after_a_later_action()
     {
         var first = Do("agents deactivate agent:S0");
         var second = Do("agents deactivate agent:S1");
@@ -34,7 +34,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void What_was_done_since_and_undone_does_not_count()
+    public void A_conditional_undo_ignores_later_actions_that_were_undone()
     {
         var first = Do("agents deactivate agent:S0");
         var second = Do("agents deactivate agent:S1");
@@ -45,7 +45,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void What_is_undone_already_is_not_undone_again()
+    public void An_action_cannot_be_undone_twice()
     {
         var first = Do("agents deactivate agent:S0");
         Do("undo");
@@ -57,7 +57,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void The_condition_needs_to_know_which_action_is_meant()
+    public void A_conditional_undo_needs_an_action_number()
     {
         Do("agents deactivate agent:S0");
 

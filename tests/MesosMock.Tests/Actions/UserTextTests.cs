@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Actions;
 public sealed class UserTextTests
 {
     [Fact]
-    public void Every_text_parameter_arrives_unchanged()
+    public void Every_text_parameter_of_an_action_survives_parsing_unchanged()
     {
         var cases = (
             from info in ActionCatalogue.Infos
@@ -32,7 +32,7 @@ public sealed class UserTextTests
     [InlineData("\"web\" is not 'db'")]
     [InlineData("all is lost")]
     [InlineData("you are marked")]
-    public void A_typed_text_needs_no_quotes(string text)
+    public void The_text_argument_of_an_action_typed_in_the_console_needs_no_quotes(string text)
     {
         var line = InConsole($"frameworks error marked {text}");
 
@@ -40,7 +40,7 @@ public sealed class UserTextTests
     }
 
     [Fact]
-    public void The_value_of_a_text_option_is_not_replaced_by_a_selector()
+    public void The_console_does_not_expand_the_word_marked_in_the_value_of_a_text_option()
     {
         var line = InConsole("tasks force --message marked marked FAILED");
 
@@ -48,7 +48,7 @@ public sealed class UserTextTests
     }
 
     [Fact]
-    public void An_option_does_not_become_a_part_of_the_text()
+    public void An_option_after_the_text_argument_of_an_action_is_not_taken_as_text()
     {
         const string Line = "frameworks error all boom --mode one";
 

@@ -7,7 +7,7 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("")]
     [InlineData("run")]
-    public async Task Without_options_it_runs_on_defaults(string line)
+    public async Task Without_options_the_mock_runs_with_the_defaults(string line)
     {
         var answer = await InvokeAsync(line);
 
@@ -24,7 +24,7 @@ public sealed class CommandLineTests
     [InlineData("-c FILE")]
     [InlineData("run -c FILE")]
     [InlineData("-c FILE run")]
-    public async Task The_file_is_named_in_any_spelling(string line)
+    public async Task Every_spelling_of_the_config_flag_is_accepted(string line)
     {
         using var file = new TemporaryFile("port = 1234");
 
@@ -38,7 +38,7 @@ public sealed class CommandLineTests
     [InlineData("-logLevel debug")]
     [InlineData("--logLevel debug")]
     [InlineData("--log-level=debug")]
-    public async Task The_log_level_is_named_in_any_spelling(string line)
+    public async Task Every_spelling_of_the_log_level_flag_is_accepted(string line)
     {
         var answer = await InvokeAsync(line);
 
@@ -46,7 +46,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Every_option_reaches_the_settings()
+    public async Task Every_command_line_option_is_applied_to_the_settings()
     {
         var answer = await InvokeAsync(
             "--headless --seed 42 --ip 127.0.0.2 --port 0 --speed 2.5 --record r.log "
@@ -100,7 +100,7 @@ public sealed class CommandLineTests
     [InlineData("-c x config init", "\"-c\" is not an option of \"config init\"", " config init")]
     [InlineData("config explain a -c b", "the file is given more than once", " config explain")]
     [InlineData("config explain a b", "unexpected argument \"b\"", " config explain")]
-    public async Task A_wrong_command_line_is_one_line_that_points_to_the_help_of_its_command(
+    public async Task A_usage_error_is_one_line_that_points_to_the_help_of_its_command(
         string line, string expected, string command = "")
     {
         var hint = expected.EndsWith('?') ? " See" : "; see";
@@ -114,7 +114,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Wrong_values_of_flags_are_reported_at_once()
+    public async Task All_invalid_flag_values_are_reported_together()
     {
         var answer = await InvokeAsync("--port x --ip 1.2.3 --color rde --log-level inof");
 
@@ -130,7 +130,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task A_wrong_file_is_reported_and_nothing_runs()
+    public async Task An_invalid_config_file_is_reported_and_the_mock_does_not_start()
     {
         using var file = new TemporaryFile("a\nb = 1");
 
@@ -167,7 +167,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Every_command_has_examples_and_names_a_page()
+    public async Task The_help_of_every_command_has_examples_and_names_a_manual_page()
     {
         var commands = await CommandsBelowAsync("");
 
@@ -185,7 +185,8 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("demo", true)]
     [InlineData("run", false)]
-    public async Task A_demo_is_a_run_with_a_framework(string line, bool isDemo)
+    public async Task The_demo_command_starts_the_mock_with_the_demo_framework(
+        string line, bool isDemo)
     {
         var answer = await InvokeAsync(line);
 
@@ -202,7 +203,7 @@ public sealed class CommandLineTests
     [InlineData("ctl fault add kill.lost --help", "drop_first=")]
     [InlineData("ctl --help", "--port")]
     [InlineData("ctl --port 5051 --help", "Examples:")]
-    public async Task The_help_of_an_action_asks_nobody(string line, string expected)
+    public async Task Action_help_needs_no_running_mock(string line, string expected)
     {
         var answer = await InvokeAsync(line);
 
@@ -211,7 +212,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task The_help_of_an_action_that_is_not_there_names_the_nearest()
+    public async Task Help_for_an_unknown_action_suggests_the_nearest_name()
     {
         var answer = await InvokeAsync("ctl agents kil --help");
 
@@ -227,7 +228,7 @@ public sealed class CommandLineTests
     [InlineData("ctl --port x panic", "--port: \"x\" is not a port; use 1 to 65535")]
     [InlineData("ctl statee", "\"statee\" is unknown; did you mean \"state\"?")]
     [InlineData("ctl wait true --after x", "--after needs the number of an entry, not \"x\"")]
-    public async Task What_is_wrong_with_a_line_for_a_running_mock_is_said_at_once(
+    public async Task An_invalid_ctl_command_line_is_reported_before_a_mock_is_contacted(
         string line, string problem)
     {
         var answer = await InvokeAsync(line);
@@ -245,7 +246,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task A_fault_of_ours_has_its_own_exit_code()
+    public async Task An_internal_error_has_its_own_exit_code()
     {
         await using var error = new StringWriter { NewLine = "\n" };
         var context = new CommandContext(
@@ -285,7 +286,7 @@ public sealed class CommandLineTests
     [InlineData("fault add update.lost --target agent(S0)", "update.lost")]
     [InlineData("agents kill agent:S0", "agents kill")]
     [InlineData("agents", "agents drain")]
-    public async Task Help_for_a_line_does_not_mind_what_stands_behind_the_name(
+    public async Task Action_help_ignores_the_arguments_after_the_action_name(
         string line, string expected)
     {
         var words = await CommandLineHarness.InvokeAsync(["ctl", .. line.Split(' '), "--help"]);
@@ -312,7 +313,7 @@ public sealed class CommandLineTests
     [InlineData("ctl", "--port")]
     [InlineData("console", "--url")]
     [InlineData("console", "--port")]
-    public async Task An_empty_value_is_a_mistake_of_the_command_line(params string[] words)
+    public async Task An_empty_command_line_argument_is_a_usage_error(params string[] words)
     {
         var answer = await CommandLineHarness.InvokeAsync([.. words, ""]);
 
@@ -322,7 +323,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task A_console_takes_its_address_with_and_without_the_option()
+    public async Task The_console_command_takes_its_URL_as_an_argument_or_with_the_url_option()
     {
         var plain = await InvokeAsync("console x://y");
         var named = await InvokeAsync("console --url x://y");
@@ -332,7 +333,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task A_pattern_that_no_shell_has_expanded_names_its_files()
+    public async Task A_file_pattern_is_expanded_if_the_shell_has_not_done_so()
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("a.toml"), "step = [{ do = 'agents add' }]");

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.CommandLine;
 public sealed class ConfigCommandTests
 {
     [Fact]
-    public async Task Init_writes_the_example_and_does_not_overwrite_it()
+    public async Task Config_init_writes_the_example_file_but_never_overwrites_an_existing_one()
     {
         using var file = new TemporaryFile(content: null);
 
@@ -20,7 +20,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Init_writes_to_standard_output()
+    public async Task Config_init_writes_to_standard_output_if_the_file_name_is_a_dash()
     {
         var answer = await CommandLineHarness.InvokeAsync(["config", "init", "-"]);
 
@@ -30,7 +30,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Validate_says_ok()
+    public async Task Config_validate_prints_ok_for_a_valid_file()
     {
         using var file = new TemporaryFile("port = 1");
 
@@ -41,7 +41,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Validate_lists_all_problems()
+    public async Task Config_validate_lists_all_problems_of_a_file()
     {
         using var file = new TemporaryFile("port = -1\n\"a\\nb\" = 1\n");
 
@@ -55,7 +55,7 @@ public sealed class ConfigCommandTests
     [InlineData("config explain -c FILE --port 2")]
     [InlineData("config explain FILE --port 2")]
     [InlineData("config explain --port 2 FILE")]
-    public async Task Explain_says_where_each_value_comes_from(string line)
+    public async Task Config_explain_says_where_each_value_comes_from(string line)
     {
         using var file = new TemporaryFile("# x\nport = 1\nip = \"127.0.0.2\"");
 
@@ -72,7 +72,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Explain_does_not_call_a_value_of_like_mesos_a_default()
+    public async Task Config_explain_marks_values_set_by_like_mesos_as_implied_and_not_default()
     {
         var plain = await CommandLineHarness.InvokeAsync(["config", "explain"]);
         var likeMesos = await CommandLineHarness.InvokeAsync(["config", "explain", "--like-mesos"]);
@@ -82,7 +82,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Decode_writes_typed_json()
+    public async Task Config_decode_converts_TOML_to_JSON_with_type_tags()
     {
         var answer = await CommandLineHarness.InvokeAsync(["config", "decode"], "a = 1");
 
@@ -116,7 +116,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task Decode_refuses_what_is_not_toml()
+    public async Task Config_decode_refuses_invalid_TOML()
     {
         var answer = await CommandLineHarness.InvokeAsync(["config", "decode"], "a = 1\nb = 01");
 

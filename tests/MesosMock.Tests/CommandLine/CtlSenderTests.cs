@@ -23,7 +23,7 @@ public sealed class CtlSenderTests : IDisposable
     [InlineData("", 29.5, 0)]
     [InlineData(" --timeout 2", 1.5, 0)]
     [InlineData(" --timeout 1m --after 7", 59.5, 7)]
-    public async Task A_mock_that_starts_late_gets_the_rest_of_the_timeout(
+    public async Task A_ctl_wait_passes_the_rest_of_its_timeout_to_a_mock_that_starts_late(
         string options, double secondsLeft, int after)
     {
         _mock.Refusals = 5;
@@ -37,7 +37,7 @@ public sealed class CtlSenderTests : IDisposable
     [Theory]
     [InlineData("wait steady", null)]
     [InlineData("wait steady --timeout 2", 1.5)]
-    public async Task A_mock_that_starts_late_keeps_its_own_timeout_for_steady(
+    public async Task By_default_ctl_wait_steady_leaves_the_timeout_to_a_mock_that_starts_late(
         string line, double? seconds)
     {
         _mock.Refusals = 5;
@@ -48,7 +48,7 @@ public sealed class CtlSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_mock_that_never_starts_is_unreachable_after_the_timeout()
+    public async Task A_ctl_wait_gives_up_after_its_timeout_if_the_mock_never_starts()
     {
         _mock.Refusals = 11;
 
@@ -59,7 +59,7 @@ public sealed class CtlSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task An_action_does_not_wait_for_the_mock()
+    public async Task A_ctl_action_fails_at_once_if_the_mock_is_not_listening_yet()
     {
         _mock.Refusals = 1;
 
@@ -67,7 +67,7 @@ public sealed class CtlSenderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_mock_that_has_ended_is_not_waited_for()
+    public async Task A_ctl_wait_does_not_retry_if_a_mock_that_answered_before_has_stopped()
     {
         await SendAsync(Wait);
         _mock.Refusals = 1;

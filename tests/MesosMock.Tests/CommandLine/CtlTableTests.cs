@@ -8,7 +8,8 @@ public sealed class CtlTableTests
     [Theory]
     [InlineData($"{Next}-0001", "0001")]
     [InlineData($"{Next}-0000", $"{Next}-0000")]
-    public void Ids_are_shortened_only_if_they_still_differ(string id, string expected)
+    public void Tables_of_ctl_shorten_ids_only_if_the_short_ids_are_still_distinct(
+        string id, string expected)
     {
         using var output = new StringWriter { NewLine = "\n" };
         var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.CommandLine;
 public sealed class DoctorCommandTests
 {
     [Fact]
-    public async Task Where_nothing_is_in_the_way_every_line_is_good_or_a_warning()
+    public async Task Without_problems_doctor_prints_only_ok_and_warn_lines()
     {
         var answer = await InvokeAsync("--port", "0");
 
@@ -19,7 +19,7 @@ public sealed class DoctorCommandTests
     }
 
     [Fact]
-    public async Task A_port_that_is_taken_is_a_problem_with_its_way_out()
+    public async Task Doctor_reports_a_port_in_use_with_the_remedy()
     {
         using var taken = new TcpListener(IPAddress.Loopback, 0);
         taken.Start();
@@ -33,7 +33,7 @@ public sealed class DoctorCommandTests
     }
 
     [Fact]
-    public async Task A_wrong_file_is_a_matter_of_configuration()
+    public async Task Doctor_reports_an_invalid_file_as_a_config_problem()
     {
         using var file = new TemporaryFile("prot = 1");
 
@@ -45,7 +45,7 @@ public sealed class DoctorCommandTests
     }
 
     [Fact]
-    public void Without_a_terminal_the_console_is_not_to_be_had()
+    public void Doctor_warns_if_there_is_no_terminal()
     {
         var finding = Assert.Single(new TerminalChecks(_ => null).Examine());
 
@@ -53,7 +53,7 @@ public sealed class DoctorCommandTests
     }
 
     [Fact]
-    public async Task A_port_that_is_no_port_is_not_looked_at()
+    public async Task Doctor_does_not_probe_an_invalid_port()
     {
         var answer = await InvokeAsync("--port", "");
 

@@ -37,7 +37,8 @@ public sealed class HelpCommandTests
     [InlineData("docs/READERS.md", "clients")]
     [InlineData("web-page", "console")]
     [InlineData("web page", "console")]
-    public async Task An_old_topic_shows_the_page_that_replaced_it(string old, string current)
+    public async Task An_obsolete_help_topic_shows_the_manual_page_that_replaced_it(
+        string old, string current)
     {
         var answer = await InvokeAsync($"help {old}");
 
@@ -46,7 +47,7 @@ public sealed class HelpCommandTests
     }
 
     [Fact]
-    public void Every_released_topic_still_has_a_page()
+    public void Every_help_topic_of_an_earlier_release_still_has_a_manual_page()
     {
         const string Released = "architecture changelog command-line concepts configuration "
             + "console containers control faults fidelity grade install limits lint performance "
@@ -63,7 +64,8 @@ public sealed class HelpCommandTests
     [InlineData("help agents partition", "--return-after")]
     [InlineData("help update.duplicate", "copies=")]
     [InlineData("help task_rule", "configuration")]
-    public async Task A_topic_is_a_page_a_command_an_action_or_a_fault(string line, string expected)
+    public async Task A_help_topic_can_be_a_manual_page_a_command_an_action_or_a_fault(
+        string line, string expected)
     {
         var answer = await InvokeAsync(line);
 
@@ -75,7 +77,8 @@ public sealed class HelpCommandTests
     [InlineData("help fualts", "did you mean \"faults\"?")]
     [InlineData("completion bsh", "did you mean \"bash\"?")]
     [InlineData("completion", "needs SHELL")]
-    public async Task A_mistake_is_one_line_with_the_nearest_name(string line, string expected)
+    public async Task A_misspelt_help_topic_or_shell_name_gets_a_one_line_error_with_a_hint(
+        string line, string expected)
     {
         var answer = await InvokeAsync(line);
 
@@ -84,7 +87,7 @@ public sealed class HelpCommandTests
     }
 
     [Fact]
-    public void A_page_is_laid_out_for_a_terminal()
+    public void A_Markdown_manual_page_is_rendered_as_plain_text_for_a_terminal()
     {
         var text = PageWriter.Write(
             $"""
@@ -138,7 +141,8 @@ public sealed class HelpCommandTests
     [InlineData("mesosmock ctl fault add update.duplicate c", "copies=")]
     [InlineData("mesosmock ctl tasks force all FA", "FAILED")]
     [InlineData("mesosmock ctl wait x --t", "--timeout --token")]
-    public async Task Words_are_completed(string line, string expected)
+    public async Task Shell_completion_suggests_words_for_a_partial_command_line(
+        string line, string expected)
     {
         var answer = await CommandLineHarness.InvokeAsync(["completion", "bash", "--line", line]);
 

@@ -22,7 +22,8 @@ public sealed class IgnoredInputTests
     [InlineData("fault add update.duplicate --mode one --max 1", false)]
     [InlineData("fault add update.duplicate --mode 2", false)]
     [InlineData("fault add conn.silent --mode one", false)]
-    public void A_mode_without_effect_is_told(string line, bool isTold)
+    public void An_action_reports_a_mode_option_that_does_not_limit_its_targets(
+        string line, bool isTold)
     {
         var effect = new TestCluster().Act(line);
 
@@ -30,7 +31,7 @@ public sealed class IgnoredInputTests
     }
 
     [Fact]
-    public async Task Read_only_needs_a_console()
+    public async Task The_read_only_flag_needs_a_console()
     {
         var answer = await CommandLineHarness.InvokeAsync(["--headless", "--read-only"]);
 
@@ -57,7 +58,8 @@ public sealed class IgnoredInputTests
           "attributes": {"rack": "r 1\u001b[2J"}}]}
         """,
         "1·[2J")]
-    public async Task An_entry_without_effect_is_told(string verb, string text, string expected)
+    public async Task Config_commands_report_entries_of_their_input_file_that_have_no_effect(
+        string verb, string text, string expected)
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("file"), text);

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.CommandLine;
 public sealed class OptionTests
 {
     [Fact]
-    public async Task Help_shows_the_commands_first_and_hides_older_spellings()
+    public async Task Help_shows_the_commands_first_and_hides_older_spellings_of_flags()
     {
         var help = (await CommandLineHarness.InvokeAsync(["--help"])).Output;
 
@@ -18,7 +18,8 @@ public sealed class OptionTests
     [InlineData("explore")]
     [InlineData("console")]
     [InlineData("scenario run")]
-    public async Task Every_option_of_a_long_list_has_a_group(string command)
+    public async Task The_help_of_a_command_with_many_options_puts_each_option_in_a_group(
+        string command)
     {
         var answer = await CommandLineHarness.InvokeAsync([.. command.Split(' '), "--help"]);
 
@@ -27,7 +28,7 @@ public sealed class OptionTests
     }
 
     [Fact]
-    public void A_flag_has_the_same_letter_and_value_in_every_command()
+    public void A_flag_has_the_same_short_alias_and_value_type_in_every_command()
     {
         var options = OptionsBelow(CommandLineHarness.CreateRoot());
 
@@ -59,7 +60,7 @@ public sealed class OptionTests
     }
 
     [Fact]
-    public async Task The_pages_are_listed_in_reading_order()
+    public async Task The_help_command_lists_the_manual_pages_in_reading_order()
     {
         var answer = await CommandLineHarness.InvokeAsync(["help"]);
 
@@ -70,7 +71,7 @@ public sealed class OptionTests
     [InlineData("run --agents 7", 7)]
     [InlineData("demo --agents 2", 2)]
     [InlineData("demo", 5)]
-    public async Task The_number_of_agents_is_a_flag(string line, int count)
+    public async Task The_agents_flag_sets_the_number_of_agents(string line, int count)
     {
         var answer = await CommandLineHarness.InvokeAsync(line.Split(' '));
 
@@ -78,7 +79,7 @@ public sealed class OptionTests
     }
 
     [Fact]
-    public async Task The_number_of_agents_is_refused_with_groups_of_agents()
+    public async Task The_agents_flag_is_refused_if_the_config_file_defines_agent_groups()
     {
         using var file = new TemporaryFile("[[agents]]");
 
@@ -90,7 +91,7 @@ public sealed class OptionTests
     }
 
     [Fact]
-    public async Task The_demo_framework_names_all_mistakes_of_its_line()
+    public async Task The_demo_framework_reports_all_errors_in_its_command_line()
     {
         var answer = await CommandLineHarness.InvokeAsync(["demo-framework", "{url}", "--bug=x"]);
 

@@ -7,7 +7,7 @@ public sealed class RunSummaryTests
     private static readonly ClusterSummary Nothing = new(7, default, default, 0, 0, [], 0, 0);
 
     [Fact]
-    public void Nothing_that_happened_is_said_in_words()
+    public void The_exit_summary_of_an_unused_mock_has_zero_counts()
     {
         Assert.Equal(
             "ran 1.5 s: 0 frameworks; tasks: 0 launched; 0 faults fired; seed 7",
@@ -15,7 +15,7 @@ public sealed class RunSummaryTests
     }
 
     [Fact]
-    public void One_of_a_thing_is_not_many_and_states_have_their_names()
+    public void The_exit_summary_uses_the_singular_for_counts_of_one_and_Mesos_state_names()
     {
         var summary = Nothing with
         {

@@ -9,7 +9,7 @@ public sealed class ShutdownSignalsTests
     [Theory]
     [InlineData(0.1, false)]
     [InlineData(1, true)]
-    public void A_second_signal_ends_the_process_unless_it_comes_with_the_first(
+    public void A_second_shutdown_signal_ends_the_process_unless_it_comes_with_the_first(
         double seconds, bool endsProcess)
     {
         var time = new FakeTimeProvider();
@@ -25,7 +25,7 @@ public sealed class ShutdownSignalsTests
     }
 
     [Fact]
-    public void Work_that_ignores_the_signal_ends_after_twenty_seconds()
+    public void The_process_exits_twenty_seconds_after_SIGTERM_even_if_shutdown_hangs()
     {
         var time = new FakeTimeProvider();
         List<int> exits = [];

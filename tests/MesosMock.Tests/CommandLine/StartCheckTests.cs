@@ -15,7 +15,8 @@ public sealed class StartCheckTests : IDisposable
     [InlineData("tls = {enabled = true, authority_file = '{other}'}", "not written by a mock")]
     [InlineData("agents = [{count = 600000}, {count = 600000}]", "has 1200000 agents in all")]
     [InlineData("fault = [{faults}]", "has 1001 tables; allowed: up to 1000")]
-    public async Task Validate_and_doctor_refuse_what_cannot_start(string text, string problem)
+    public async Task Validate_and_doctor_refuse_a_configuration_that_cannot_start(
+        string text, string problem)
     {
         var file = Write(text, other: "base = 'Light'");
 
@@ -33,7 +34,8 @@ public sealed class StartCheckTests : IDisposable
     [InlineData("control.token = sesame\"")]
     [InlineData("[master]\nzk = zk://al:sesame@host:2181/mesos")]
     [InlineData("[master]\nacls = '{other}'")]
-    public async Task An_error_does_not_quote_what_may_be_secret(string text)
+    public async Task A_config_validation_error_does_not_quote_values_that_may_be_secret(
+        string text)
     {
         var answer = await CommandLineHarness.InvokeAsync(
             ["config", "validate", Write(text, other: "sesame")]);
@@ -43,7 +45,7 @@ public sealed class StartCheckTests : IDisposable
     }
 
     [Fact]
-    public async Task A_record_does_not_replace_another_file_of_the_run()
+    public async Task The_record_flag_must_not_name_the_same_file_as_the_config_flag()
     {
         var file = Write("", other: "");
 

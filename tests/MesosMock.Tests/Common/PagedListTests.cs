@@ -11,7 +11,7 @@ public sealed class PagedListTests
     [InlineData(3, 5)]
     [InlineData(4, 4)]
     [InlineData(5, 4)]
-    public void It_is_a_list_whatever_comes_changes_and_goes(int seed, int addsInTen)
+    public void A_paged_list_matches_a_plain_list_under_random_changes(int seed, int addsInTen)
     {
         var random = new Random(seed);
         var list = NewList();
@@ -42,7 +42,7 @@ public sealed class PagedListTests
     }
 
     [Fact]
-    public void Views_that_were_taken_never_change()
+    public void A_snapshot_of_a_paged_list_is_unaffected_by_later_changes()
     {
         var list = NewList();
         var things = Enumerable.Range(0, 200).Select(n => Add(list, $"{n}")).ToArray();
@@ -58,7 +58,7 @@ public sealed class PagedListTests
     }
 
     [Fact]
-    public void One_change_among_many_makes_one_page_anew()
+    public void Changing_one_item_of_a_paged_list_rebuilds_only_one_page()
     {
         var list = NewList();
         var things = Enumerable.Range(0, 100_000).Select(n => Add(list, $"{n}")).ToArray();
@@ -74,7 +74,7 @@ public sealed class PagedListTests
     }
 
     [Fact]
-    public void The_thing_at_hand_may_leave_and_new_ones_are_not_walked()
+    public void Iterating_a_paged_list_allows_removing_the_current_item_and_skips_new_ones()
     {
         var list = NewList();
         foreach (var number in Enumerable.Range(0, 300))
@@ -98,7 +98,7 @@ public sealed class PagedListTests
     [Theory]
     [InlineData(-1)]
     [InlineData(3)]
-    public void There_is_no_view_outside_the_list(int index)
+    public void A_snapshot_of_a_paged_list_throws_for_an_index_out_of_range(int index)
     {
         var list = NewList();
         foreach (var text in (string[])["a", "b", "c"])

@@ -15,7 +15,7 @@ public sealed class AclFileTests : IDisposable
     [Trait("Fact", "P-023")]
     [InlineData("acls.json", "utf-8")]
     [InlineData("file://acls.json", "utf-16")]
-    public void A_file_is_found_beside_the_configuration(string name, string encoding)
+    public void An_ACL_file_is_found_beside_the_configuration(string name, string encoding)
     {
         const string Text = "{\r\n  \"permissive\": true\r\n}\r\n\r\n";
         File.WriteAllText(
@@ -30,7 +30,7 @@ public sealed class AclFileTests : IDisposable
     }
 
     [Fact]
-    public void All_mistakes_of_a_file_are_told_with_their_lines()
+    public void All_errors_in_an_ACL_file_are_reported_with_their_lines()
     {
         var path = _folder.PathOf("acls.json");
         File.WriteAllText(path, $$$"""
@@ -72,7 +72,7 @@ public sealed class AclFileTests : IDisposable
     [InlineData(
         """{"get_endpoints":[{"principals":{},"paths":{"values":["/state"]}}]}""",
         "\"/state\" is not an authorizable path")]
-    public void What_stops_a_master_is_a_problem(string acls, string words)
+    public void ACLs_that_would_stop_a_real_master_are_an_error(string acls, string words)
     {
         var loaded = Load($"acls = '{acls}'");
         var error = Assert.Throws<ArgumentException>(() => new TestCluster(new() { Acls = acls }));
@@ -94,7 +94,8 @@ public sealed class AclFileTests : IDisposable
         "ignores its values")]
     [InlineData("""{"mark_agents_gone":[{"principals":{},"agents":{}}]}""", "never matches")]
     [InlineData("""{"permissive":false}""", "no agent may register")]
-    public void What_a_master_silently_takes_is_a_warning(string acls, string words)
+    public void Dubious_ACLs_that_a_real_master_accepts_silently_get_a_warning(
+        string acls, string words)
     {
         var loaded = Load($"acls = '{acls}'");
 
@@ -103,7 +104,7 @@ public sealed class AclFileTests : IDisposable
     }
 
     [Fact]
-    public void Brackets_may_be_left_out_and_a_boolean_may_be_quoted()
+    public void ACL_JSON_may_omit_array_brackets_and_may_quote_a_boolean()
     {
         const string Acls = """
             {"permissive": "false", "view_roles": null,
@@ -117,7 +118,7 @@ public sealed class AclFileTests : IDisposable
     }
 
     [Fact]
-    public void Every_action_has_the_key_that_it_is_named_after() => Assert.All(
+    public void Every_ACL_action_is_named_after_its_JSON_key() => Assert.All(
         Enum.GetValues<AclAction>(),
         action => Assert.Equal(
             $"{action}".ToLowerInvariant(),
@@ -126,7 +127,8 @@ public sealed class AclFileTests : IDisposable
     [Theory]
     [InlineData("acls = 'none.json'", "none.json")]
     [InlineData("roles = ['a', '-b']", "starts with a dash")]
-    public void A_missing_file_and_an_invalid_role_are_problems(string line, string words) =>
+    public void A_missing_ACL_file_and_an_invalid_role_are_configuration_errors(
+        string line, string words) =>
         Assert.Contains(words, Assert.Single(Load(line).Problems), StringComparison.Ordinal);
 
     private LoadedConfiguration Load(string keys) => ConfigurationLoader.Read(

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Configuration;
 public sealed class AddressSpaceTests
 {
     [Fact]
-    public void The_shared_runtime_needs_more_than_the_native_program()
+    public void The_shared_dotnet_runtime_needs_more_address_space_than_the_native_build()
     {
         string[] limits = ["Max address space  2147483648  2147483648  bytes"];
 
@@ -12,7 +12,7 @@ public sealed class AddressSpaceTests
     }
 
     [Fact]
-    public void Each_job_needs_address_space()
+    public void The_required_virtual_address_space_grows_with_the_number_of_parallel_jobs()
     {
         string[] limits = ["Max address space  2147483648  unlimited  bytes"];
 

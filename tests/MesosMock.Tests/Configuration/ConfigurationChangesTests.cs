@@ -14,7 +14,8 @@ public sealed class ConfigurationChangesTests
     [InlineData(
         "[emulation.resources]\nratio_lost = 0.5", "emulation.resources.ratio_lost: 0.0 -> 0.5")]
     [InlineData("[log]\nlevel = \"debug\"", "log.level: \"info\" -> \"debug\"")]
-    public void What_can_change_is_in_force(string file, string expected)
+    public void A_change_to_a_reloadable_setting_applies_without_a_restart(
+        string file, string expected)
     {
         var changes = Between("", file);
 
@@ -30,7 +31,8 @@ public sealed class ConfigurationChangesTests
     [InlineData(
         "[emulation.agent]\ndelay_agent_registration = \"5s\"",
         "emulation.agent.delay_agent_registration: \"0s\" -> \"5s\"")]
-    public void What_cannot_change_needs_a_restart(string file, string expected)
+    public void A_change_to_a_setting_that_cannot_be_reloaded_needs_a_restart(
+        string file, string expected)
     {
         var changes = Between("", file);
 
@@ -41,7 +43,8 @@ public sealed class ConfigurationChangesTests
     [Theory]
     [InlineData("[[fault]]\nfault = \"kill.lost\"", "fault[0].fault: (not set) -> ")]
     [InlineData("[[task_rule]]\nmatch = \"task(x)\"", "task_rule[0].match: (not set) -> ")]
-    public void Rules_come_and_go(string file, string expected)
+    public void A_config_reload_can_add_and_remove_rule_tables_without_a_restart(
+        string file, string expected)
     {
         Assert.Contains(
             Between("", file).Live,
@@ -52,7 +55,7 @@ public sealed class ConfigurationChangesTests
     }
 
     [Fact]
-    public void A_seed_that_is_drawn_anew_is_no_change()
+    public void A_config_reload_does_not_count_a_newly_drawn_random_seed_as_a_change()
     {
         var changes = Between("# a", "# b");
 
@@ -61,7 +64,7 @@ public sealed class ConfigurationChangesTests
     }
 
     [Fact]
-    public void What_is_as_at_the_start_again_needs_no_restart()
+    public void A_setting_changed_back_to_its_startup_value_needs_no_restart()
     {
         var changes = ConfigurationChanges.Between(
             RowsOf("speed = 5"), RowsOf("speed = 1"), RowsOf("speed = 1"));

@@ -32,7 +32,7 @@ public sealed class ConfigurationLoaderTests
         """;
 
     [Fact]
-    public void A_file_of_the_original_tool_works_unchanged()
+    public void A_configuration_file_of_the_original_tool_loads_unchanged()
     {
         var loaded = Read(OriginalToolsFile);
 
@@ -69,7 +69,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Without_a_file_the_defaults_hold()
+    public void Without_a_configuration_file_the_default_settings_apply()
     {
         var loaded = ConfigurationLoader.Load(null, []);
 
@@ -85,7 +85,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Every_kind_of_value_reaches_the_settings()
+    public void Config_file_values_of_every_type_are_applied_to_the_settings()
     {
         var settings = Assert.IsType<Settings>(Read(
             """
@@ -142,7 +142,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void A_resource_with_nearly_a_usual_name_is_taken_with_a_warning()
+    public void A_resource_name_that_looks_misspelt_is_accepted_with_a_warning()
     {
         var loaded = Read("[[agents]]\nresources = \"cpu:8;mem:100;licenses:3\"\n");
 
@@ -153,7 +153,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void Groups_of_agents_replace_the_single_group()
+    public void Agent_groups_in_a_config_file_override_agent_count_with_a_warning()
     {
         var loaded = Read(
             "[mesos]\nagent_count = 7\n[master]\nregion = \"eu\"\nzone = \"eu-1\"\n"
@@ -173,7 +173,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void A_flag_overrides_the_file_and_explain_says_so()
+    public void A_flag_overrides_the_config_file_and_config_explain_names_it_as_the_source()
     {
         var loaded = ConfigurationLoader.Read(
             "f.toml",
@@ -187,7 +187,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void A_wrong_value_in_the_file_is_reported_even_under_a_flag()
+    public void An_invalid_config_file_value_is_reported_even_if_a_flag_overrides_it()
     {
         var loaded = ConfigurationLoader.Read(
             "f.toml", "port = -1"u8.ToArray(), [new("port", "--port", "x", true)]);
@@ -201,7 +201,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void A_theme_that_is_not_there_is_refused_with_the_nearest()
+    public void An_unknown_theme_is_refused_with_the_nearest_name()
     {
         var loaded = Read("[console]\ntheme = \"drak\"\n");
 
@@ -211,7 +211,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void What_explain_writes_means_the_same_again()
+    public void The_output_of_explain_loads_as_the_same_configuration()
     {
         var loaded = Read(
             OriginalToolsFile + "\n[[agents]]\nzone = \"z\"\nregion = \"r\"\n[[agents]]\n"
@@ -227,7 +227,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void A_file_that_cannot_be_read_is_one_line()
+    public void An_unreadable_config_file_gives_a_one_line_error()
     {
         var directory = Path.GetTempPath();
 

@@ -133,7 +133,7 @@ public sealed class ConfigurationProblemTests
     [InlineData("[[task_rule]]\nmatch = \"task:*\"\nend = { FAILED = 0.9, LOST = 0.9 }",
         "3:30: task_rule[0].end: the sum of FAILED, LOST is 1.8; allowed: at most 1")]
     [InlineData("[keys]\nF2 = \" \"", "2:6: keys.F2: is empty; allowed: a command line")]
-    public void A_wrong_value_is_one_line(string text, string expected)
+    public void An_invalid_config_value_gives_a_one_line_error(string text, string expected)
     {
         var loaded = Read(text);
 
@@ -151,13 +151,14 @@ public sealed class ConfigurationProblemTests
         "2:1: journal.kepe: is unknown; allowed: file, keep; did you mean \"keep\"?")]
     [InlineData("[emulation.agnet]", "1:12: emulation.agnet: is unknown; allowed: "
         + "require_acknowledgement, task_state, agent, resources; did you mean \"agent\"?")]
-    public void An_unknown_key_is_answered_with_the_nearest_one(string text, string expected)
+    public void The_error_for_an_unknown_config_key_suggests_the_nearest_valid_key(
+        string text, string expected)
     {
         Assert.Equal(["f.toml:" + expected], Read(text).Problems);
     }
 
     [Fact]
-    public void All_problems_are_reported_at_once_in_the_order_of_the_file()
+    public void All_problems_of_a_config_file_are_reported_together_in_line_order()
     {
         var loaded = Read(
             "[console]\nfps = 0\n[mesos]\nagent_count = 0\nx = 1\n"
@@ -169,7 +170,7 @@ public sealed class ConfigurationProblemTests
     }
 
     [Fact]
-    public void Shares_that_add_up_to_one_but_for_rounding_are_good()
+    public void Task_outcome_ratios_that_sum_to_one_within_rounding_error_are_accepted()
     {
         var loaded = Read(
             "[emulation.task_state]\nratio_task_failed = 0.1\nratio_task_lost = 0.2\n"
@@ -179,7 +180,7 @@ public sealed class ConfigurationProblemTests
     }
 
     [Fact]
-    public void Everything_is_told_at_once_also_what_is_not_toml()
+    public void TOML_syntax_errors_are_reported_together_with_other_problems()
     {
         Assert.Equal(
             [
@@ -250,7 +251,8 @@ public sealed class ConfigurationProblemTests
         "1:8: x is not a value; text needs quotes: \"x\"")]
     [InlineData("port 1",
         "1:6: a line is KEY = VALUE, [TABLE] or # COMMENT")]
-    public void What_people_type_is_told_in_their_words(string text, string message) =>
+    public void Common_typos_in_a_config_file_get_a_specific_error_message(
+        string text, string message) =>
         Assert.Equal(
             $"f.toml:{message}", Assert.Single(Read(text).Problems).Replace("not TOML: ", ""));
 
@@ -263,14 +265,16 @@ public sealed class ConfigurationProblemTests
     [InlineData("[log]\nfile = \"C:\\temp\"",
         "contains a control character; write a path with \\ in single "
             + "quotes, as in 'C:\\logs'")]
-    public void A_value_of_the_wrong_form_is_told_what_it_is(string text, string message) =>
+    public void A_config_value_of_the_wrong_form_is_reported_with_the_allowed_values(
+        string text, string message) =>
         Assert.Contains($": {message}; allowed: ", Assert.Single(Read(text).Problems));
 
     [Theory]
     [InlineData("[task_state]", "did you mean [emulation.task_state]?")]
     [InlineData("log_level = \"info\"", "did you mean level in [log]?")]
     [InlineData("[emulation.task_state]\ntask_failed = 0.1", "did you mean \"ratio_task_failed\"?")]
-    public void An_unknown_name_is_looked_for_everywhere(string text, string suggestion) =>
+    public void Suggestions_for_an_unknown_config_key_come_from_all_TOML_tables(
+        string text, string suggestion) =>
         Assert.EndsWith($"; {suggestion}", Assert.Single(Read(text).Problems));
 
     [Theory]
@@ -284,21 +288,23 @@ public sealed class ConfigurationProblemTests
         "is invalid: task_failed: \"50\" is not allowed; allowed: a fraction from 0 to 1")]
     [InlineData("[[agents]]\nregion = \"eu\"\nzone = \"eu-1\"",
         "a real master without a domain ignores such agents; set [master] region and zone")]
-    public void What_has_hardly_the_effect_that_is_wanted_is_told(string text, string message) =>
+    public void A_setting_that_is_unlikely_to_work_as_intended_gets_a_warning(
+        string text, string message) =>
         Assert.EndsWith(message, Assert.Single(Read(text).Warnings));
 
     [Theory]
     [InlineData("--resources='cpus:4;mem:8192'")]
     [InlineData("MESOS_RESOURCES=cpus:4;mem:8192")]
     [InlineData("'cpus:4;mem:8192'")]
-    public void Flags_come_with_their_names_and_quotes(string flag) => Assert.Equal(
+    public void Agent_resources_in_a_config_file_may_include_the_flag_name_and_quotes(
+        string flag) => Assert.Equal(
         Read("[[agents]]\nresources = \"cpus:4;mem:8192\"").Settings!.Cluster.Agents,
         Read($"[[agents]]\nresources = \"{flag}\"").Settings!.Cluster.Agents);
 
     [Theory]
     [InlineData("k{0} = 1\n")]
     [InlineData("k{0} = a b\n")]
-    public void Of_very_many_problems_the_first_are_told(string line)
+    public void Only_the_first_hundred_problems_of_a_config_file_are_listed(string line)
     {
         var text = string.Concat(Enumerable.Range(0, 3_000).Select(i => string.Format(line, i)));
 
@@ -309,11 +315,11 @@ public sealed class ConfigurationProblemTests
     }
 
     [Fact]
-    public void Many_empty_lines_are_read_at_once() =>
+    public void A_config_file_with_100000_empty_lines_loads() =>
         Assert.Empty(Read(new string('\n', 100_000) + "port = 1").Problems);
 
     [Fact]
-    public void A_key_that_would_do_nothing_is_warned_of()
+    public void A_configured_keyboard_shortcut_that_would_do_nothing_gets_a_warning()
     {
         var loaded = Read("""
             [keys]
@@ -330,7 +336,7 @@ public sealed class ConfigurationProblemTests
     }
 
     [Fact]
-    public void A_file_means_the_same_in_whichever_encoding_it_was_saved()
+    public void A_config_file_means_the_same_in_whichever_encoding_it_was_saved()
     {
         const string Text = "hostname = \"a\"\r\n[log]\r\nlevel = \"debug\"\r\n";
         Encoding[] encodings =

@@ -13,7 +13,7 @@ public sealed class DurationDistributionTests
     [InlineData("lognormal(p50=2s,p99=30s)", 0.5, 2)]
     [InlineData("lognormal(p50=2s,p99=30s)", 0.99, 30)]
     [InlineData("lognormal(p50=2s,p99=2s)", 0.7, 2)]
-    public void A_draw_is_the_inverse_of_the_distribution(
+    public void A_duration_distribution_is_sampled_through_its_inverse_CDF(
         string text, double uniform, double seconds)
     {
         Assert.Equal(seconds, Parse(text).Sample(uniform).TotalSeconds, precision: 5);
@@ -23,7 +23,7 @@ public sealed class DurationDistributionTests
     [InlineData("uniform(0s,3650d)")]
     [InlineData("exp(mean=3650d)")]
     [InlineData("lognormal(p50=1ms,p99=3650d)")]
-    public void Draws_never_fall_and_stay_in_bounds(string text)
+    public void Sampled_durations_grow_with_the_uniform_input_and_stay_in_bounds(string text)
     {
         var distribution = Parse(text);
         var last = TimeSpan.Zero;
@@ -43,7 +43,7 @@ public sealed class DurationDistributionTests
     [InlineData(-0.1)]
     [InlineData(1.0)]
     [InlineData(double.NaN)]
-    public void A_draw_outside_of_zero_to_one_is_refused(double uniform)
+    public void Sampling_a_duration_throws_for_a_uniform_input_outside_zero_to_one(double uniform)
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => Parse("5s").Sample(uniform));
     }
@@ -53,7 +53,8 @@ public sealed class DurationDistributionTests
     [InlineData(0.975, 1.959963984540054)]
     [InlineData(0.99, 2.3263478740408408)]
     [InlineData(0.001, -3.090232306167813)]
-    public void The_normal_quantile_agrees_with_the_tables(double share, double expected)
+    public void The_normal_quantile_function_agrees_with_statistical_tables(
+        double share, double expected)
     {
         Assert.Equal(expected, NormalDistribution.Quantile(share), precision: 10);
     }

@@ -30,7 +30,8 @@ public sealed class DurationTextTests
     [InlineData("1h30", "\"1h30\" is not a duration")]
     [InlineData("-1s", "is negative")]
     [InlineData("4000d", "is longer than 3650d")]
-    public void A_duration_that_is_wrong_is_explained(string text, string expected)
+    public void An_invalid_duration_gets_an_error_that_says_what_is_wrong(
+        string text, string expected)
     {
         Assert.False(DurationText.TryParse(text, out TimeSpan _, out var error));
 
@@ -46,7 +47,8 @@ public sealed class DurationTextTests
     [InlineData("lognormal(p50 = 2s, p99=30s)", "lognormal(p50=2s,p99=30s)")]
     [InlineData("120s", "2m")]
     [InlineData("0ms", "0s")]
-    public void A_distribution_is_read_and_written(string text, string expected)
+    public void A_duration_distribution_survives_parsing_and_formatting(
+        string text, string expected)
     {
         Assert.True(DurationText.TryParse(text, out DurationDistribution? value, out _));
 
@@ -68,7 +70,8 @@ public sealed class DurationTextTests
     [InlineData("lognormal(p50=4s,p99=3s)", "the second bound is below the first")]
     [InlineData("normal(1s,2s)", "\"normal(1s,2s)\" is not a distribution")]
     [InlineData("exp(mean=-1s)", "is negative")]
-    public void A_distribution_that_is_wrong_is_explained(string text, string expected)
+    public void An_invalid_duration_distribution_gets_an_error_that_says_what_is_wrong(
+        string text, string expected)
     {
         Assert.False(DurationText.TryParse(text, out DurationDistribution? _, out var error));
 

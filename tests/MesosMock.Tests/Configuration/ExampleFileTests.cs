@@ -24,7 +24,7 @@ public sealed partial class ExampleFileTests
     private static string Example => Encoding.UTF8.GetString(ConfigCommands.ReadExample());
 
     [Fact]
-    public void As_it_stands_it_is_like_Mesos_and_sets_the_original_tools_keys()
+    public void The_example_config_sets_like_mesos_and_the_settings_of_the_original_tool()
     {
         var loaded = Read(Example);
 
@@ -46,7 +46,7 @@ public sealed partial class ExampleFileTests
     }
 
     [Fact]
-    public void With_all_comments_taken_away_it_sets_every_key_to_its_default()
+    public void With_all_lines_uncommented_the_example_config_gives_the_default_settings()
     {
         var plain = Example.Replace("like_mesos = true", "like_mesos = false");
 
@@ -61,7 +61,7 @@ public sealed partial class ExampleFileTests
     [InlineData("agents", "", "region, zone, count, hostname, attributes, resources")]
     [InlineData("fault", "fault = \"update.duplicate\"", "fault, parameters")]
     [InlineData("task_rule", "match = \"task(web-*)\"", "match, end, reason")]
-    public void Its_repeated_tables_set_every_key_to_its_default(
+    public void Arrays_of_tables_in_the_example_config_set_every_key_to_its_default(
         string name, string required, string some)
     {
         var block = Example[Example.IndexOf($"#[[{name}]]", StringComparison.Ordinal)..];
@@ -83,7 +83,7 @@ public sealed partial class ExampleFileTests
     }
 
     [Fact]
-    public void Every_key_has_a_comment_above_it()
+    public void Every_setting_in_the_example_config_has_a_comment_above_it()
     {
         var lines = Example.Split('\n');
         for (var i = 1; i < lines.Length; i++)

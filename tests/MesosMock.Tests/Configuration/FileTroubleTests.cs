@@ -9,7 +9,7 @@ namespace MesosMock.Tests.Configuration;
 public sealed class FileTroubleTests
 {
     [Fact]
-    public async Task A_quieter_log_still_tells_that_it_is_quieter()
+    public async Task A_reload_to_a_quieter_log_level_still_logs_that_change()
     {
         var before = Load("[log]\nlevel = \"info\"");
         var level = new LoggingLevelSwitch();

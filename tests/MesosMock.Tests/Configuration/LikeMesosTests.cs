@@ -10,7 +10,8 @@ public sealed class LikeMesosTests
     [InlineData("like_mesos = true", "--headless")]
     [InlineData("", "--realistic")]
     [InlineData("realistic = true\n[[agents]]\ncount = 2", "--headless")]
-    public async Task It_changes_all_defaults_that_differ_from_Mesos(string text, string flag)
+    public async Task The_like_mesos_setting_changes_all_defaults_that_differ_from_Mesos(
+        string text, string flag)
     {
         using var file = new TemporaryFile(text);
 
@@ -29,7 +30,8 @@ public sealed class LikeMesosTests
     [InlineData("127.1.0.1 mesos-agent-0.localhost", "127.1.0.1 127.1.0.2 own")]
     [InlineData("mesos-agent-0.localhost", "mesos-agent-0.localhost mesos-agent-1.localhost own")]
     [InlineData("", "127.1.0.1 127.1.0.2 own")]
-    public void Its_host_names_are_those_that_lead_to_the_computer(string local, string expected)
+    public void With_like_mesos_agents_get_host_names_that_resolve_to_the_local_host(
+        string local, string expected)
     {
         var configured = new ClusterOptions
         {
@@ -49,7 +51,8 @@ public sealed class LikeMesosTests
     [Theory]
     [InlineData("run")]
     [InlineData("demo")]
-    public async Task Its_host_names_reach_the_demo_and_an_exported_scenario(string command)
+    public async Task The_host_names_of_like_mesos_apply_to_the_demo_and_an_exported_scenario(
+        string command)
     {
         var answer = await CommandLineHarness.InvokeAsync([command, "--like-mesos"]);
 
@@ -60,7 +63,7 @@ public sealed class LikeMesosTests
     [Theory]
     [InlineData("", "--like-mesos")]
     [InlineData("like_mesos = true", "--headless")]
-    public async Task Tasks_start_quickly_and_keep_running_after_a_reload_and_in_an_export(
+    public async Task The_task_timing_of_like_mesos_survives_a_config_reload_and_scenario_export(
         string text, string flag)
     {
         using var file = new TemporaryFile(text);
@@ -86,7 +89,8 @@ public sealed class LikeMesosTests
     [InlineData("--keep-tasks-running", "resources never run out")]
     [InlineData("--like-mesos", null)]
     [InlineData("demo", null)]
-    public async Task A_start_says_what_differs(string word, string? expected)
+    public async Task The_startup_message_lists_the_differences_from_Mesos(
+        string word, string? expected)
     {
         var answer = await CommandLineHarness.InvokeAsync([word]);
 
@@ -98,7 +102,8 @@ public sealed class LikeMesosTests
     [Theory]
     [InlineData("", true)]
     [InlineData("[[task_rule]]\nmatch = 'task(*)'\nrun_for = '5s'", false)]
-    public async Task A_ratio_that_no_task_reaches_gets_a_warning(string rule, bool warns)
+    public async Task A_failure_ratio_that_has_no_effect_under_like_mesos_gets_a_warning(
+        string rule, bool warns)
     {
         using var file = new TemporaryFile($"emulation.task_state.ratio_task_failed = 1\n{rule}");
 
@@ -108,7 +113,7 @@ public sealed class LikeMesosTests
     }
 
     [Fact]
-    public async Task A_key_of_the_file_ranks_above_it()
+    public async Task An_explicit_setting_in_the_config_file_overrides_the_like_mesos_flag()
     {
         using var file = new TemporaryFile("mesos.capacity = 'infinite'");
 

@@ -25,7 +25,7 @@ public sealed class MasterKeysTests : IDisposable
     }
 
     [Fact]
-    public void The_flag_must_not_name_the_port_of_another_master()
+    public void The_port_flag_must_not_name_the_port_of_another_master()
     {
         var loaded = Load("ports = [5050, 5060]", [new("port", "--port", "5060", true)]);
 
@@ -42,7 +42,8 @@ public sealed class MasterKeysTests : IDisposable
     [InlineData("http_authenticators = ['basics']", "basic")]
     [InlineData("http_authenticators = []", "is empty")]
     [InlineData("credentials = 'none'", "there is no such file")]
-    public void A_mistake_is_refused_with_its_cause(string lines, string expected) =>
+    public void An_invalid_master_setting_is_refused_with_the_reason(
+        string lines, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(lines).Problems));
 
     [Theory]
@@ -68,7 +69,8 @@ public sealed class MasterKeysTests : IDisposable
     [InlineData("{\n\"secret\": red}", "is not JSON in line 2")]
     [InlineData("""{"principal":"al","secret":"red"}""", "has no list \"credentials\"")]
     [InlineData("""{"credentials":[{"secret":"red"}]}""", "credential 1 needs")]
-    public void A_bad_file_is_refused_without_showing_a_secret(string text, string expected)
+    public void An_invalid_credentials_file_is_refused_without_showing_a_secret(
+        string text, string expected)
     {
         File.WriteAllText(PathOf("secrets"), text);
 
@@ -81,11 +83,11 @@ public sealed class MasterKeysTests : IDisposable
     [Theory]
     [InlineData("credentials = 'al sesame'")]
     [InlineData("jwt_secret_key = 'sesame'")]
-    public void A_secret_in_place_of_its_file_is_not_repeated(string line) =>
+    public void A_secret_given_in_place_of_its_file_name_is_not_echoed(string line) =>
         Assert.DoesNotContain("sesame", Assert.Single(Load(line).Problems));
 
     [Fact]
-    public void Credentials_in_the_configuration_itself_are_not_listed()
+    public void Inline_credentials_are_masked_when_the_settings_are_listed()
     {
         var loaded = Load($"credentials = '{Json}'");
 
@@ -95,7 +97,7 @@ public sealed class MasterKeysTests : IDisposable
     }
 
     [Fact]
-    public void A_changed_secret_is_told_as_a_change_without_being_shown()
+    public void A_config_reload_reports_a_changed_secret_without_its_value()
     {
         var before = Load($"credentials = '{Json}'").Rows;
         var after = Load($"credentials = '{Json.Replace("\"red", "\"blue")}'").Rows;
@@ -111,7 +113,7 @@ public sealed class MasterKeysTests : IDisposable
         Assert.Single(Load("count = 3", new FlagValue("agent_port", "-x", "5051", true)).Problems));
 
     [Fact]
-    public void A_secret_that_can_never_be_sent_is_warned_of_also_from_a_flag()
+    public void A_secret_with_a_colon_gets_a_warning_even_if_a_flag_names_its_file()
     {
         File.WriteAllText(PathOf("secrets"), "al a:b");
 

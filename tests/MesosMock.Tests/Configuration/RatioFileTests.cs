@@ -10,7 +10,8 @@ public sealed class RatioFileTests
     [InlineData("\"30%\"", 0.3, "\"30%\"")]
     [InlineData("\"30%\"", 0.5, "0.5")]
     [InlineData("0.30", 0.3, "0.30")]
-    public void A_share_is_compared_by_its_value(string before, double share, string after) =>
+    public void Saving_ratios_compares_a_ratio_in_the_file_by_value_and_not_by_spelling(
+        string before, double share, string after) =>
         Assert.Equal(TextWith(after), Save(TextWith(before), share));
 
     [Fact]
@@ -23,13 +24,14 @@ public sealed class RatioFileTests
             0.5));
 
     [Fact]
-    public void Lines_end_as_they_did() => Assert.Equal(
+    public void Saving_ratios_keeps_the_line_endings() => Assert.Equal(
         TextWith("0.5").Replace('\n', '\r'), Save(TextWith("0.3").Replace('\n', '\r'), 0.5));
 
     [Theory]
     [InlineData("emulation = 1\n")]
     [InlineData($"[{Key}]\n")]
-    public void A_file_without_a_place_for_the_key_is_refused(string text)
+    public void Saving_ratios_fails_if_the_config_file_has_no_place_to_insert_the_setting(
+        string text)
     {
         var error = Assert.Throws<IOException>(() => Save(text, 0.5));
 

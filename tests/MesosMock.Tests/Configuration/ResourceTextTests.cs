@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Configuration;
 public sealed class ResourceTextTests
 {
     [Fact]
-    public void Resources_have_names_kinds_values_and_roles()
+    public void Resource_text_is_parsed_into_names_value_types_values_and_roles()
     {
         Assert.True(ResourceText.TryParse(
             " cpus:1.5; mem(web):64 ;ports:[31000-32000, 5-5];bundle:{a,b};",
@@ -49,7 +49,8 @@ public sealed class ResourceTextTests
         "Resources with the same name ('x') but different types are not allowed")]
     [InlineData("[{\"name\":1", "is not JSON")]
     [InlineData("[{\"type\":\"SCALAR\"}]", "{\"type\":\"SCALAR\"} is no resource")]
-    public void Resources_that_are_wrong_are_explained(string text, string expected)
+    public void Invalid_resource_text_gets_an_error_that_says_what_is_wrong(
+        string text, string expected)
     {
         Assert.False(ResourceText.TryParse(text, out var items, out var error));
 
@@ -64,7 +65,8 @@ public sealed class ResourceTextTests
         "cpus:4; mem:8192; ports:[31000-41099]; disk:100000")]
     [InlineData("[{\"name\":\"cpus\",\"type\":\"SCALAR\",\"scalar\":{\"value\":2}}]",
         "cpus:2; mem:65536; disk:100000; ports:[31000-32000]")]
-    public void Flags_of_agents_mean_what_they_mean_there(string text, string expected)
+    public void Resource_text_means_the_same_as_in_the_flag_of_a_Mesos_agent(
+        string text, string expected)
     {
         var options = ConfigurationOf(text).Settings!.Cluster; // without a problem there are some
 
@@ -75,7 +77,7 @@ public sealed class ResourceTextTests
     }
 
     [Fact]
-    public void Attributes_may_be_words_and_hold_colons()
+    public void Agent_attribute_values_may_be_text_and_may_contain_colons()
     {
         Assert.True(AttributeText.TryParse(
             "rack:r1;url:http://x:80;level:10;ports:[1-2]", out var items, out _));
@@ -94,7 +96,8 @@ public sealed class ResourceTextTests
     [InlineData("rack", "\"rack\" is not NAME:VALUE")]
     [InlineData("rack:{a}", "rack is a set, which attributes cannot be")]
     [InlineData("rack:[a-b]", "\"[a-b]\" of rack: a-b is not a range BEGIN-END")]
-    public void Attributes_that_are_wrong_are_explained(string text, string expected)
+    public void Invalid_attribute_text_gets_an_error_that_says_what_is_wrong(
+        string text, string expected)
     {
         Assert.False(AttributeText.TryParse(text, out _, out var error));
 

@@ -32,7 +32,7 @@ public sealed class TlsReaderTests : IDisposable
     }
 
     [Fact]
-    public void One_line_switches_it_on_with_an_authority_in_the_current_folder()
+    public void Enabling_TLS_without_other_settings_uses_a_CA_file_in_the_current_folder()
     {
         var expected = new TlsOptions { IsEnabled = true, AuthorityFile = "mesosmock-ca.pem" };
 
@@ -43,7 +43,8 @@ public sealed class TlsReaderTests : IDisposable
     [Trait("Fact", "P-069")]
     [InlineData("chain.pem", "own.key")]
     [InlineData("windows.pem", "windows.pem")]
-    public void A_chain_and_its_key_are_read_beside_the_configuration(string chain, string key)
+    public void TLS_certificate_chain_and_key_paths_are_relative_to_the_config_file(
+        string chain, string key)
     {
         var loaded = Load($"cert_file = '{chain}'\nkey_file = '{key}'");
 
@@ -68,11 +69,11 @@ public sealed class TlsReaderTests : IDisposable
     [InlineData("ciphers = 'mesoss'", "did you mean \"mesos\"?")]
     [InlineData("ciphers = 'RC4-SHA'", "no cipher that a master can use")]
     [InlineData("enable_tls_v1_2 = false", "no version of TLS is left")]
-    public void A_mistake_is_refused_with_its_cause(string lines, string expected) =>
+    public void An_invalid_TLS_setting_is_refused_with_the_reason(string lines, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(lines).Problems));
 
     [Fact]
-    public void The_list_of_a_real_master_is_taken_without_what_has_no_effect()
+    public void Unsupported_ciphers_in_the_list_of_a_real_master_are_dropped()
     {
         var loaded = Load("ciphers = 'AES128-SHA:RC4-SHA:DHE-RSA-AES128-SHA'");
 
@@ -81,7 +82,7 @@ public sealed class TlsReaderTests : IDisposable
     }
 
     [Fact]
-    public void A_folder_of_authorities_may_hold_other_files()
+    public void A_CA_folder_may_contain_files_that_are_not_certificates()
     {
         var tls = Load("require_client_cert = true\nca_dir = '.'").Settings!.Server.Tls;
 
@@ -92,7 +93,8 @@ public sealed class TlsReaderTests : IDisposable
     [Theory]
     [InlineData("ca_file = 'chain.pem'", "no effect without require_client_cert")]
     [InlineData("require_client_cert = true\nsupport_downgrade = true", "need no certificate")]
-    public void What_protects_less_than_it_seems_is_warned_of(string lines, string expected) =>
+    public void TLS_settings_that_protect_less_than_they_seem_to_get_a_warning(
+        string lines, string expected) =>
         Assert.Contains(expected, Assert.Single(Load(lines).Warnings));
 
     public void Dispose() => _folder.Dispose();

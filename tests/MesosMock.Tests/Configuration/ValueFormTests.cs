@@ -12,7 +12,7 @@ public sealed class ValueFormTests
     [Theory]
     [InlineData("ratio set failed=30%")]
     [InlineData("ratio set failed=0.3")]
-    public void A_share_is_a_fraction_or_a_number_of_percent(string line)
+    public void A_task_failure_ratio_can_be_given_as_a_fraction_or_as_a_percentage(string line)
     {
         Assert.True(_cluster.Apply(new Command.Act(line)).IsSuccess);
 
@@ -28,7 +28,7 @@ public sealed class ValueFormTests
     [InlineData("fault add update.duplicate --at off --every never --for off --max off")]
     [InlineData("fault add update.duplicate armed=OFF dry-run=on")]
     [InlineData("ratio set follow_capabilities=off")]
-    public void A_line_takes_what_a_file_takes(string line)
+    public void An_action_line_accepts_the_same_value_syntax_as_a_config_file(string line)
     {
         var reply = _cluster.Apply(new Command.Act(line));
 
@@ -44,18 +44,19 @@ public sealed class ValueFormTests
         + "parameters = { drop_first = 1_000 }")]
     [InlineData("[log]\nfile = \"a\uFFFDb\" # a sign for an unknown letter")]
     [InlineData("[[task_rule]]\nmatch = \"task(*)\"\nend = { failed = 0.5, task_lost = \"10%\" }")]
-    public void A_file_takes_what_a_line_takes(string text) =>
+    public void A_config_file_accepts_the_same_value_syntax_as_an_action_line(string text) =>
         Assert.Empty(ConfigurationLoader.Read("f", Encoding.UTF8.GetBytes(text), []).Problems);
 
     [Fact]
-    public void A_share_above_1_is_refused_with_what_it_may_mean() => Assert.Equal(
-        "f:2:21: emulation.task_state.ratio_task_failed: 30 is above 1; did you mean \"30%\"?; "
-            + "allowed: a number from 0 to 1, or percent such as \"30%\"",
-        Assert.Single(ConfigurationLoader.Read(
-            "f", "[emulation.task_state]\nratio_task_failed = 30"u8.ToArray(), []).Problems));
+    public void A_ratio_above_1_is_refused_with_a_suggestion_to_write_it_as_a_percentage() =>
+        Assert.Equal(
+            "f:2:21: emulation.task_state.ratio_task_failed: 30 is above 1; did you mean \"30%\"?; "
+                + "allowed: a number from 0 to 1, or percent such as \"30%\"",
+            Assert.Single(ConfigurationLoader.Read(
+                "f", "[emulation.task_state]\nratio_task_failed = 30"u8.ToArray(), []).Problems));
 
     [Fact]
-    public void A_parameter_of_a_fault_means_its_value_not_its_spelling() => Assert.Equal(
+    public void A_numeric_fault_parameter_is_normalised() => Assert.Equal(
         "1000",
         Assert.Single(ConfigurationLoader.Read(
             "f",
@@ -63,7 +64,7 @@ public sealed class ValueFormTests
             []).Settings!.Cluster.Faults[0].Parameters).Value);
 
     [Fact]
-    public void Files_and_lines_know_the_same_of_every_fault()
+    public void Faults_in_a_config_file_and_the_fault_add_action_share_the_common_options()
     {
         var ofFile = ConfigurationLoader
             .Read("f", "[[fault]]\nfault = \"kill.lost\""u8.ToArray(), []).Rows
@@ -86,7 +87,7 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void The_defaults_that_lines_show_of_a_fault_are_those_of_files()
+    public void The_fault_add_action_and_faults_in_a_config_file_have_the_same_defaults()
     {
         var defaults = ActionCatalogue.Infos.Single(info => info.Name == "fault add").Parameters
             .Where(parameter => parameter.Default is not null)
@@ -98,11 +99,11 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void The_page_of_faults_explains_what_every_fault_can_be_told() =>
+    public void The_manual_page_on_faults_documents_every_option_common_to_all_faults() =>
         Assert.All(FaultText.CommonKeys, key => Assert.Contains($"`{key}`", FaultPage.Write()));
 
     [Fact]
-    public async Task No_cluster_of_a_test_starts_without_the_resources_that_were_written()
+    public async Task A_test_cluster_with_invalid_resources_refuses_to_start()
     {
         var error = await Assert.ThrowsAsync<ArgumentException>(() => MockCluster.StartAsync(new()
         {
@@ -116,7 +117,7 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void Hosts_are_numbered_through_all_groups()
+    public void Agent_host_names_are_numbered_consecutively_across_all_agent_groups()
     {
         var cluster = new Cluster(
             new ClusterOptions { Agents = [new() { Count = 2 }, new()] }, Instant.Epoch);
@@ -127,7 +128,7 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void A_fault_that_is_added_later_fires_so_long_after_that()
+    public void The_start_time_of_a_fault_counts_from_when_it_was_added()
     {
         _cluster.Advance(60);
         _cluster.Act("fault add master.failover --at 30s");
@@ -140,7 +141,7 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void A_framework_is_found_by_the_host_of_its_tasks_in_views_as_in_rules()
+    public void A_selector_finds_a_framework_in_a_cluster_snapshot_by_the_host_of_a_task()
     {
         var console = new Console.DrivenConsole();
         var view = console.Cluster.Cluster.View;

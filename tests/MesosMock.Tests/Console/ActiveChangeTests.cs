@@ -17,7 +17,7 @@ public sealed class ActiveChangeTests
     [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
     [InlineData("time pause", "‖ paused")]
     [InlineData("time speed 10", "10x")]
-    public void It_is_in_the_status_line_of_every_pane_until_its_key_ends_it(
+    public void The_status_line_shows_an_injected_change_until_it_is_ended_in_the_F_menu(
         string line, string text)
     {
         var console = new PlayedConsole();
@@ -31,7 +31,7 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
-    public void Held_messages_are_listed_and_sent_on()
+    public void The_console_shows_messages_held_back_by_an_action_and_can_release_them()
     {
         var console = new PlayedConsole(120, 35);
         console.Run.Act("messages hold all type=UPDATE", 1);
@@ -42,7 +42,7 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
-    public void A_status_line_without_room_counts_what_it_leaves_out()
+    public void A_narrow_console_status_line_shows_how_many_injected_changes_are_active()
     {
         var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter");
 
@@ -50,7 +50,7 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
-    public void One_key_pauses_and_one_steps_and_undo_still_ends_the_damage()
+    public void Console_undo_skips_time_pauses_and_steps_and_reverts_the_injected_failure()
     {
         var console = new PlayedConsole().Press("c ; ; , u");
 
@@ -60,7 +60,7 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
-    public void Undo_brings_back_a_ratio_that_was_ended_before_its_time()
+    public void Console_undo_restores_a_temporary_ratio_that_the_user_ended_early()
     {
         var console = new PlayedConsole();
         console.Run.Act("ratio set task_failed=0.3 for 1m", 20);

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class AgentMapTests
 {
     [Fact]
-    public void Each_second_shows_the_worst_that_the_tasks_of_an_agent_met()
+    public void The_agent_map_shows_the_worst_task_state_of_each_second()
     {
         using var console = new DrivenConsole(100, 24).Press("3", "M");
         for (var second = 0; second < 8; second++)
@@ -25,7 +25,7 @@ public sealed class AgentMapTests
     }
 
     [Fact]
-    public void What_is_done_on_the_map_hits_the_agent_that_is_selected_there()
+    public void An_action_on_the_agent_map_of_the_console_applies_to_the_selected_agent()
     {
         using var console = new DrivenConsole(100, 24).Press("3", "M", "Down", "x", "i");
 

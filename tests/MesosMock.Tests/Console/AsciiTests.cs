@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class AsciiTests
 {
     [Fact]
-    public void Every_pane_looks_as_it_did()
+    public void Every_pane_matches_its_ASCII_golden_file()
     {
         using var console = new HeadlessConsole(80, 24, isAscii: true);
 
@@ -15,7 +15,7 @@ public sealed class AsciiTests
     }
 
     [Fact]
-    public void Panes_and_menus_are_ascii()
+    public void In_ASCII_mode_console_panes_and_menus_use_only_ASCII_characters()
     {
         using var driven = new DrivenConsole();
         using var console = new HeadlessConsole(isAscii: true);

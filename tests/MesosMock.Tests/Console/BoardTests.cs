@@ -11,7 +11,7 @@ public sealed class BoardTests
     [InlineData("c cut off agent", "c", "agents partition agent(S0)")]
     [InlineData("K kill agent", "K y", "agents kill agent(S0)")]
     [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
-    public void A_key_on_the_screen_breaks_something_and_the_screen_tells_the_recovery(
+    public void A_key_press_on_the_console_board_injects_a_failure_and_shows_the_recovery(
         string hint, string keys, string line)
     {
         foreach (var (width, height) in ((int, int)[])[(80, 24), (120, 35)])
@@ -30,7 +30,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void An_offer_is_rescinded_and_without_one_the_next_is()
+    public void The_rescind_key_hits_an_outstanding_offer_or_suggests_the_next_one()
     {
         var holding = new PlayedConsole(bug: Bug.HoldsOffers).Press("r");
         var declining = new PlayedConsole().Press("r");
@@ -50,11 +50,12 @@ public sealed class BoardTests
     [InlineData("Right x", "chaos · task work-1.2")]
     [InlineData("Right Right Left Enter", "Id:            work-1.2")]
     [InlineData("End Up x", "chaos · task work-2.3")]
-    public void The_cursor_reaches_frameworks_agents_and_tasks(string keys, string title) =>
+    public void The_cursor_of_the_console_board_can_select_frameworks_agents_and_tasks(
+        string keys, string title) =>
         Assert.Contains(title, new PlayedConsole().Press(keys).Screen);
 
     [Fact]
-    public void A_suggestion_that_is_final_asks_first()
+    public void An_irreversible_suggested_action_asks_for_confirmation()
     {
         var console = new PlayedConsole(120, 35);
         console.Run.Act("agents add", 0);
@@ -66,7 +67,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void A_task_that_has_ended_is_not_failed_again()
+    public void The_console_board_refuses_to_fail_a_task_that_has_already_ended()
     {
         var console = new PlayedConsole().Press("f f f");
 
@@ -75,7 +76,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void A_click_moves_the_cursor()
+    public void Clicking_a_task_on_the_console_board_selects_it()
     {
         var console = new PlayedConsole();
         var rows = console.Screen.Split('\n');
@@ -87,7 +88,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void A_dead_agent_does_not_look_like_one_that_is_cut_off()
+    public void The_console_shows_a_dead_agent_differently_from_a_partitioned_one()
     {
         var console = new PlayedConsole().Press("c Right K y").Wait(8);
 
@@ -99,7 +100,8 @@ public sealed class BoardTests
     [Theory]
     [InlineData("f f")]
     [InlineData("4 f f")]
-    public void A_task_without_a_replacement_stays_under_the_cursor_until_that_leaves(string keys)
+    public void An_ended_task_with_no_replacement_stays_on_screen_until_the_cursor_moves(
+        string keys)
     {
         var console = new PlayedConsole();
         console.Run.Act("offers withhold all", 0);
@@ -114,7 +116,8 @@ public sealed class BoardTests
     [Theory]
     [InlineData(500, "by rack")]
     [InlineData(10_000, "by rack · a cell is ")]
-    public void Many_agents_are_cells_in_groups_with_the_trouble_first(int count, string note)
+    public void Many_agents_are_shown_as_grouped_cells_with_the_faulty_ones_first(
+        int count, string note)
     {
         AgentGroupOptions RackOf(string name) =>
             new() { Count = count / 2, Attributes = $"rack:{name}" };
@@ -134,7 +137,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void The_list_of_agents_shows_and_filters_attributes()
+    public void The_Agents_pane_shows_attributes_and_can_be_searched_by_them()
     {
         var options = new ClusterOptions { Agents = [new() { Attributes = "rack:r2" }, new()] };
         var console = new HeadlessConsole(140, 30);
@@ -150,7 +153,7 @@ public sealed class BoardTests
     [Theory]
     [InlineData(80, 24)]
     [InlineData(200, 50)]
-    public void A_board_with_trouble_looks_as_it_did(int width, int height)
+    public void A_board_with_failures_matches_its_golden_file(int width, int height)
     {
         var console = new PlayedConsole(
             width, height, agents: 5, theme: new ThemeFiles().Find("terminal").Theme);

@@ -14,7 +14,7 @@ public sealed class BreakKeyTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void A_hit_opens_the_message_with_its_keys()
+    public void A_breakpoint_hit_shows_the_stopped_call_in_the_console_with_key_hints()
     {
         BreakKeys.At(View.Frameworks[0].Tasks[0], Context);
         _console.Press("4");
@@ -27,7 +27,7 @@ public sealed class BreakKeyTests : IDisposable
     }
 
     [Fact]
-    public void A_closed_page_stays_closed_until_the_key_opens_it()
+    public void A_closed_breakpoint_dialog_stays_closed_until_the_b_key_reopens_it()
     {
         StopAtKill();
 
@@ -37,7 +37,7 @@ public sealed class BreakKeyTests : IDisposable
     }
 
     [Fact]
-    public void A_hit_waits_for_a_user_who_types()
+    public void A_breakpoint_hit_does_not_interrupt_typing()
     {
         _console.Cluster.Act("break call(KILL)");
         _console.Press(":");
@@ -54,7 +54,8 @@ public sealed class BreakKeyTests : IDisposable
     [InlineData("; u", 0)]
     [InlineData("!", 0)]
     [InlineData("F a", 0)]
-    public void The_page_closes_when_the_cluster_goes_on(string keys, int inForce)
+    public void The_breakpoint_dialog_of_the_console_closes_when_the_cluster_resumes(
+        string keys, int inForce)
     {
         StopAtKill();
 
@@ -65,7 +66,7 @@ public sealed class BreakKeyTests : IDisposable
     }
 
     [Fact]
-    public void The_key_on_a_message_sets_a_breakpoint_and_then_removes_it()
+    public void The_breakpoint_key_toggles_a_breakpoint_on_the_selected_traffic_message()
     {
         var update = _console.Framework.Events.First(sent => sent.Type == EventType.Update);
         var record = new TrafficRecord { Message = new TrafficMessage.ToScheduler(update) };
@@ -81,7 +82,7 @@ public sealed class BreakKeyTests : IDisposable
     }
 
     [Fact]
-    public void Without_a_message_a_step_is_a_second()
+    public void With_no_message_at_a_breakpoint_the_step_key_advances_time_by_one_second()
     {
         _console.Press(";", ",", ",");
 

@@ -11,11 +11,11 @@ public sealed class CheckListTests
     private readonly FakeRunner _runner = new();
 
     [Fact]
-    public void The_first_screen_suggests_a_check() =>
+    public void The_first_console_screen_suggests_a_grading_check() =>
         Assert.Contains("X Enter plays the next check, task-failed: A task fails.", Open().Screen);
 
     [Fact]
-    public void The_list_says_what_a_check_does_or_why_it_does_not_apply()
+    public void The_console_lists_what_each_grading_check_does_or_why_it_does_not_apply()
     {
         var screen = Open().Press("X").Screen;
 
@@ -24,7 +24,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_check_first_learns_and_then_plays()
+    public void The_console_shows_a_grading_check_as_learning_and_then_as_playing()
     {
         var console = Open().Press("X Enter");
         Assert.Contains("◐ check task-failed, learning: it waits until", console.Screen);
@@ -35,7 +35,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_test_of_the_command_shows_the_steps_around_its_failure()
+    public void The_console_shows_the_steps_around_the_failed_step_of_a_command_line_test()
     {
         var console = new PlayedConsole(width: 80, height: 24);
         console.Terminal.App.Context.Sources.CheckRunner = _runner;
@@ -58,7 +58,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_playing_check_says_what_is_still_wrong()
+    public void The_console_shows_what_a_running_grading_check_still_finds_wrong()
     {
         var console = new PlayedConsole(width: 120, bug: Grading.Bug.IgnoresFailed);
         console.Terminal.App.Context.Sources.CheckRunner = _runner;
@@ -71,7 +71,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_verdict_ends_the_story_and_the_next_check_follows()
+    public void The_console_ends_a_story_with_the_check_verdict_and_offers_the_next_check()
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Pass);
 
@@ -83,7 +83,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_list_keeps_the_verdict_and_selects_the_next_check()
+    public void The_list_of_grading_checks_shows_the_verdict_and_selects_the_next_check()
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Fail);
 
@@ -93,7 +93,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void Typing_filters_the_list()
+    public void Typing_narrows_the_list_of_grading_checks_in_the_console()
     {
         var console = Open().Press("X");
 
@@ -103,7 +103,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void One_check_plays_at_a_time()
+    public void The_console_runs_only_one_grading_check_at_a_time()
     {
         var console = Open().Press("X Enter X Down Enter");
 
@@ -112,7 +112,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_cancelled_check_is_suggested_again()
+    public void The_console_suggests_a_cancelled_grading_check_again()
     {
         var screen = Open().Press("X Enter X Enter").Screen;
 
@@ -121,7 +121,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_check_that_may_end_the_framework_asks_first()
+    public void A_grading_check_that_may_end_the_framework_asks_for_confirmation()
     {
         var console = Open().Press("X Down Down Enter Enter");
         Assert.Empty(_runner.Played);
@@ -135,7 +135,8 @@ public sealed class CheckListTests
     [InlineData("X End Enter", false, "scheduler-restart does not apply: it needs a process")]
     [InlineData(", X Enter", false, "time is paused; press , to resume it")]
     [InlineData("X Enter", true, "the console is read-only")]
-    public void A_check_that_cannot_play_says_why(string keys, bool isReadOnly, string sentence)
+    public void The_console_says_why_a_grading_check_cannot_run(
+        string keys, bool isReadOnly, string sentence)
     {
         var console = Open();
         console.Terminal.App.Context.IsReadOnly = isReadOnly;
@@ -147,7 +148,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void Without_a_framework_the_key_says_how_to_get_one()
+    public void Without_a_framework_the_key_for_grading_checks_says_how_to_start_one()
     {
         var console = new HeadlessConsole();
         console.App.Context.Sources.CheckRunner = _runner;
@@ -157,7 +158,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void Tab_chooses_among_several_frameworks()
+    public void Tab_selects_which_framework_a_grading_check_runs_against()
     {
         using var console = new DrivenConsole();
         console.App.Context.Sources.CheckRunner = _runner;
@@ -173,7 +174,8 @@ public sealed class CheckListTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_actions_of_a_check_are_one_story_with_one_last_line(bool isOver)
+    public void The_console_shows_all_actions_of_a_grading_check_as_one_story_with_one_end(
+        bool isOver)
     {
         var console = Open().Press("X Enter");
         console.Run.Act("agents add", 1);
@@ -189,7 +191,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void An_action_of_the_user_during_a_check_keeps_its_own_story()
+    public void A_user_action_during_a_grading_check_gets_its_own_story_in_the_console()
     {
         var console = Open().Press("X Enter f f").Wait(12);
         _runner.Run = _runner.Run! with { OtherActions = [Assert.Single(_runner.UserActions)] };
@@ -200,7 +202,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void An_earlier_check_has_one_line_in_the_panel()
+    public void An_earlier_grading_check_takes_one_line_in_the_story_panel_of_the_console()
     {
         var console = Open().Press("X Enter");
         console.Run.Act("agents add", 1);
@@ -214,7 +216,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_mock_without_checks_says_why()
+    public void The_console_says_why_a_mock_offers_no_grading_checks()
     {
         _runner.Unavailable = "no checks: it is too old";
 
@@ -222,7 +224,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_refusal_of_a_remote_mock_is_shown()
+    public void The_console_shows_why_a_remote_mock_refused_a_grading_check()
     {
         _runner.Refusal = "this mock is read-only";
 
@@ -230,7 +232,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_read_only_console_sees_the_check_of_another_but_cannot_cancel_it()
+    public void A_read_only_console_sees_a_running_grading_check_but_cannot_cancel_it()
     {
         var console = Open();
         console.Terminal.App.Context.IsReadOnly = true;

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ChoiceTests
 {
     [Fact]
-    public void A_menu_says_why_something_is_not_possible_now()
+    public void A_menu_says_why_an_action_is_unavailable()
     {
         var screen = new DrivenConsole().Press("3", "x", "+").Screen();
 
@@ -13,7 +13,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void A_menu_of_states_says_which_the_task_cannot_take()
+    public void The_force_state_menu_says_which_states_the_selected_task_cannot_enter()
     {
         var console = new DrivenConsole();
         console.Framework.Acknowledges = false;
@@ -23,7 +23,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void The_palette_lists_what_is_not_possible_with_its_reason()
+    public void The_palette_lists_unavailable_actions_with_the_reason()
     {
         using var console = new DrivenConsole().Press(":").Type("ratio save");
 
@@ -31,7 +31,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void The_palette_completes_an_action_with_the_selected_row()
+    public void The_command_palette_uses_the_selected_row_as_the_target_of_an_action()
     {
         using var console = new DrivenConsole()
             .Press("3", ":").Type("agents restart").Press("Enter", "Enter");
@@ -41,7 +41,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void A_console_that_may_only_look_says_so_in_its_menus()
+    public void A_read_only_console_says_so_in_its_menus()
     {
         using var console = new DrivenConsole();
         console.App.Context.IsReadOnly = true;
@@ -50,7 +50,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void Help_does_what_is_chosen_and_says_what_cannot_be_done()
+    public void The_console_help_runs_the_chosen_action_and_explains_unavailable_ones()
     {
         using var console = new DrivenConsole().Press("3", "?", "Enter");
         Assert.Matches("x a +reactivate +.*is active already", console.Screen());
@@ -62,7 +62,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void Selected_is_the_row_in_front_but_not_within_quotes()
+    public void The_word_selected_expands_to_the_current_row_except_in_quotes()
     {
         using var console = new DrivenConsole().Press("4", ":");
 
@@ -75,7 +75,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void A_menu_is_clicked_as_it_is_pressed()
+    public void Clicking_a_menu_entry_runs_its_action()
     {
         var console = Headless().Press("3", "x");
         var rows = console.Screen().Split('\n');
@@ -99,7 +99,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void Columns_can_be_put_away_and_taken_back()
+    public void Columns_can_be_hidden_and_shown_again()
     {
         var console = Headless().Press("3", "x", "v", "o", "b", "Escape");
         Assert.DoesNotContain("HOST", console.Screen());
@@ -108,7 +108,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void A_range_is_marked_from_the_row_that_was_marked_last()
+    public void Marking_a_range_of_console_rows_starts_at_the_row_that_was_marked_last()
     {
         using var console = new HeadlessConsole();
         console.App.Update(new DrivenConsole().Cluster.Cluster.View);
@@ -121,7 +121,8 @@ public sealed class ChoiceTests
     [InlineData("l", "^S0 .*registered")]
     [InlineData("m", "^\\| ID \\| HOST")]
     [InlineData("k", "^agent\\(.*-S0\\)$")]
-    public void A_row_is_copied_in_several_ways(string letter, string expected)
+    public void A_console_row_can_be_copied_to_the_clipboard_in_several_formats(
+        string letter, string expected)
     {
         var copy = Assert.IsType<Intent.Copy>(
             Assert.Single(Headless().Press("3", "y", letter).Wishes()));

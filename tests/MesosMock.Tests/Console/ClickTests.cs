@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ClickTests
 {
     [Fact]
-    public void The_note_of_an_action_takes_it_back_and_others_do_not()
+    public void Clicking_the_notice_of_an_action_undoes_it_and_other_notices_are_inert()
     {
         var console = WithNote(40);
 
@@ -17,12 +17,12 @@ public sealed class ClickTests
     }
 
     [Fact]
-    public void The_way_back_in_the_line_above_the_keys_is_clicked() => Assert.Equal(
+    public void Clicking_the_undo_hint_above_the_key_bar_undoes_the_action() => Assert.Equal(
         new Intent.Act("undo 10 --if-last"),
         Assert.Single(ClickOn(WithNote(100), "u heals").Wishes()));
 
     [Fact]
-    public void What_lies_over_a_note_is_clicked_and_not_the_note()
+    public void A_click_on_a_dialog_does_not_reach_the_notice_under_it()
     {
         var console = WithNote(40);
         var (x, y) = PlaceOf(console, "✓ agent S1 partitioned");
@@ -34,7 +34,7 @@ public sealed class ClickTests
     }
 
     [Fact]
-    public void A_click_on_a_title_of_the_ratios_leaves_them_in_their_order()
+    public void Clicking_a_column_header_does_not_sort_the_ratios()
     {
         var console = new HeadlessConsole(100, 24).Press("6");
         console.App.Update(new DrivenConsole().Cluster.Cluster.View);
@@ -45,7 +45,7 @@ public sealed class ClickTests
     }
 
     [Fact]
-    public void A_click_on_esc_in_the_last_line_closes_what_is_open()
+    public void Clicking_Esc_in_the_key_bar_closes_the_open_dialog()
     {
         var console = WithNote(100).Press("x");
 

@@ -16,7 +16,7 @@ public sealed class ConsoleActionTests
     public static TheoryData<char> Letters => [.. ChaosMenus.States.Select(one => one.Letter)];
 
     [Fact]
-    public void The_palette_has_every_action()
+    public void The_command_palette_of_the_console_lists_every_action()
     {
         using var console = new DrivenConsole().Press(":");
 
@@ -26,7 +26,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void Every_action_on_targets_has_a_letter_of_its_own()
+    public void Actions_on_the_same_kind_of_target_have_distinct_menu_letters()
     {
         var letters = ActionCatalogue.Infos.Where(info => info.Targets is not null)
             .GroupBy(info => info.Targets);
@@ -40,7 +40,7 @@ public sealed class ConsoleActionTests
 
     [Theory]
     [MemberData(nameof(NamesInMenus))]
-    public void A_letter_of_the_menu_does_what_it_says(string name)
+    public void A_menu_letter_runs_the_action_that_it_is_labelled_with(string name)
     {
         var info = InfoOf(name);
         using var console = DrivenConsole.ReadyFor(name).Press(PaneOf(info.Targets), "x");
@@ -62,7 +62,7 @@ public sealed class ConsoleActionTests
 
     [Theory]
     [MemberData(nameof(NamesWithoutTargets))]
-    public void A_line_of_the_palette_does_what_it_says(string name)
+    public void A_palette_entry_runs_the_action_that_it_names(string name)
     {
         var info = InfoOf(name);
         var words = info.Parameters.Where(one => one.IsRequired).Select(SampleOf);
@@ -76,7 +76,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void A_refused_action_tells_why()
+    public void The_console_shows_why_an_action_chosen_from_a_menu_was_refused()
     {
         using var console = new DrivenConsole();
 
@@ -92,7 +92,7 @@ public sealed class ConsoleActionTests
 
     [Theory]
     [MemberData(nameof(Letters))]
-    public void A_letter_after_f_forces_its_state(char letter)
+    public void Pressing_f_and_the_letter_of_a_state_forces_the_selected_task_into_it(char letter)
     {
         var state = ChaosMenus.States.Single(one => one.Letter == letter).State;
         using var console = new DrivenConsole().Press("4", "f");
@@ -116,7 +116,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void Of_two_tasks_with_one_id_only_the_chosen_one_is_hit()
+    public void If_two_frameworks_share_a_task_id_the_console_fails_only_the_selected_task()
     {
         using var console = new DrivenConsole();
         var other = console.Cluster.Subscribe("other");
@@ -134,7 +134,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void Both_of_two_marked_tasks_with_one_id_are_hit()
+    public void The_console_fails_both_marked_tasks_if_two_frameworks_share_a_task_id()
     {
         using var console = new DrivenConsole();
         var other = console.Cluster.Subscribe("other");
@@ -149,7 +149,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void A_menu_says_what_its_exclamation_mark_means()
+    public void A_console_menu_explains_that_entries_with_an_exclamation_mark_ask_first()
     {
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
@@ -162,7 +162,7 @@ public sealed class ConsoleActionTests
     [InlineData("agents gone", "cannot be undone")]
     [InlineData("agents kill", "A killed agent stays down until u restarts it.")]
     [InlineData("agents maintenance", "u ends the window; lost tasks stay lost.")]
-    public void A_final_line_that_is_typed_asks_too(string name, string expected)
+    public void A_typed_irreversible_action_also_asks_for_confirmation(string name, string expected)
     {
         using var console = new DrivenConsole().Press(":").Type($"{name} agent:S0").Press("Enter");
 
@@ -172,7 +172,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void The_agent_of_an_offer_is_withheld_from_the_offers()
+    public void The_offers_pane_can_withhold_the_agent_of_the_selected_offer()
     {
         using var console = new DrivenConsole().Press("5", "x", "w");
 
@@ -183,7 +183,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void The_next_offer_is_acted_on_at_once_when_one_has_just_gone()
+    public void After_rescinding_an_offer_the_console_can_rescind_the_next_one_right_away()
     {
         using var console = new DrivenConsole().Press("5", "x", "r");
         console.Cluster.Advance(2);
@@ -196,7 +196,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void A_final_action_is_left_by_escape()
+    public void Escape_cancels_an_irreversible_action()
     {
         using var console = new DrivenConsole().Press("3", "x", "g", "Escape");
 
@@ -207,7 +207,8 @@ public sealed class ConsoleActionTests
     [Theory]
     [InlineData(2, true)]
     [InlineData(11, false)]
-    public void More_than_ten_tasks_are_forced_by_y_alone(int count, bool isEnterEnough)
+    public void Forcing_more_than_ten_tasks_is_confirmed_by_y_but_not_by_Enter(
+        int count, bool isEnterEnough)
     {
         using var console = new DrivenConsole();
         console.LaunchMany(count - 1);
@@ -223,7 +224,8 @@ public sealed class ConsoleActionTests
     [InlineData("f", "f")]
     [InlineData("x", "k")]
     [InlineData("x", "u")]
-    public void A_task_is_not_hit_because_the_selected_one_has_just_ended(string key, string letter)
+    public void A_console_action_stays_on_the_selected_task_even_if_that_task_just_ended(
+        string key, string letter)
     {
         using var console = new DrivenConsole();
         console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
@@ -236,7 +238,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void Who_comes_to_a_pane_acts_at_once_on_what_is_selected_there()
+    public void Returning_to_a_pane_selects_a_live_task_for_the_next_action()
     {
         using var console = new DrivenConsole();
         console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
@@ -250,7 +252,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void Nothing_is_repeated_on_nothing()
+    public void The_repeat_key_does_nothing_without_a_selected_task()
     {
         using var console = new DrivenConsole().Press("4", "f", "f", "/").Type("none");
         console.App.Context.Facts = new() { HasClassicKeys = true };
@@ -260,7 +262,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void A_paused_list_shows_the_tasks_that_ended_when_asked_to()
+    public void A_paused_Tasks_pane_still_shows_ended_tasks_on_request()
     {
         using var console = new DrivenConsole();
         End(console, "web-1");
@@ -271,7 +273,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void The_head_line_counts_agents_that_are_away_apart()
+    public void The_status_line_counts_unreachable_agents_separately()
     {
         using var console = new DrivenConsole(width: 120);
         console.Cluster.Act("agents partition agent:S0");

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ConsoleAppTests
 {
     [Fact]
-    public void The_first_frame_needs_no_server()
+    public void The_console_draws_its_first_frame_before_the_server_has_started()
     {
         var screen = new HeadlessConsole().Screen();
 
@@ -14,7 +14,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_letter_after_x_acts_at_once_on_the_selected_agent()
+    public void A_letter_in_the_action_menu_of_the_console_acts_on_the_selected_agent()
     {
         var console = WithCluster(out var cluster);
         var first = Assert.Single(cluster.View.AllAgents.Take(1)).Id.Value;
@@ -27,7 +27,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Many_targets_ask_once()
+    public void An_action_on_many_targets_asks_for_confirmation_once()
     {
         var console = WithCluster(out _).Press("3", "*", "x", "p");
 
@@ -38,7 +38,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_filter_narrows_the_list_and_escape_clears_it()
+    public void Search_text_narrows_a_console_list_and_Escape_clears_it()
     {
         var console = WithCluster(out _).Press("3", "/").Type("agent-1").Press("Enter");
 
@@ -47,7 +47,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_typed_line_runs_as_it_stands()
+    public void An_action_typed_in_the_command_palette_is_sent_unchanged()
     {
         var console = WithCluster(out _).Press(":").Type("agents heal all").Press("Enter");
 
@@ -64,7 +64,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Nothing_is_done_by_a_console_that_may_only_look()
+    public void A_read_only_console_runs_no_action()
     {
         var console = WithCluster(out _);
         console.App.Context.IsReadOnly = true;
@@ -75,7 +75,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void An_answer_is_echoed_with_the_way_back()
+    public void The_result_of_an_action_is_shown_with_an_undo_hint()
     {
         var console = WithCluster(out var cluster);
         var line = $"agents partition agent({cluster.View.AllAgents.Take(1).Single().Id.Value})";
@@ -86,7 +86,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void The_way_back_from_a_harmless_action_is_not_called_healing()
+    public void The_console_hint_for_a_harmless_action_says_undoes_rather_than_heals()
     {
         var console = WithCluster(out var cluster);
 
@@ -96,7 +96,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void The_echo_names_agents_by_the_short_ids_that_a_line_takes()
+    public void The_console_echoes_an_action_with_short_agent_ids_that_are_valid_input()
     {
         var console = WithCluster(out var cluster);
         var id = cluster.View.AllAgents.Take(1).Single().Id.Value;
@@ -109,7 +109,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Escape_and_a_key_that_come_as_one_are_two()
+    public void An_Alt_key_sequence_is_handled_as_Escape_and_then_the_key()
     {
         var console = WithCluster(out _).Press("3", "x", "Alt-4");
 
@@ -118,7 +118,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_refusal_says_why()
+    public void The_console_shows_the_reason_for_a_refusal()
     {
         var console = WithCluster(out var cluster);
 
@@ -130,7 +130,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void What_was_refused_gives_way_to_the_next_key_and_to_time()
+    public void The_notice_of_a_refused_action_disappears_on_a_key_press_or_a_timeout()
     {
         var console = WithCluster(out _);
         console.App.Context.Show(new("ratio reset", "all is as it was", "u undoes", false));
@@ -145,7 +145,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_long_note_stands_in_two_lines_with_all_its_words()
+    public void A_long_notice_wraps_to_two_lines_without_losing_words()
     {
         var console = WithCluster(out _, 80, 24).Press("3");
         console.App.Context.Notify("✖ agent S3 is away: it was partitioned and returns in 60 s, or "
@@ -158,7 +158,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void The_form_of_a_force_names_every_state_at_80x24()
+    public void The_force_state_form_lists_every_state_at_80x24()
     {
         var screen = new DrivenConsole(80, 24).Press("4", "f", "F").Screen();
 
@@ -168,11 +168,11 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void One_framework_is_asked_about_in_the_singular() => Assert.Contains(
+    public void A_confirmation_about_one_framework_uses_the_singular() => Assert.Contains(
         "1 connected framework loses its master", new DrivenConsole().Press("q").Screen());
 
     [Fact]
-    public void The_detail_of_a_task_tells_the_states_it_went_through()
+    public void The_task_detail_shows_the_state_history()
     {
         var console = new DrivenConsole(80, 24);
         console.Cluster.Act("ratio set send_task_staging=true");
@@ -190,14 +190,14 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Without_frameworks_q_ends_the_run()
+    public void Without_frameworks_q_quits_the_console_without_a_confirmation()
     {
         Assert.Equal(
             new Intent.Quit(), Assert.Single(WithCluster(out _).Press("q").Wishes()));
     }
 
     [Fact]
-    public void Many_small_steps_of_a_ratio_make_exactly_their_sum()
+    public void Many_small_increments_in_the_Ratios_pane_add_up_without_rounding_error()
     {
         var console = WithCluster(out _).Press("6");
         for (var i = 0; i < 20; i++)
@@ -210,7 +210,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Shares_never_add_up_to_more_than_all()
+    public void The_Ratios_pane_never_lets_task_outcomes_sum_to_more_than_100_percent()
     {
         var console = WithCluster(out _).Press("6", "x", "o", "Down", "Right");
 
@@ -219,7 +219,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Stopping_the_process_takes_two_presses()
+    public void Suspending_the_console_takes_two_presses_of_Ctrl_Z()
     {
         var console = WithCluster(out _).Press("Ctrl-Z");
         Assert.Empty(console.Wishes());
@@ -229,7 +229,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Help_lists_the_keys_of_the_pane_and_closes()
+    public void The_console_help_lists_the_shortcuts_of_the_pane_and_closes_on_Escape()
     {
         var console = WithCluster(out _).Press("3", "?", "Enter");
 
@@ -239,7 +239,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Esc_leads_out_of_where_Enter_led_also_after_a_detail()
+    public void Esc_returns_to_the_pane_where_Enter_was_pressed_even_after_a_detail_view()
     {
         using var console = new DrivenConsole().Press("3", "Enter", "x", "v", "d", "Esc");
         Assert.Equal("Tasks", console.App.Pane.Title);
@@ -258,7 +258,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Who_asks_twice_to_quit_means_it()
+    public void A_second_q_answers_the_quit_confirmation()
     {
         using var console = new DrivenConsole().Press("q");
         Assert.NotNull(console.App.Context.Dialog);
@@ -269,7 +269,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_menu_scrolls_where_not_all_of_it_has_room()
+    public void A_menu_scrolls_if_it_does_not_fit()
     {
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
@@ -280,7 +280,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void The_mark_of_the_selected_row_is_seen_at_once()
+    public void Marking_console_rows_shows_the_mark_even_on_the_row_under_the_cursor()
     {
         using var console = new DrivenConsole().Press("3");
         Assert.Contains("▸ S0", console.Screen());
@@ -289,7 +289,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Another_run_of_a_mock_elsewhere_begins_with_nothing_to_undo()
+    public void After_a_remote_mock_restarts_the_console_has_nothing_to_undo()
     {
         using var console = new DrivenConsole().Press("3", "x", "p");
 
@@ -301,7 +301,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Help_opens_over_a_text_and_tells_the_signs_of_the_theme()
+    public void Help_opens_over_a_detail_page_and_explains_the_symbols_of_the_theme()
     {
         using var console = new DrivenConsole().Press("4", "Enter", "?");
         Assert.Contains("help · 4 Tasks", console.Screen());

@@ -8,11 +8,12 @@ public sealed class ConsoleHostTests
     [InlineData("macOS", "dotnet")]
     [InlineData("FreeBSD", "dotnet")]
     [InlineData("Windows", null)]
-    public void Only_Linux_gets_the_driver_that_assumes_its_termios(string os, string? driver) =>
+    public void The_terminal_driver_that_assumes_Linux_termios_is_used_only_on_Linux(
+        string os, string? driver) =>
         Assert.Equal(driver, ConsoleDriver.Choose(name => name == os));
 
     [Fact]
-    public async Task A_console_that_breaks_gives_the_terminal_back_and_tells_why()
+    public async Task A_console_crash_restores_the_terminal_and_reports_the_reason()
     {
         var terminal = new NotedTerminal { Breaks = true };
         using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);
@@ -25,7 +26,7 @@ public sealed class ConsoleHostTests
     }
 
     [Fact]
-    public async Task A_console_that_breaks_is_logged_with_its_stack_and_does_not_end_the_run()
+    public async Task A_console_crash_is_logged_with_its_stack_and_does_not_stop_the_mock()
     {
         var terminal = new NotedTerminal { Breaks = true };
         using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);
@@ -49,7 +50,7 @@ public sealed class ConsoleHostTests
     }
 
     [Fact]
-    public async Task A_stop_gives_the_terminal_back_before_and_takes_it_after()
+    public async Task Suspending_releases_the_terminal_and_resuming_takes_it_back()
     {
         var terminal = new NotedTerminal();
         using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);

@@ -14,7 +14,8 @@ public sealed class CursorTests
     [InlineData("Right 4 f f m f", "work-1.4")]
     [InlineData("Right m f", "work-1.2")]
     [InlineData("Right 4 m f", "work-1.2")]
-    public void It_stays_with_a_task_or_its_replacement(string keys, string task)
+    public void The_console_cursor_follows_the_selected_task_or_its_replacement(
+        string keys, string task)
     {
         var console = new PlayedConsole().Press(keys);
 
@@ -27,7 +28,7 @@ public sealed class CursorTests
     }
 
     [Fact]
-    public void It_stays_on_an_ended_task_that_the_user_selects()
+    public void The_cursor_stays_on_an_ended_task_that_the_user_selects()
     {
         var console = new PlayedConsole().Press("4 f f Down Up").Wait(8);
 
@@ -36,7 +37,7 @@ public sealed class CursorTests
     }
 
     [Fact]
-    public void The_export_keeps_the_selector_of_a_group()
+    public void A_scenario_export_keeps_the_attribute_selector_of_a_group_of_agents()
     {
         var cluster = new ClusterOptions { Agents = [new() { Count = 3, Attributes = "rack:r1" }] };
         var run = new HandRun(new(Bug.None), new MasterServerOptions { Cluster = cluster });
@@ -47,7 +48,7 @@ public sealed class CursorTests
     }
 
     [Fact]
-    public async Task A_large_list_selects_the_row_when_it_is_ready()
+    public async Task A_large_table_selects_the_requested_row_once_its_background_work_is_done()
     {
         var model = new TableModel<int>([], row => new TargetKey($"{row}"));
         model.Update([.. Enumerable.Range(0, TableModel<int>.RowsAtOnceMax + 1)]);
@@ -63,7 +64,7 @@ public sealed class CursorTests
     [InlineData("rack:r1", "rack:r2", "c Enter", "agents partition agent(rack=r1)")]
     [InlineData("row:a", "row:b", "x k y", "agents kill agent(attr.row=a)")]
     [InlineData("", "rack:right", "c Enter", "agents partition agent(S0,S1,")]
-    public void A_group_is_named_by_its_selector_if_it_has_one(
+    public void A_board_action_on_a_group_of_agents_uses_their_selector_if_there_is_one(
         string first, string second, string keys, string line)
     {
         AgentGroupOptions GroupOf(string text) => new() { Count = 100, Attributes = text };

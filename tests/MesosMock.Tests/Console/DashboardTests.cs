@@ -24,7 +24,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void Nothing_is_missing_when_the_library_clears_the_screen_and_a_row_has_changed()
+    public void The_screen_is_fully_redrawn_after_a_clear_even_if_a_row_has_changed()
     {
         var wanted = With(120, 35).Press("3", "Down").Screen();
         using var console = With(120, 35).Press("3");
@@ -37,7 +37,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void A_list_may_become_shorter_before_the_library_draws_it()
+    public void A_console_list_draws_correctly_if_it_shrinks_just_before_a_redraw()
     {
         using var console = new HeadlessConsole(100, 30);
         var options = new ClusterOptions { Agents = [new() { Count = 200 }] };
@@ -54,7 +54,8 @@ public sealed class DashboardTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void A_list_may_get_other_columns_before_the_library_draws_it(int presses)
+    public void A_console_list_draws_correctly_if_its_columns_change_just_before_a_redraw(
+        int presses)
     {
         string[] keys = ["3", .. Enumerable.Repeat("M", presses)];
         var wanted = With(120, 35).Press(keys).Screen();
@@ -68,7 +69,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void Zoom_gives_a_pane_all_of_it_and_escape_shows_the_others_again()
+    public void Zoom_gives_a_pane_the_whole_screen_and_Escape_restores_the_others()
     {
         var console = With(200, 50).Press("3");
         Assert.Contains("╭┤1 Board", console.Screen());
@@ -78,7 +79,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void A_small_terminal_shows_one_pane_and_all_their_names()
+    public void A_small_terminal_shows_one_console_pane_and_the_tabs_of_all_panes()
     {
         var screen = With(80, 24).Press("4").Screen();
 
@@ -92,11 +93,11 @@ public sealed class DashboardTests
     [Theory]
     [InlineData(39, 10)]
     [InlineData(40, 9)]
-    public void A_terminal_that_is_too_small_is_told_so(int width, int height) =>
+    public void A_terminal_that_is_too_small_shows_a_notice(int width, int height) =>
         Assert.StartsWith($"terminal {width}x{height}, need 40x10", With(width, height).Screen());
 
     [Fact]
-    public void At_the_smallest_size_every_pane_can_be_told_and_clicked()
+    public void At_the_smallest_size_every_tab_is_distinct_and_clickable()
     {
         var console = With(40, 10).Press("4");
         Assert.Contains("1Bo 2Fr 3Ag [4Ta] 5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
@@ -105,7 +106,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void A_click_beside_the_large_pane_gives_the_keys_to_what_is_there()
+    public void Clicking_a_side_pane_gives_it_the_focus()
     {
         var console = With(200, 50).Press("3", "1");
         var rows = console.Screen().Split('\n');
@@ -116,7 +117,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void Backspace_goes_back_to_the_pane_before_with_its_filter()
+    public void Backspace_returns_to_the_previous_console_pane_with_its_search_text()
     {
         var console = With(100, 30).Press("3", "/").Type("agent-1").Press("Enter", "5");
 
@@ -125,7 +126,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void Notes_do_not_hide_the_detail_of_the_selected_row_nor_the_row()
+    public void Notices_cover_neither_the_selected_row_nor_its_detail()
     {
         var console = With(80, 24).Press("3");
         var before = console.Screen().Split('\n');
@@ -138,7 +139,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void What_fits_is_said_above_the_keys_and_hides_nothing()
+    public void A_short_console_notice_covers_no_table_row()
     {
         var console = With(80, 24).Press("3");
         var before = console.Screen().Split('\n');
@@ -151,7 +152,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void The_title_of_the_traffic_counts_calls_and_says_how_long_an_acknowledgement_took()
+    public void The_Traffic_pane_title_counts_calls_and_shows_the_acknowledgement_latency()
     {
         var console = With(140, 30).Press("7");
         var traffic = new FakeTraffic();

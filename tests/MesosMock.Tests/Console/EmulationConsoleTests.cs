@@ -10,7 +10,7 @@ public sealed class EmulationConsoleTests
     private const string Shortage = "resources shortage";
 
     [Fact]
-    public void The_pane_has_a_row_for_each_key_of_the_three_tables()
+    public void The_Ratios_pane_has_a_row_for_each_task_agent_and_resource_emulation_key()
     {
         string[] schema =
         [
@@ -31,7 +31,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Fact]
-    public void Each_row_changes_only_its_value_and_is_undone()
+    public void Each_row_of_the_Ratios_pane_changes_only_its_own_setting_and_can_be_undone()
     {
         using var console = DrivenConsole.ReadyFor(Shortage).Press("6");
         var overrides = console.Cluster.Simulator.SettingOverrides;
@@ -52,7 +52,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Fact]
-    public void Saved_values_of_agents_and_resources_are_read_again()
+    public void Saved_agent_and_resource_emulation_settings_load_back_from_the_config_file()
     {
         var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
         cluster.Act("ratio set agent_interval=5s agent_return=uniform(1s,9s) resources_lost=0.5 "
@@ -70,7 +70,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Fact]
-    public void All_three_kinds_show_on_24_lines()
+    public void The_Ratios_pane_fits_task_resource_and_agent_settings_on_24_lines()
     {
         using var console = new DrivenConsole(80, 24).Press("6", "Right");
 
@@ -82,7 +82,7 @@ public sealed class EmulationConsoleTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public void The_board_has_the_shortage_wherever_the_cursor_is(int downs)
+    public void The_board_menu_has_the_resource_shortage_action_wherever_the_cursor_is(int downs)
     {
         using var console = DrivenConsole.ReadyFor(Shortage);
 
@@ -96,7 +96,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Fact]
-    public void The_bars_show_lost_resources_until_they_are_back()
+    public void The_usage_bars_of_the_console_show_lost_resources_until_they_are_back()
     {
         using var console = DrivenConsole.ReadyFor(Shortage);
         console.Cluster.Act("ratio set resources_lost=0.5 for 70s");

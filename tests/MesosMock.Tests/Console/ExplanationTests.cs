@@ -22,7 +22,7 @@ public sealed class ExplanationTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void An_agent_is_explained_by_what_was_done_to_it()
+    public void The_explain_view_of_the_console_lists_the_actions_taken_on_an_agent()
     {
         var screen = _console.Press("3", "e").Screen();
 
@@ -32,7 +32,7 @@ public sealed class ExplanationTests : IDisposable
     }
 
     [Fact]
-    public void What_was_refused_or_done_to_others_explains_nothing()
+    public void The_explain_view_of_a_task_omits_refused_actions_and_those_on_other_tasks()
     {
         using var console = new DrivenConsole();
         console.LaunchMany(12);
@@ -49,7 +49,7 @@ public sealed class ExplanationTests : IDisposable
     }
 
     [Fact]
-    public void A_task_is_explained_by_what_ended_it()
+    public void The_explain_view_of_the_console_shows_what_caused_a_task_to_end()
     {
         var screen = _console.Press("4", "a", "e").Screen();
 

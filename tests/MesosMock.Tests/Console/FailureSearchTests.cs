@@ -28,7 +28,8 @@ public sealed class FailureSearchTests
     [InlineData("spot", "agents gone")]
     [InlineData("preemption", "agents gone")]
     [InlineData("fault add skew", "fault add time.skew")]
-    public void The_first_hit_of_a_common_term_runs(string term, string part)
+    public void The_top_command_palette_result_for_a_common_failure_term_runs_successfully(
+        string term, string part)
     {
         using var console = DrivenConsole.ReadyFor("resources shortage");
 
@@ -40,7 +41,7 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
-    public void Every_failure_is_found_by_each_of_its_terms_and_gives_a_valid_line()
+    public void The_console_finds_each_failure_by_all_its_keywords_and_as_a_valid_action()
     {
         using var console = new DrivenConsole();
         var faults = FaultCatalogue.All.Select(one => ($"fault add {one.Id}", one.Keywords));
@@ -60,7 +61,7 @@ public sealed class FailureSearchTests
     [Theory]
     [InlineData(":")]
     [InlineData("?")]
-    public void A_search_says_that_nothing_matches(string key)
+    public void A_console_search_without_results_says_that_nothing_matches(string key)
     {
         using var console = new DrivenConsole(80, 24).Press(key);
 
@@ -72,7 +73,8 @@ public sealed class FailureSearchTests
     [Theory]
     [InlineData("tasks kill", false)]
     [InlineData("tasks pause", true)]
-    public void Only_a_run_with_real_tasks_lists_their_actions(string readyFor, bool isListed)
+    public void The_console_lists_actions_on_task_processes_only_if_real_tasks_are_enabled(
+        string readyFor, bool isListed)
     {
         using var console = DrivenConsole.ReadyFor(readyFor).Press("4", "x");
 
@@ -85,7 +87,8 @@ public sealed class FailureSearchTests
     [Theory]
     [InlineData("master failover", false)]
     [InlineData("master.split-brain", true)]
-    public void A_form_asks_for_the_next_leader_only_among_several(string readyFor, bool asks)
+    public void The_failover_form_asks_for_the_next_leader_only_with_several_masters(
+        string readyFor, bool asks)
     {
         using var console = DrivenConsole.ReadyFor(readyFor).Press("m", "F");
 
@@ -94,7 +97,7 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
-    public void Every_label_names_its_object_and_no_field_is_a_short_word()
+    public void Every_action_title_names_its_object_and_no_form_label_is_just_a_short_word()
     {
         using var console = new DrivenConsole();
         const string Objects = "agent|task|offer|framework|connection|master|update|message"

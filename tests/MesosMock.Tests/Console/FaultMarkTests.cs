@@ -9,7 +9,7 @@ public sealed class FaultMarkTests
     [InlineData("3", "b", "registered · fault", "agent.black-hole")]
     [InlineData("4", "z", "· fault", "kill.lost")]
     [InlineData("2", "s", "connected · fault", "conn.silent")]
-    public void A_fault_is_told_in_the_row_and_its_name_in_the_detail(
+    public void The_console_marks_a_fault_in_the_row_of_its_target_and_names_it_in_details(
         string pane, string letter, string mark, string name)
     {
         var console = new DrivenConsole().Press(pane, "x", letter);
@@ -22,7 +22,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void F_lists_the_faults_with_their_targets_and_heals_them()
+    public void The_F_menu_of_the_console_lists_faults_with_their_targets_and_heals_them()
     {
         using var console = new DrivenConsole().Press("F");
         Assert.Contains("nothing is active", console.Screen());
@@ -38,7 +38,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void What_is_broken_by_hand_is_told_where_it_stands()
+    public void An_injected_failure_shows_in_the_row_of_its_target()
     {
         using var console = new DrivenConsole();
 
@@ -48,7 +48,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void F_says_when_there_are_more_faults_than_letters()
+    public void The_F_menu_says_when_there_are_more_faults_than_shortcut_letters()
     {
         using var console = new DrivenConsole(120, 50);
         for (var i = 0; i < 40; i++)
@@ -64,7 +64,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void A_task_whose_health_flaps_says_when_it_is_unhealthy()
+    public void The_Tasks_pane_shows_when_a_task_with_flapping_health_is_unhealthy()
     {
         using var console = new DrivenConsole();
         console.Cluster.Act("tasks flap-health task:web-1 period=1s");
@@ -81,7 +81,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void A_withheld_agent_is_not_just_registered()
+    public void The_Agents_pane_shows_that_the_offers_of_an_agent_are_withheld()
     {
         using var console = new DrivenConsole();
 
@@ -95,7 +95,7 @@ public sealed class FaultMarkTests
     [InlineData("task(id=web-1, framework=demo)")]
     [InlineData("task(\"web-1\", framework=demo)")]
     [InlineData("task(web-*, framework=demo)")]
-    public void Only_what_the_rule_is_for_is_marked(string target)
+    public void The_console_marks_only_the_tasks_that_a_fault_rule_targets(string target)
     {
         using var console = new DrivenConsole();
         var other = console.Cluster.Subscribe("other");
@@ -111,7 +111,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
-    public void The_list_of_offers_says_why_none_is_outstanding()
+    public void The_Offers_pane_says_why_no_offer_is_outstanding()
     {
         using var console = new DrivenConsole();
         console.Framework.Send(CallType.Suppress);
@@ -134,7 +134,7 @@ public sealed class FaultMarkTests
     [InlineData("3", "agents gone agent:S0", "gone")]
     [InlineData("2", "", "connected")]
     [InlineData("2", "frameworks disconnect framework:demo", "disconnected")]
-    public void A_state_has_the_word_that_a_selector_and_a_filter_take(
+    public void The_console_names_a_state_with_the_word_that_selectors_and_searches_accept(
         string pane, string line, string word)
     {
         using var console = new DrivenConsole();

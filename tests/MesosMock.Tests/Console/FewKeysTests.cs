@@ -12,7 +12,8 @@ public sealed class FewKeysTests
     [InlineData("rescind an offer", "5 x r", "offers rescind offer(")]
     [InlineData("pause, step, go on", "T p T n T r", "time resume")]
     [InlineData("take the last action back", "T p u", "undo")]
-    public void It_is_done(string wish, string keys, string line)
+    public void Each_common_console_action_takes_at_most_eight_key_presses(
+        string wish, string keys, string line)
     {
         var pressed = keys.Split(' ');
         Assert.InRange(pressed.Length, 1, 8);
@@ -24,7 +25,7 @@ public sealed class FewKeysTests
     }
 
     [Fact]
-    public void Why_a_task_ended_is_told_by_its_row()
+    public void The_row_of_a_task_shows_why_it_ended()
     {
         using var console = new DrivenConsole().Press("4", "f", "f");
         console.Cluster.Advance(1);

@@ -17,7 +17,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void A_form_that_is_refused_keeps_what_was_typed_and_says_why()
+    public void A_console_form_keeps_its_input_and_shows_why_its_action_was_refused()
     {
         using var console = new DrivenConsole(80, 24).Press("4", "f", "F", "Tab", "x", "Enter");
 
@@ -30,7 +30,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void An_action_that_does_little_by_itself_asks_first()
+    public void An_action_that_needs_parameters_opens_its_form_first()
     {
         using var console = new DrivenConsole(120, 30).Press("3", "x", "c");
 
@@ -42,7 +42,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void Shift_and_a_letter_act_where_there_is_nothing_to_fill_in()
+    public void Shift_and_a_letter_run_the_action_at_once_if_it_has_no_form()
     {
         using var console = new DrivenConsole().Press("2", "x", "D");
 

@@ -19,7 +19,7 @@ public sealed class HeldPageTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void Help_over_them_presses_the_keys_of_the_pane_and_drops_none()
+    public void Choosing_a_shortcut_in_the_help_over_the_held_messages_dialog_drops_none()
     {
         _console.Press("7", "b", "?").Type("enlarges").Press("Enter");
 
@@ -29,7 +29,7 @@ public sealed class HeldPageTests : IDisposable
     }
 
     [Fact]
-    public void The_page_shows_one_after_the_other_and_then_closes()
+    public void The_held_messages_dialog_shows_the_messages_one_by_one_and_then_closes()
     {
         _console.App.Context.Sources.Traffic = new FakeTraffic();
         Assert.Contains("2 held (b)", _console.Press("7").Screen());
@@ -46,7 +46,8 @@ public sealed class HeldPageTests : IDisposable
     [InlineData(",", "fault heal 1")]
     [InlineData("x d", "messages drop 1")]
     [InlineData("x r", "messages drop 1 --for-good")]
-    public void A_key_is_about_the_one_that_is_shown(string keys, string line)
+    public void A_key_press_in_the_held_messages_dialog_acts_on_the_message_shown(
+        string keys, string line)
     {
         _console.Press("7", "b").Press(keys.Split(' '));
 
@@ -55,7 +56,7 @@ public sealed class HeldPageTests : IDisposable
     }
 
     [Fact]
-    public void A_changed_message_is_typed_over_several_lines()
+    public void The_JSON_of_a_held_message_can_be_changed_in_a_multiline_console_editor()
     {
         var before = _console.Framework.Updates.Count();
         _console.Press("7", "b", "x", "e");

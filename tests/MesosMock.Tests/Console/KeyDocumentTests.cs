@@ -7,7 +7,7 @@ public sealed class KeyDocumentTests
     private const string End = "<!-- end of keys -->";
 
     [Fact]
-    public void The_document_lists_every_key_as_panes_and_catalogue_have_it()
+    public void The_console_manual_lists_every_keyboard_shortcut_of_the_panes_and_actions()
     {
         var path = Path.Combine(Checkout.Root, "docs", "KEYS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Console;
 public sealed class KeyMapTests
 {
     [Fact]
-    public void A_key_that_is_bound_anew_acts_and_is_named_in_the_bar_and_the_help()
+    public void A_rebound_key_works_and_is_shown_in_the_key_bar_and_the_help()
     {
         var console = With(("Ctrl-F", "key fail"), ("f", "key none"), ("d", "key cut-off"));
 
@@ -15,7 +15,7 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void A_key_keeps_its_usual_meaning_where_its_new_name_has_none()
+    public void A_rebound_key_keeps_its_default_where_the_new_binding_does_not_apply()
     {
         var console = With(("f", "key rescind"));
 
@@ -23,7 +23,7 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void Keys_of_pages_are_bound_anew_too()
+    public void Keyboard_shortcuts_of_console_dialogs_can_be_rebound_too()
     {
         var console = With(("X", "key close")).Press("W");
 
@@ -32,19 +32,19 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void An_unknown_name_is_answered_with_the_nearest()
+    public void An_unknown_name_in_the_key_map_gets_the_nearest_suggestion()
     {
         Assert.Null(KeyLines.FindProblem("key discard-all"));
         Assert.Equal("unknown name fial; did you mean \"fail\"?", KeyLines.FindProblem("key fial"));
     }
 
     [Fact]
-    public void Every_usual_key_has_a_name_that_a_terminal_can_send() => Assert.All(
+    public void Every_default_console_shortcut_is_a_key_that_a_terminal_can_send() => Assert.All(
         KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' ')).Except([""]),
         key => Assert.Equal(key, KeyNames.Find(key)));
 
     [Fact]
-    public void Without_a_shell_the_key_that_suspends_only_says_why_not()
+    public void Without_a_shell_the_suspend_key_only_says_why_it_cannot_suspend()
     {
         var console = new HeadlessConsole();
         console.App.Context.Facts = new() { CanSuspend = false };
@@ -66,7 +66,7 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void The_palette_is_cleared_by_the_usual_key()
+    public void Ctrl_U_clears_the_input_of_the_command_palette()
     {
         var console = new HeadlessConsole().Press(":").Type("agents kill");
 

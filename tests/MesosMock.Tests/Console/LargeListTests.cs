@@ -35,7 +35,7 @@ public sealed class LargeListTests
     }
 
     [Fact]
-    public async Task A_key_and_a_frame_touch_only_the_rows_on_the_screen()
+    public async Task Scrolling_and_drawing_a_large_table_process_only_the_visible_rows()
     {
         await FillAsync();
         foreach (var key in (string[])["PgDn", "End", "Up"])
@@ -52,7 +52,7 @@ public sealed class LargeListTests
     }
 
     [Fact]
-    public async Task A_letter_of_a_filter_and_a_sort_wait_for_nothing_and_come_when_they_are_done()
+    public async Task A_large_list_is_filtered_and_sorted_in_the_background()
     {
         await FillAsync();
         _written = 0;
@@ -68,7 +68,7 @@ public sealed class LargeListTests
     }
 
     [Fact]
-    public async Task The_same_rows_again_cost_nothing()
+    public async Task Updating_a_large_console_table_with_unchanged_rows_does_no_work()
     {
         var rows = await FillAsync();
         _written = 0;

@@ -23,7 +23,7 @@ public sealed class LintPaneTests : IDisposable
     public void Dispose() => _console?.Dispose();
 
     [Fact]
-    public void Without_findings_only_the_pane_speaks_of_the_linter()
+    public void Without_findings_only_the_lint_pane_mentions_the_linter()
     {
         var console = Open();
 
@@ -34,7 +34,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void The_worst_come_first_and_ignored_ones_last()
+    public void The_Lint_pane_lists_the_most_severe_findings_first_and_ignored_ones_last()
     {
         MakeMistakes();
 
@@ -52,7 +52,8 @@ public sealed class LintPaneTests : IDisposable
     [Theory]
     [InlineData("9")]
     [InlineData("9", "Enter")]
-    public void Detail_and_page_have_message_remedy_source_and_evidence(params string[] keys)
+    public void Both_views_of_a_lint_finding_show_its_message_remedy_source_and_evidence(
+        params string[] keys)
     {
         CallWithoutStreamId(_shop);
 
@@ -65,7 +66,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void C_goes_to_the_evidence_whatever_the_timeline_showed_and_Esc_comes_back()
+    public void Jumping_to_lint_evidence_overrides_the_timeline_search_and_Esc_returns()
     {
         CallWithoutStreamId(_shop);
         var console = Open().Press("8", "/").Type("nothing").Press("Enter", "9");
@@ -75,7 +76,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void Forgotten_evidence_is_told_and_c_goes_to_the_entry_of_the_finding()
+    public void If_lint_evidence_left_the_journal_the_pane_says_so_and_c_finds_the_finding()
     {
         CallWithoutStreamId(_shop);
         var console = Open();
@@ -86,7 +87,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void C_stays_if_the_timeline_has_nothing_of_the_finding()
+    public void Jumping_to_evidence_stays_in_the_Lint_pane_if_the_timeline_has_no_entry()
     {
         CallWithoutStreamId(_shop);
         var console = Open();
@@ -97,7 +98,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void The_status_line_counts_new_findings()
+    public void The_console_status_line_counts_new_lint_findings()
     {
         var console = Open();
         console.Screen();
@@ -109,7 +110,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void The_timeline_shows_findings_in_the_tone_of_their_severity()
+    public void The_console_timeline_colours_lint_findings_by_severity()
     {
         MakeMistakes();
 
@@ -124,7 +125,8 @@ public sealed class LintPaneTests : IDisposable
     [InlineData("4", "Enter", false)]
     [InlineData("4", "e", false)]
     [InlineData("2", "e", true)]
-    public void An_explanation_lists_the_findings_of_its_row(string pane, string key, bool hasAll)
+    public void The_explain_view_lists_the_lint_findings_of_the_selected_console_row(
+        string pane, string key, bool hasAll)
     {
         MakeMistakes();
 
@@ -137,7 +139,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void Row_and_detail_of_a_task_show_its_worst_finding()
+    public void The_console_row_and_detail_of_a_task_show_its_worst_lint_finding()
     {
         var console = Open().Press("4");
         MakeMistakes();
@@ -156,7 +158,8 @@ public sealed class LintPaneTests : IDisposable
     [InlineData("l")]
     [InlineData("Enter", "l")]
     [InlineData("e", "l")]
-    public void L_shows_only_the_findings_of_the_task_and_Esc_comes_back(params string[] keys)
+    public void The_L_key_shows_only_the_lint_findings_of_the_selected_task_until_Esc(
+        params string[] keys)
     {
         MakeMistakes();
 
@@ -169,7 +172,8 @@ public sealed class LintPaneTests : IDisposable
     [Theory]
     [InlineData("a >b\"c", 1)]
     [InlineData("web", 80)]
-    public void L_finds_the_findings_of_a_task_with_an_odd_id(string part, int times)
+    public void The_L_key_shows_the_lint_findings_of_a_task_with_an_unusual_id(
+        string part, int times)
     {
         var id = string.Concat(Enumerable.Repeat(part, times));
         _shop.Launch(_shop.Offers.First(), id);
@@ -184,7 +188,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void L_on_a_task_without_findings_points_to_those_of_its_framework()
+    public void The_L_key_on_a_task_without_lint_findings_points_to_those_of_its_framework()
     {
         _shop.Launch(_shop.Offers.First(), "web-1");
         CallWithoutStreamId(_shop);
@@ -193,7 +197,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_description_has_aligned_facts_and_then_the_evidence()
+    public void The_describe_view_of_a_lint_finding_has_aligned_fields_and_then_evidence()
     {
         CallWithoutStreamId(_shop);
 
@@ -203,7 +207,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void The_smallest_terminal_has_list_and_page_and_counts_dropped_findings()
+    public void The_Lint_pane_works_on_the_smallest_terminal_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();
         _shop.Accept(offer, TestFramework.LaunchOf(
@@ -225,7 +229,8 @@ public sealed class LintPaneTests : IDisposable
     [InlineData("9", "Enter")]
     [InlineData("8")]
     [InlineData("2", "End", "e")]
-    public void Control_characters_of_a_name_are_only_shown(params string[] keys)
+    public void A_lint_finding_shows_control_characters_in_a_framework_name_as_dots(
+        params string[] keys)
     {
         CallWithoutStreamId(_cluster.Subscribe("a\e[2J\nb"));
 
@@ -236,7 +241,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_file_has_the_message_although_the_terminal_has_no_room_for_it()
+    public void A_CSV_export_of_lint_findings_has_their_message_even_if_the_pane_omits_it()
     {
         CallWithoutStreamId(_shop);
 

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class LiveDemoTests
 {
     [Fact]
-    public void Tasks_stay_on_the_board_while_no_master_knows_them()
+    public void Tasks_stay_on_the_console_board_while_a_new_master_does_not_know_them()
     {
         var console = new PlayedConsole(120, 35);
 
@@ -20,7 +20,7 @@ public sealed class LiveDemoTests
     }
 
     [Fact]
-    public void A_task_that_ends_while_no_master_knows_it_does_not_run_on()
+    public void A_task_that_ends_during_a_master_failover_no_longer_counts_as_running()
     {
         var cluster = new TestCluster(TestCluster.Options());
         var framework = cluster.Subscribe();
@@ -44,7 +44,8 @@ public sealed class LiveDemoTests
     [InlineData("tasks crash-loop task({task})", "crash-loop task work-0.1")]
     [InlineData("frameworks silence all", "silence framework flawed")]
     [InlineData("fault add kill.lost", "add fault kill.lost")]
-    public void A_headline_says_what_the_user_did(string line, string title)
+    public void The_headline_of_a_console_story_says_which_action_the_user_took(
+        string line, string title)
     {
         var console = new PlayedConsole(120, 35);
 
@@ -56,7 +57,7 @@ public sealed class LiveDemoTests
     }
 
     [Fact]
-    public void State_and_count_come_before_the_ids()
+    public void A_console_story_gives_the_task_count_and_state_before_the_task_ids()
     {
         var run = new HandRun();
 
@@ -72,7 +73,7 @@ public sealed class LiveDemoTests
         "2 agents have yet to return", new HandRun().Act("agents partition agent(S0,S1)", 30).End);
 
     [Fact]
-    public void The_ratio_key_goes_on_failing_services_also_after_a_change()
+    public void A_failure_ratio_set_with_the_R_key_keeps_failing_services_after_an_edit()
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
         Assert.Contains("FAILED 30% every 10s", console.Screen);
@@ -88,7 +89,7 @@ public sealed class LiveDemoTests
     [InlineData("conn.silent", 130, 0)]
     [InlineData("conn.reset", 10, 0)]
     [InlineData("conn.reset --every 1m", 70, 1)]
-    public void A_fault_is_in_force_until_it_has_run_out(string fault, int seconds, int count)
+    public void A_fault_is_shown_as_active_until_it_expires(string fault, int seconds, int count)
     {
         var run = new HandRun();
 
@@ -98,7 +99,7 @@ public sealed class LiveDemoTests
     }
 
     [Fact]
-    public void An_undo_says_plainly_why_a_forced_state_stays()
+    public void Console_undo_explains_why_a_forced_task_state_cannot_be_undone()
     {
         var console = new PlayedConsole(160, 35);
         console.Run.Act("tasks force task({task}) FAILED", 1);
@@ -107,7 +108,7 @@ public sealed class LiveDemoTests
     }
 
     [Fact]
-    public void The_last_line_of_a_run_counts_its_actions()
+    public void The_exit_summary_of_the_mock_counts_the_control_actions()
     {
         var run = new HandRun();
 
@@ -120,6 +121,6 @@ public sealed class LiveDemoTests
     [InlineData(10080, "7 days")]
     [InlineData(1440, "24 h")]
     [InlineData(150, "150 min")]
-    public void A_long_time_has_a_large_unit(int minutes, string text) =>
+    public void A_long_duration_is_shown_in_a_larger_unit(int minutes, string text) =>
         Assert.Equal(text, SpanText.Exact(TimeSpan.FromMinutes(minutes)));
 }

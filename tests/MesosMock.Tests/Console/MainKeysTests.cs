@@ -8,7 +8,7 @@ public sealed class MainKeysTests
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
 
     [Fact]
-    public void The_help_shows_36_keys_on_a_small_screen_and_the_rest_under_more()
+    public void Console_help_fits_36_shortcuts_on_a_small_screen_and_the_rest_under_more()
     {
         var console = new PlayedConsole(80, 24).Press("?");
 
@@ -23,7 +23,7 @@ public sealed class MainKeysTests
     }
 
     [Fact]
-    public void Every_pane_gives_each_key_its_verb_and_shows_no_other_key()
+    public void Each_main_shortcut_means_the_same_in_every_pane_and_no_others_are_shown()
     {
         var app = new PlayedConsole().Terminal.App;
         var map = app.Context.Keys;
@@ -50,7 +50,8 @@ public sealed class MainKeysTests
     [InlineData("4 Space Space c Enter", "agents partition agent(S0,S1)")]
     [InlineData("2 c", "frameworks disconnect framework(")]
     [InlineData("8 R 3 0 Enter", "ratio set task_failed=0.3")]
-    public void A_list_acts_like_the_board_and_begins_with_its_selection(string keys, string line)
+    public void Board_shortcuts_also_work_in_a_list_pane_and_act_on_its_selected_row(
+        string keys, string line)
     {
         var console = new PlayedConsole().Press(keys);
 
@@ -61,7 +62,8 @@ public sealed class MainKeysTests
     [InlineData("2 r Enter", "offer(O")]
     [InlineData("Right 3 r", "offer(agent=S1)")]
     [InlineData("5 r", "offer(O")]
-    public void Offers_are_rescinded_from_a_list(string keys, string selector)
+    public void The_rescind_shortcut_works_in_the_list_panes_of_the_console(
+        string keys, string selector)
     {
         var console = new PlayedConsole(bug: Bug.HoldsOffers).Press(keys);
 
@@ -80,7 +82,8 @@ public sealed class MainKeysTests
     [InlineData("Space", "nothing to mark here")]
     [InlineData("7 d", "the list is empty")]
     [InlineData("5 / z z Enter K", "no offer selected")]
-    public void A_key_that_looks_or_cannot_act_breaks_nothing(string keys, string text)
+    public void A_console_shortcut_that_only_views_or_is_unavailable_sends_no_action(
+        string keys, string text)
     {
         var console = new PlayedConsole().Press(keys);
 
@@ -91,7 +94,8 @@ public sealed class MainKeysTests
     [Theory]
     [InlineData("[console]\nkeymap = 'classic'", "d", "d drop", "DROPPED")]
     [InlineData("[keys]\nf = 'key fail'", "f", "f fail", "FAILED")]
-    public void A_file_brings_a_released_key_back(string text, string key, string hint, string end)
+    public void A_config_file_can_restore_a_key_binding_of_an_earlier_release(
+        string text, string key, string hint, string end)
     {
         using var file = new TemporaryFile(text);
         var settings = ConfigurationLoader.Load(file.Path, []).Settings;
@@ -105,6 +109,6 @@ public sealed class MainKeysTests
     }
 
     [Fact]
-    public void No_action_has_the_letter_of_the_menu_of_a_list() =>
+    public void No_action_uses_the_shortcut_letter_reserved_for_the_list_menu() =>
         Assert.DoesNotContain(ActionCatalogue.Infos, info => info.Key == ListMenu.Letter);
 }

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class OfferScreenTests
 {
     [Fact]
-    public void The_card_the_panel_and_the_description_say_why_there_is_no_offer()
+    public void The_agent_card_side_panel_and_describe_view_say_why_no_offer_is_sent()
     {
         var world = new OfferWorld("cpus:4;mem:4096;gpus:2");
         world.Cluster.Advance(3);
@@ -24,7 +24,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
-    public void A_framework_that_declines_all_offers_is_shown_with_its_filters()
+    public void The_console_shows_the_offer_filters_of_a_framework_that_declines_all()
     {
         var world = new OfferWorld();
         world.Web.Offers.ToList().ForEach(offer => world.Web.Decline(offer, refuseSeconds: 300));
@@ -38,7 +38,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
-    public void A_refused_launch_is_on_its_card_with_the_whole_cause_until_one_succeeds()
+    public void The_agent_card_shows_a_refused_launch_and_its_cause_until_one_succeeds()
     {
         var world = new OfferWorld();
         var offer = world.Web.Offers.First();
@@ -60,7 +60,7 @@ public sealed class OfferScreenTests
     [InlineData("offers rescind offer(O0)", "rescinded after 250 ms")]
     [InlineData("offers expire offer(O0)", "expired after 250 ms")]
     [InlineData("offers rescind offer(O0) --silent", "discarded after 250 ms")]
-    public void An_ended_offer_stays_listed_with_what_became_of_it(string end, string shown)
+    public void An_ended_offer_stays_in_the_Offers_pane_with_its_outcome(string end, string shown)
     {
         var world = new OfferWorld();
         var offer = world.Web.Offers.First();
@@ -78,7 +78,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
-    public void Rescinding_an_answered_offer_proposes_the_next_one()
+    public void If_an_offer_is_already_answered_the_console_suggests_rescinding_the_next()
     {
         var world = new OfferWorld();
         world.Web.Offers.ToList().ForEach(offer => world.Web.Decline(offer));
@@ -87,7 +87,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
-    public void Only_the_newest_ended_offers_are_kept()
+    public void The_offer_history_of_the_console_keeps_only_the_newest_ended_offers()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: OfferHistory.OffersMax + 50));
         var web = cluster.Subscribe("web");

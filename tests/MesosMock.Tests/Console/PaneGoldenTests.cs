@@ -11,7 +11,7 @@ public sealed class PaneGoldenTests
     [InlineData("color-80x24", 80, 24)]
     [InlineData("color-120x35", 120, 35)]
     [InlineData("mono-80x24", 80, 24)]
-    public void Every_pane_looks_as_it_did(string name, int width, int height)
+    public void Every_pane_matches_its_golden_file(string name, int width, int height)
     {
         var isColored = name.StartsWith("color", StringComparison.Ordinal);
         using var console = new HeadlessConsole(
@@ -20,7 +20,7 @@ public sealed class PaneGoldenTests
     }
 
     [Fact]
-    public void The_timeline_tells_what_led_to_an_entry_and_e_explains_an_agent()
+    public void The_timeline_shows_the_cause_of_an_entry_and_e_explains_an_agent()
     {
         using var console = new HeadlessConsole(120, 35);
         using var journal = new JournalStore(1_000, null, new FakeTimeProvider());

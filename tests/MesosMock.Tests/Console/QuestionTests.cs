@@ -8,7 +8,8 @@ public sealed class QuestionTests
     [InlineData("all")]
     [InlineData("--mode one")]
     [InlineData("say \"no\" \\ more")]
-    public void The_text_of_an_error_goes_to_the_chosen_framework_alone(string text)
+    public void An_ERROR_message_typed_in_the_console_goes_only_to_the_selected_framework(
+        string text)
     {
         using var console = new DrivenConsole();
         var other = console.Cluster.Subscribe("other");
@@ -21,7 +22,7 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void A_task_with_quotes_in_its_id_is_hit()
+    public void A_console_action_works_on_a_task_with_quotes_in_its_id()
     {
         using var console = new DrivenConsole();
         console.Framework.Launch(console.Framework.Offers.Last(), "say \"so\"");
@@ -35,7 +36,7 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void What_is_not_possible_is_refused_without_a_question()
+    public void An_impossible_action_is_refused_without_a_confirmation()
     {
         using var console = new DrivenConsole();
         console.Cluster.Act("agents gone agent:S0");
@@ -52,7 +53,7 @@ public sealed class QuestionTests
     [InlineData("tasks kill task:web-*")]
     [InlineData("tasks kill task(web-1,web-2)")]
     [InlineData("tasks force agent:S0 agent:S1 LOST")]
-    public void A_typed_line_that_ends_several_tasks_asks(string line)
+    public void A_typed_action_that_ends_several_tasks_asks_for_confirmation(string line)
     {
         using var console = new DrivenConsole().Press(":").Type(line).Press("Enter", "Enter");
         Assert.Empty(console.Answers);
@@ -64,11 +65,11 @@ public sealed class QuestionTests
     [InlineData("tasks kill task:web-1")]
     [InlineData("tasks kill task(id=web-1,framework=demo)")]
     [InlineData("agents restart all")]
-    public void A_typed_line_on_one_task_or_on_what_comes_back_does_not_ask(string line) =>
+    public void A_typed_action_needs_no_confirmation_if_reversible_or_on_one_task(string line) =>
         Assert.Single(new DrivenConsole().Press(":").Type(line).Press("Enter").Answers);
 
     [Fact]
-    public void A_question_names_the_state_and_how_many_tasks()
+    public void The_prompt_to_confirm_a_forced_state_names_the_state_and_the_task_count()
     {
         using var console = new DrivenConsole();
         console.LaunchMany(1_000);
@@ -80,7 +81,7 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void A_question_counts_the_marked_tasks_that_the_filter_hides()
+    public void A_confirmation_prompt_counts_the_marked_tasks_that_the_search_text_hides()
     {
         using var console = new DrivenConsole();
         console.LaunchMany(11);
@@ -92,7 +93,7 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void The_smallest_terminal_shows_what_letters_do_and_the_whole_question()
+    public void The_smallest_terminal_shows_menu_labels_and_the_whole_confirmation()
     {
         using var console = new DrivenConsole(40, 10).Press("3");
         var tabs = console.Screen().Split('\n')[1];
@@ -109,7 +110,7 @@ public sealed class QuestionTests
     [Theory]
     [InlineData("3")]
     [InlineData("Down")]
-    public void A_note_goes_when_somebody_looks_at_something_else(string key)
+    public void A_notice_disappears_when_the_user_navigates_away(string key)
     {
         using var console = new DrivenConsole();
         console.LaunchMany(2);
@@ -122,7 +123,7 @@ public sealed class QuestionTests
     }
 
     [Fact]
-    public void A_misspelt_line_proposes_the_nearest_action()
+    public void The_command_palette_suggests_the_nearest_action_for_a_misspelt_one()
     {
         using var console = new DrivenConsole().Press(":").Type("agnets kil");
         Assert.Contains(" agents kill  ", console.Screen());
@@ -134,14 +135,15 @@ public sealed class QuestionTests
     [Theory]
     [InlineData("q")]
     [InlineData("quit")]
-    public void A_typed_end_asks_while_frameworks_are_connected(string line) => Assert.Contains(
+    public void The_quit_command_asks_for_confirmation_while_frameworks_are_connected(
+        string line) => Assert.Contains(
         "1 connected framework loses its master",
         new DrivenConsole().Press(":").Type(line).Press("Enter").Screen());
 
     [Theory]
     [InlineData("u", "FAILED")]
     [InlineData("f", "RUNNING")]
-    public void The_menu_of_states_begins_with_the_last_one_that_was_forced(
+    public void The_force_state_menu_preselects_the_task_state_that_was_forced_last(
         string last, string expected)
     {
         // The last action is either the form that forces a state, or an action that forces none.

@@ -19,7 +19,8 @@ public sealed class RandomKeysTests
     [InlineData(1, 3)]
     [InlineData(2, 7)]
     [InlineData(3, 150)]
-    public void The_console_takes_all_keys_at_random_on_a_cluster_that_changes(int seed, int agents)
+    public void The_console_survives_random_key_presses_while_the_cluster_changes(
+        int seed, int agents)
     {
         var random = new Random(seed);
         var console = new PlayedConsole(agents: agents);

@@ -7,7 +7,7 @@ public sealed class RatioSharesTests
     private static readonly bool[] None = new bool[6];
 
     [Fact]
-    public void What_is_taken_is_taken_in_proportion_and_makes_exactly_the_sum()
+    public void Raising_one_task_outcome_ratio_lowers_the_others_in_proportion()
     {
         var raised = RatioShares.Raise([0, 3_333, 3_333, 3_334, 0, 0], None, 0, 100);
 
@@ -15,7 +15,7 @@ public sealed class RatioSharesTests
     }
 
     [Fact]
-    public void What_still_finishes_is_used_before_others_give()
+    public void Raising_a_failure_ratio_takes_from_TASK_FINISHED_before_other_outcomes()
     {
         var raised = RatioShares.Raise([0, 9_950, 0, 0, 0, 0], None, 0, 100);
 
@@ -23,7 +23,7 @@ public sealed class RatioSharesTests
     }
 
     [Fact]
-    public void Locked_shares_give_nothing()
+    public void Locked_task_outcome_ratios_are_never_lowered()
     {
         bool[] isLocked = [false, true, false, false, false, false];
 
@@ -39,7 +39,7 @@ public sealed class RatioSharesTests
     }
 
     [Fact]
-    public void The_sum_never_exceeds_all_whatever_is_raised()
+    public void Raising_any_task_outcome_ratio_keeps_the_sum_within_100_percent()
     {
         var chance = new Random(5);
         for (var run = 0; run < 1_000; run++)

@@ -9,7 +9,7 @@ public sealed class RatiosPaneTests
     private const int StagingRow = 24;
 
     [Fact]
-    public void A_value_set_just_before_t_goes_back_to_what_was_before_it()
+    public void The_t_key_makes_the_last_ratio_change_temporary()
     {
         using var console = new DrivenConsole().Press("6", "Right", "Right", "t", "Enter");
 
@@ -29,7 +29,7 @@ public sealed class RatiosPaneTests
     [Theory]
     [InlineData("50 for 10s")]
     [InlineData("50 10s")]
-    public void The_field_of_t_takes_a_value_too(string text)
+    public void The_prompt_for_a_temporary_ratio_accepts_a_value_as_well_as_a_duration(string text)
     {
         using var console = new DrivenConsole().Press("6", "t");
         for (var i = 0; i < 3; i++)
@@ -44,7 +44,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_comma_in_a_number_is_no_other_number()
+    public void The_Ratios_pane_refuses_a_percentage_with_a_decimal_comma()
     {
         using var console = new DrivenConsole().Press("6", "Enter");
         for (var i = 0; i < 4; i++)
@@ -61,7 +61,8 @@ public sealed class RatiosPaneTests
     [Theory]
     [InlineData(0, "30x", "ratio set task_failed=0.01 for 30x then=0")]
     [InlineData(StagingRow, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
-    public void A_mistyped_time_costs_nothing_that_was_set(int row, string text, string line)
+    public void A_mistyped_duration_for_a_temporary_ratio_leaves_the_ratios_unchanged(
+        int row, string text, string line)
     {
         using var console = new DrivenConsole().Press(["6", .. Enumerable.Repeat("Down", row)]);
         console.Press("Right", "t", "Backspace", "Backspace", "Backspace");
@@ -76,7 +77,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_delay_that_is_typed_before_t_goes_back_to_what_was_before_it()
+    public void The_t_key_in_the_Ratios_pane_makes_a_typed_delay_temporary()
     {
         var console = OnDelay().Press("Enter", "Backspace", "Backspace").Type("3s").Press("Enter");
 
@@ -86,7 +87,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void What_was_drawn_stands_beside_what_is_set_and_what_was_forced_does_not()
+    public void Observed_ratios_count_randomly_drawn_task_outcomes_but_not_forced_ones()
     {
         using var console = new DrivenConsole().Press("6", "x", "o", "4", "f", "l", "6");
         console.Cluster.Advance(0.1);
@@ -104,7 +105,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_value_that_does_not_fit_says_why_it_is_less()
+    public void The_Ratios_pane_caps_a_ratio_that_is_too_large_and_says_why()
     {
         using var console = new DrivenConsole().Press("6", "Right", "Down", "Enter");
 
@@ -117,7 +118,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void W_saves_and_says_why_it_cannot()
+    public void The_W_key_in_the_Ratios_pane_shows_why_saving_fails_without_a_config_file()
     {
         using var console = new DrivenConsole().Press("6", "w");
 
@@ -126,7 +127,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_paused_clock_stands_in_the_head_line()
+    public void The_status_line_shows_a_paused_clock()
     {
         using var console = new DrivenConsole();
         Assert.DoesNotContain("paused", console.Screen());
@@ -139,7 +140,7 @@ public sealed class RatiosPaneTests
     [Theory]
     [InlineData(10)]
     [InlineData(40)]
-    public void An_undo_after_t_gives_the_value_from_before_whenever_it_comes(int seconds)
+    public void Undoing_a_temporary_ratio_at_any_time_restores_the_earlier_value(int seconds)
     {
         using var console = new DrivenConsole().Press("6", "Enter").Type("50").Press("Enter");
         Assert.Equal(0.5, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
@@ -155,7 +156,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void Arrows_change_a_delay_by_seconds_and_t_makes_the_change_last_for_a_time()
+    public void In_the_Ratios_pane_arrow_keys_change_a_delay_and_t_makes_that_temporary()
     {
         var console = OnDelay();
         Assert.Contains("▸ delay: staging", console.Screen());
@@ -174,7 +175,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_distribution_is_typed_and_a_wrong_one_is_refused_in_words()
+    public void The_Ratios_pane_accepts_a_delay_distribution_and_reports_an_invalid_one()
     {
         var console = OnDelay().Press("Enter", "Backspace", "Backspace").Type("5s +- 2s");
         console.Press("Enter");
@@ -198,7 +199,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void Arrows_turn_a_switch_on_and_off()
+    public void Arrow_keys_toggle_a_boolean_setting_in_the_Ratios_pane()
     {
         var console = OnDelay().Press("Down", "Down", "Down", "Down", "Right");
 
@@ -209,7 +210,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_preset_sets_all_shares_in_one_action_that_is_undone_exactly()
+    public void A_preset_sets_all_task_outcome_ratios_in_one_action_that_can_be_undone()
     {
         using var console = new DrivenConsole().Press("6", "Right", "x", "p", "s");
 
@@ -227,7 +228,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_locked_share_stays_while_others_are_set()
+    public void A_locked_ratio_in_the_Ratios_pane_keeps_its_value_while_others_are_set()
     {
         using var console = new DrivenConsole().Press("6", "Right", "L", "Down", "x", "o");
 
@@ -241,7 +242,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void Plus_raises_a_share_at_the_cost_of_the_others()
+    public void The_plus_key_raises_a_task_outcome_ratio_at_the_cost_of_the_others()
     {
         using var console = new DrivenConsole().Press("6", "x", "o", "Down", "+");
 
@@ -252,7 +253,8 @@ public sealed class RatiosPaneTests
     [Theory]
     [InlineData(80, 14)]
     [InlineData(60, 10)]
-    public void A_low_pane_scrolls_to_the_row_with_the_keys(int width, int height)
+    public void The_Ratios_pane_scrolls_to_the_selected_row_on_a_short_terminal(
+        int width, int height)
     {
         using var console = new DrivenConsole(width, height).Press("6", "End");
         Assert.Contains("▸ follow capabilities", console.Screen());

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ReadableScreenTests
 {
     [Fact]
-    public void Tabs_fit_and_stand_apart_at_every_width()
+    public void Console_tabs_fit_and_stay_separated_at_every_terminal_width()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
         var header = new Header(app, _ => { });
@@ -30,7 +30,8 @@ public sealed class ReadableScreenTests
     [InlineData("3", "c cut off agent  K kill agent")]
     [InlineData("4", "f fail task  a ended tasks  K kill agent")]
     [InlineData("5", "K kill agent  r rescind offers")]
-    public void The_key_bar_names_the_objects_at_80_columns(string pane, string labels)
+    public void At_80_columns_the_key_bar_still_says_what_each_shortcut_acts_on(
+        string pane, string labels)
     {
         var bar = new PlayedConsole().Press(pane).Screen.TrimEnd().Split('\n')[^1];
 
@@ -39,14 +40,15 @@ public sealed class ReadableScreenTests
     }
 
     [Fact]
-    public void The_status_line_says_what_its_key_ends() =>
+    public void The_console_status_line_says_which_injected_failure_the_F_key_ends() =>
         Assert.Contains("F ends the outage", new PlayedConsole().Press("c").Screen);
 
     [Theory]
     [InlineData("4 d", "Name: {10}web-1.*State: {9}RUNNING.*Resources: {5}cpus.*Events:")]
     [InlineData("7 d", "Event: {9}UPDATE.*Tasks: {9}web-2.*Events:.*ACKNOWLEDGE")]
     [InlineData("4 f f 8 d", "Kind: {10}.*What: {10}.*Events:")]
-    public void A_description_has_aligned_facts_and_then_events(string keys, string pattern)
+    public void The_describe_view_of_the_console_shows_aligned_fields_and_then_events(
+        string keys, string pattern)
     {
         var console = new DrivenConsole();
         console.App.Context.Sources.Traffic = new FakeTraffic();
@@ -57,7 +59,7 @@ public sealed class ReadableScreenTests
     }
 
     [Fact]
-    public void Rows_of_a_card_keep_the_same_columns_as_they_age()
+    public void Task_rows_of_an_agent_card_keep_their_columns_as_the_tasks_age()
     {
         var day = DurationDistribution.Constant(TimeSpan.FromDays(1));
         var cluster = new TestCluster(TestCluster.Options(agents: 2) with
@@ -86,7 +88,8 @@ public sealed class ReadableScreenTests
     [Theory]
     [InlineData("1")]
     [InlineData("4")]
-    public void A_task_that_the_master_does_not_know_cannot_be_failed(string pane)
+    public void The_console_refuses_to_fail_a_task_that_the_new_master_does_not_know_yet(
+        string pane)
     {
         var console = new PlayedConsole(120, 35).Press($"Down Up m f {pane}").Wait(1);
 
@@ -97,7 +100,8 @@ public sealed class ReadableScreenTests
     [InlineData("2", "flawed .* unknown to master +3 ")]
     [InlineData("3", "task  work-0.1 RUNNING, unknown to master")]
     [InlineData("4", "(?s)(unknown to master +flawed.*){3}")]
-    public void Lists_keep_what_the_new_master_does_not_know_yet(string pane, string pattern)
+    public void After_a_failover_console_lists_keep_rows_the_new_master_does_not_know_yet(
+        string pane, string pattern)
     {
         var console = new PlayedConsole(120, 35).Press($"m f {pane}").Wait(1);
 

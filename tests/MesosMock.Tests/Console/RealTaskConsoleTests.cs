@@ -18,7 +18,7 @@ public sealed class RealTaskConsoleTests
     }
 
     [Fact]
-    public void A_pause_is_in_force_until_its_line_ends_it()
+    public void A_paused_real_task_is_listed_as_an_active_change_until_it_is_resumed()
     {
         using var console = new HeadlessConsole(100, 30);
         var cluster = Start(console);
@@ -32,7 +32,7 @@ public sealed class RealTaskConsoleTests
     }
 
     [Fact]
-    public void The_output_page_shows_both_files_as_text_and_asks_again()
+    public void The_console_shows_stdout_and_stderr_of_a_task_as_text_and_refreshes_them()
     {
         using var console = new HeadlessConsole(100, 30);
         var cluster = Start(console);
@@ -50,7 +50,7 @@ public sealed class RealTaskConsoleTests
     }
 
     [Fact]
-    public void A_long_stderr_leaves_the_end_of_stdout_in_sight()
+    public void The_task_output_view_shows_the_end_of_stdout_even_if_stderr_is_long()
     {
         using var console = new HeadlessConsole(100, 30);
         var cluster = Start(console);

@@ -19,7 +19,8 @@ public sealed class ScenarioExportTests : IDisposable
     [Theory]
     [InlineData("scenario export a.toml", "a.toml")]
     [InlineData("scenario export \"a b.toml\"", "a b.toml")]
-    public void The_command_takes_a_file(string line, string path)
+    public void The_scenario_export_command_of_the_console_takes_a_file_name(
+        string line, string path)
     {
         var source = SourceOf(_console.Press(":").Type(line).Press("Enter"));
 
@@ -28,7 +29,7 @@ public sealed class ScenarioExportTests : IDisposable
     }
 
     [Fact]
-    public void Without_a_file_the_command_asks_for_one()
+    public void Without_a_file_name_the_scenario_export_command_asks_for_one()
     {
         _console.Press(":").Type("scenario export").Press("Enter");
 
@@ -36,7 +37,7 @@ public sealed class ScenarioExportTests : IDisposable
     }
 
     [Fact]
-    public void E_takes_the_marked_rows()
+    public void The_E_key_exports_the_marked_timeline_rows_as_a_scenario()
     {
         var action = _journal.Entries.Single(entry => entry.Kind == JournalKind.Action);
 

@@ -25,7 +25,7 @@ public sealed class SchedulerConsoleTests
     public SchedulerConsoleTests() => Show(Running);
 
     [Fact]
-    public void The_story_of_a_crash_has_the_last_lines_and_the_exit()
+    public void The_console_shows_the_last_output_and_exit_code_of_a_crashed_scheduler()
     {
         Crash();
 
@@ -38,7 +38,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void A_crash_without_an_action_is_shown_too()
+    public void The_console_shows_a_scheduler_crash_even_if_no_action_preceded_it()
     {
         Show(Crashed);
 
@@ -46,7 +46,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void The_export_waits_for_a_crash_that_came_long_after_the_last_story()
+    public void An_exported_scenario_waits_for_a_scheduler_crash_long_after_the_last_story()
     {
         _console.Run.Act("agents add 1", 100);
         var simulator = _console.Run.Cluster.Simulator;
@@ -61,7 +61,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void A_process_that_the_user_has_killed_is_not_to_blame()
+    public void The_verdict_is_unclear_if_the_user_killed_the_scheduler_process()
     {
         _console.Run.Act(Fail, 0);
         Show(Running with { State = SchedulerState.Killed });
@@ -71,7 +71,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void The_export_names_the_command_and_has_none_of_its_output()
+    public void An_exported_scenario_has_the_scheduler_command_but_none_of_its_output()
     {
         Crash();
 
@@ -84,7 +84,8 @@ public sealed class SchedulerConsoleTests
     [Theory]
     [InlineData("", true)]
     [InlineData("all", false)]
-    public void The_form_takes_the_failed_story_or_all_actions(string typed, bool isOneStory)
+    public void The_scenario_export_form_exports_either_the_failed_story_or_all_actions(
+        string typed, bool isOneStory)
     {
         Crash();
 
@@ -99,11 +100,12 @@ public sealed class SchedulerConsoleTests
     [InlineData("P r", "scheduler restart")]
     [InlineData("P k", "scheduler kill")]
     [InlineData("P p", "scheduler pause")]
-    public void A_key_acts_on_the_process(string keys, string line) =>
+    public void Console_shortcuts_send_actions_that_control_the_scheduler_process(
+        string keys, string line) =>
         Assert.Equal([line], _console.Press(keys).Lines);
 
     [Fact]
-    public void The_list_of_stories_plays_the_selected_one_again()
+    public void The_story_list_of_the_console_starts_a_scheduler_replay_of_the_selection()
     {
         var older = _console.Run.Act("frameworks disconnect all", 20);
         Crash();
@@ -114,7 +116,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void A_run_without_a_failure_is_only_discarded_after_a_question()
+    public void A_scheduler_replay_asks_before_it_discards_a_cluster_where_nothing_failed()
     {
         _console.Run.Act("agents add 1", 20);
 
@@ -123,7 +125,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void Healing_all_resumes_the_process()
+    public void Healing_everything_from_the_console_resumes_a_paused_scheduler_process()
     {
         Show(Running with { State = SchedulerState.Paused });
 
@@ -131,7 +133,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void A_story_that_is_still_open_goes_before_an_earlier_replay()
+    public void The_console_picks_an_unfinished_story_to_replay_over_the_one_last_replayed()
     {
         Show(Running with { Played = new("old", "") { LastEntry = 1 } });
         Assert.Equal("old", StoryChoice.FindFailed(_console.Run.Cluster.View)?.Title);
@@ -142,12 +144,14 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void The_output_has_a_pane() => Assert.Contains("hello", _console.Press("o").Screen);
+    public void The_scheduler_output_has_its_own_pane() =>
+        Assert.Contains("hello", _console.Press("o").Screen);
 
     [Theory]
     [InlineData(false, "p slot")]
     [InlineData(true, null)]
-    public void A_console_that_may_act_answers_a_debugger(bool isReadOnly, string? expected)
+    public void A_console_that_is_not_read_only_can_send_input_to_a_debugger(
+        bool isReadOnly, string? expected)
     {
         string? typed = null;
         var context = _console.Terminal.App.Context;
@@ -166,7 +170,8 @@ public sealed class SchedulerConsoleTests
     [InlineData("\e[32mipdb> \e[0m", "ipdb>")]
     [InlineData("(Pdb) \n", null)]
     [InlineData("loading (gdb) ", null)]
-    public void Only_an_unfinished_line_is_a_prompt(string output, string? expected)
+    public void Only_an_unterminated_line_of_scheduler_output_counts_as_a_debugger_prompt(
+        string output, string? expected)
     {
         var log = new MesosMock.Scenarios.Processes.OutputLog();
 

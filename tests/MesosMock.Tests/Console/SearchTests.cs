@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class SearchTests
 {
     [Fact]
-    public void N_goes_to_the_next_row_that_the_last_filter_matches()
+    public void The_N_key_goes_to_the_next_row_that_matches_the_last_search_text()
     {
         var console = OfAgents(5).Press("3", "/").Type("agent-2").Press("Enter", "Escape", "n");
         Assert.Matches("▸ S2", console.Screen());
@@ -14,11 +14,11 @@ public sealed class SearchTests
     }
 
     [Fact]
-    public void Without_a_filter_before_it_n_says_what_to_do() =>
+    public void The_N_key_shows_a_hint_if_no_search_text_has_been_entered_yet() =>
         Assert.Contains("no filter yet", OfAgents(2).Press("3", "n").Screen());
 
     [Fact]
-    public void A_message_is_searched_as_a_pager_does()
+    public void The_body_of_a_message_in_the_Traffic_pane_can_be_searched_as_in_a_pager()
     {
         var console = new HeadlessConsole(100, 30);
         console.App.Context.Sources.Traffic = new FakeTraffic();
@@ -39,7 +39,7 @@ public sealed class SearchTests
     }
 
     [Fact]
-    public void The_log_is_searched_too()
+    public void The_log_view_of_the_console_can_be_searched()
     {
         using var console = new HeadlessConsole(100, 30);
         for (var i = 0; i < 200; i++)
@@ -55,7 +55,7 @@ public sealed class SearchTests
     }
 
     [Fact]
-    public void Lines_of_the_log_stay_where_they_are_read_while_others_come_and_go()
+    public void The_log_keeps_its_scroll_position_while_lines_are_added_and_dropped()
     {
         using var console = new HeadlessConsole(100, 30);
         Log(0, 1_000);

@@ -9,7 +9,7 @@ public sealed class ShortNameTests
     private const string Name = "db.3f2a9c1e.1";
 
     [Fact]
-    public void Each_id_has_its_own_name_alone_and_in_a_text()
+    public void Each_id_has_a_distinct_short_name_alone_and_inside_a_text()
     {
         var path = Path.Combine(Checkout.Root, "tests/MesosMock.Tests/Console/short-names.json");
         using var names = JsonDocument.Parse(File.ReadAllText(path));
@@ -39,7 +39,7 @@ public sealed class ShortNameTests
     [InlineData("4 Down f f 1")]
     [InlineData("4 Down f f W")]
     [InlineData("4 Down f f 8")]
-    public void Every_screen_has_the_same_name(string keys)
+    public void Every_screen_shows_the_same_short_name_for_a_task(string keys)
     {
         var screen = Launch().Press(keys.Split(' ')).Screen();
 
@@ -48,7 +48,7 @@ public sealed class ShortNameTests
     }
 
     [Fact]
-    public void A_finding_has_the_same_name()
+    public void A_lint_finding_shows_the_short_name_of_its_task()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2));
         cluster.Cluster.StartLinter(new());
@@ -68,7 +68,8 @@ public sealed class ShortNameTests
     [InlineData(Id)]
     [InlineData($"id:={Name}")]
     [InlineData("db.3f")]
-    public void A_filter_takes_both_and_a_file_has_the_id(string filter)
+    public void Task_search_accepts_a_short_name_or_an_id_and_a_CSV_export_has_the_full_id(
+        string filter)
     {
         var console = Launch().Press("4", "/").Type(filter).Press("Enter", "w");
 
@@ -82,7 +83,7 @@ public sealed class ShortNameTests
     [Theory]
     [InlineData(Name, true)]
     [InlineData("db.3f2a9c1e.2", false)]
-    public void An_action_takes_the_name(string name, bool isFound)
+    public void An_action_accepts_the_short_name_of_a_task(string name, bool isFound)
     {
         var reply = Launch().Cluster.Apply(new Command.Act($"tasks kill task({name})"));
 
@@ -90,7 +91,7 @@ public sealed class ShortNameTests
     }
 
     [Fact]
-    public void The_description_has_the_id() =>
+    public void The_describe_view_of_the_console_shows_the_full_id_of_a_task() =>
         Assert.Contains($"Id:            {Id}", Launch().Press("4", "Down", "d").Screen());
 
     private static DrivenConsole Launch()

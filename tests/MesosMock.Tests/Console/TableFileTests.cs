@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TableFileTests
 {
     [Fact]
-    public void W_writes_the_rows_that_are_shown_as_csv()
+    public void The_W_key_exports_the_listed_rows_of_a_console_table_as_CSV()
     {
         var write = Written(Console().Press("3", "/").Type("agent-1").Press("Enter", "w", "Enter"));
 
@@ -19,7 +19,7 @@ public sealed class TableFileTests
     }
 
     [Fact]
-    public void Of_marked_rows_only_those_are_written_and_jsonl_is_an_object_a_line()
+    public void A_table_export_has_only_the_marked_rows_and_JSONL_has_one_object_per_line()
     {
         var write = Written(Console().Press("3", "Down", " ", "w").Type("a.jsonl").Press("Enter"));
 
@@ -30,7 +30,7 @@ public sealed class TableFileTests
     }
 
     [Fact]
-    public void Messages_are_written_whole()
+    public void An_export_of_the_Traffic_pane_contains_the_complete_message_bodies()
     {
         var console = Console();
         console.App.Context.Sources.Traffic = new FakeTraffic();
@@ -44,7 +44,7 @@ public sealed class TableFileTests
     }
 
     [Fact]
-    public void A_body_that_is_no_text_in_the_end_is_shown_and_written_as_it_came()
+    public void A_call_body_with_lone_surrogates_is_shown_and_exported_unchanged()
     {
         const string Body = """{"name": "\ud800", "\udc00": 1}""";
         var traffic = new FakeTraffic();
@@ -65,12 +65,12 @@ public sealed class TableFileTests
     }
 
     [Fact]
-    public void Another_kind_of_file_is_not_written() => Assert.Contains(
+    public void A_table_export_refuses_file_types_other_than_CSV_and_JSONL() => Assert.Contains(
         "unknown file type; use .csv or .jsonl",
         Console().Press("3", "w").Type("a.txt").Press("Enter").Screen());
 
     [Fact]
-    public void A_file_that_is_there_is_replaced_only_after_a_question()
+    public void A_table_export_overwrites_an_existing_file_only_after_a_confirmation()
     {
         var console = Console();
         var write = new Intent.Write("a.csv", "x", "1 row", Replaces: false);
@@ -86,7 +86,7 @@ public sealed class TableFileTests
     }
 
     [Fact]
-    public void A_name_that_looks_like_a_formula_stays_text_in_a_spreadsheet()
+    public void A_CSV_export_escapes_a_name_that_looks_like_a_spreadsheet_formula()
     {
         using var driven = new DrivenConsole();
         driven.Cluster.Subscribe("=1+1");

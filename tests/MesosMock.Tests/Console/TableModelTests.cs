@@ -17,7 +17,7 @@ public sealed class TableModelTests
     public TableModelTests() => _table = new(Columns, row => new($"{row}"));
 
     [Fact]
-    public void The_selected_row_stays_selected_when_others_come_before_it()
+    public void The_selected_table_row_stays_selected_when_rows_are_inserted_above_it()
     {
         _table.Update([3, 5, 8]);
         _table.Select(1);
@@ -34,7 +34,8 @@ public sealed class TableModelTests
     [InlineData("rest:4", "4 11")]
     [InlineData("id:=row-1", "1")]
     [InlineData("", "0 1 2 3 4 5 6 7 8 9 10 11 12")]
-    public void A_filter_takes_words_exceptions_and_columns(string filter, string expected)
+    public void The_search_text_of_a_table_accepts_words_exclusions_and_column_terms(
+        string filter, string expected)
     {
         _table.Update([.. Enumerable.Range(0, 13)]);
 
@@ -54,7 +55,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public async Task Many_rows_are_sorted_behind_the_scenes_while_the_old_ones_stay()
+    public async Task A_large_table_keeps_its_old_order_while_it_is_sorted_in_the_background()
     {
         int[] rows = [.. Enumerable.Range(0, 200_000)];
         _table.Update(rows);
@@ -73,7 +74,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void Marks_outlive_filters()
+    public void A_marked_table_row_stays_marked_when_a_search_hides_it()
     {
         _table.Update([1, 2, 3]);
         _table.ToggleMark();
@@ -83,7 +84,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void A_selected_row_that_leaves_the_list_stays_until_the_cursor_leaves_it()
+    public void A_removed_table_row_stays_listed_while_the_cursor_is_on_it()
     {
         _table.Update([7, 8, 9]);
         _table.Select(1);
@@ -99,7 +100,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void A_kept_row_that_returns_is_listed_once()
+    public void A_selected_table_row_that_is_removed_and_added_again_is_listed_once()
     {
         _table.Update([7, 8, 9]);
         _table.Update([8, 9]);
@@ -111,7 +112,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void Marks_go_with_their_rows_and_do_not_turn_to_the_selected_one()
+    public void If_marked_table_rows_vanish_their_marks_do_not_pass_to_the_selected_row()
     {
         _table.Update([1, 2, 3]);
         _table.ToggleMark();
@@ -123,7 +124,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void A_range_begins_at_the_row_that_was_marked_wherever_it_is_now()
+    public void Marking_a_range_of_table_rows_starts_at_the_marked_row_even_if_it_moved()
     {
         _table.Update([1, 2, 3, 4]);
         _table.Select(1);
@@ -137,7 +138,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void A_filter_that_matches_nothing_for_a_moment_keeps_the_selected_row()
+    public void A_table_keeps_its_selection_through_a_search_that_matches_nothing()
     {
         _table.Update([1, 2, 3]);
         _table.Select(2);
@@ -153,7 +154,8 @@ public sealed class TableModelTests
     [InlineData("row-1 rest:1", 1)]
     [InlineData("rest:4", 4)]
     [InlineData("row-19", 19)]
-    public void A_new_filter_selects_the_row_that_it_names_or_the_first(string filter, int expected)
+    public void A_new_table_search_selects_the_row_that_it_names_or_else_the_first_row(
+        string filter, int expected)
     {
         _table.Update([.. Enumerable.Range(0, 200)]);
         _table.Select(198);
@@ -166,7 +168,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public async Task A_row_that_is_selected_while_others_are_sorted_stays_selected()
+    public async Task A_table_row_selected_during_a_background_sort_stays_selected()
     {
         _table.Update([.. Enumerable.Range(0, 10_000)]);
         await _table.Work;

@@ -8,7 +8,8 @@ public sealed class TableNoteTests
     [InlineData(35, "11 of 100 · /row-1 !… · following ▼")]
     [InlineData(22, "11 of 100 · /row-1 !r…")]
     [InlineData(15, "11 of 100 · /r…")]
-    public void A_filter_is_cut_and_never_hidden(int room, string expected)
+    public void A_narrow_table_caption_truncates_the_search_text_but_never_hides_it(
+        int room, string expected)
     {
         var model = new TableModel<int>(
             [new("ID", 8, (row, line) => line.Add("row-").Add(row))],

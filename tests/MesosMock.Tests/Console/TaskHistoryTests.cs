@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TaskHistoryTests
 {
     [Fact]
-    public void Only_the_first_line_of_a_message_stands_before_its_reason()
+    public void Task_history_shows_only_the_first_line_of_a_status_message_then_the_reason()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Cluster.Act("tasks force task(t) FAILED --reason CONTAINER_LIMITATION_MEMORY");

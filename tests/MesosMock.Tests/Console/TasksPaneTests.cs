@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TasksPaneTests
 {
     [Fact]
-    public void A_task_that_was_failed_stays_in_its_place_for_ten_seconds()
+    public void A_failed_task_keeps_its_row_in_the_Tasks_pane_for_ten_seconds()
     {
         using var console = new DrivenConsole();
         console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
@@ -22,7 +22,8 @@ public sealed class TasksPaneTests
     [InlineData("time speed 10", 10)]
     [InlineData("time speed 0.1", 0.1)]
     [InlineData("time pause", 0)]
-    public void Ten_seconds_are_real_ones(string line, double speed)
+    public void The_Tasks_pane_keeps_an_ended_task_for_ten_real_seconds_at_any_clock_speed(
+        string line, double speed)
     {
         using var console = new DrivenConsole()
             .Press("4", "f", "f").Type($":{line}").Press("Enter");
@@ -38,7 +39,7 @@ public sealed class TasksPaneTests
     }
 
     [Fact]
-    public void A_filter_that_matches_only_what_has_ended_says_so()
+    public void The_Tasks_pane_says_when_a_search_matches_only_ended_tasks()
     {
         using var console = new DrivenConsole().Press("4", "f", "f");
         console.Framework.Launch(console.Framework.Offers.Last(), "web-2");

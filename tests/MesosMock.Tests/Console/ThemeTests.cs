@@ -20,7 +20,7 @@ public sealed class ThemeTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_theme_of_ours_is_without_mistakes_and_easy_to_read(string name)
+    public void Every_built_in_theme_is_valid_and_readable(string name)
     {
         var (theme, problem) = new ThemeFiles().Find(name);
 
@@ -50,7 +50,7 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void The_default_theme_leaves_text_to_the_terminal()
+    public void The_default_console_theme_uses_the_text_colour_of_the_terminal()
     {
         var theme = new ThemeFiles().Find(new ConsoleSettings().Theme).Theme!; // it is ours
 
@@ -60,14 +60,14 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void Contrast_is_that_of_the_web()
+    public void Contrast_is_the_WCAG_ratio()
     {
         Assert.Equal(21, Contrast(Black, White), 3);
         Assert.Equal(1, Contrast(White, White), 3);
     }
 
     [Fact]
-    public void Mistakes_are_named_with_their_place_and_the_rest_holds()
+    public void Theme_errors_are_reported_with_their_position_and_the_rest_applies()
     {
         using var file = new TemporaryFile(
             "base = \"dark\"\n[ui]\nborde = \"red\"\ntext = \"gren\"\n");
@@ -84,7 +84,7 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void An_empty_list_is_a_mistake_and_what_was_there_stays()
+    public void An_empty_list_in_a_theme_is_an_error_and_keeps_the_previous_value()
     {
         using var file = new TemporaryFile(
             "base = []\n[palette]\nfg = []\n[ui]\ntext = []\n[graph]\ngradient = []\n");
@@ -104,7 +104,8 @@ public sealed class ThemeTests
     [InlineData(GraphSymbols.Braille, false)]
     [InlineData(GraphSymbols.Block, false)]
     [InlineData(GraphSymbols.Ascii, true)]
-    public void A_theme_chooses_what_graphs_are_drawn_with(object symbols, bool isAscii)
+    public void A_console_theme_chooses_the_characters_that_sparklines_are_drawn_with(
+        object symbols, bool isAscii)
     {
         var history = new History(8);
         history.Add(1);
@@ -115,7 +116,7 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void An_unknown_name_is_answered_with_the_nearest()
+    public void An_unknown_theme_name_gets_the_nearest_suggestion()
     {
         var (theme, problem) = new ThemeFiles().Find("drak");
 
@@ -124,7 +125,7 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void A_theme_that_is_edited_is_read_anew_once()
+    public void An_edited_theme_is_reloaded_once()
     {
         using var file = new TemporaryFile("[ui]\ntext = \"red\"\n");
         var themes = new ThemeFiles();
@@ -147,7 +148,7 @@ public sealed class ThemeTests
     [InlineData("vt100", null, null, ColorDepth.Mono)]
     [InlineData("xterm-256color", "truecolor", "1", ColorDepth.Mono)]
     [InlineData("xterm-256color", null, "", ColorDepth.Indexed256)]
-    public void The_environment_says_how_many_colours_there_are(
+    public void Environment_variables_determine_the_colour_depth_of_the_terminal(
         string term, string? colorTerm, string? noColor, object expected)
     {
         var depth = TerminalCapabilities.ColorsOf(name => name switch
@@ -167,7 +168,7 @@ public sealed class ThemeTests
     [InlineData("#000000", 0)]
     [InlineData("#808080", 8)]
     [InlineData("red", 1)]
-    public void Colours_find_their_nearest_neighbours(string text, int ansi)
+    public void A_theme_colour_maps_to_the_nearest_of_the_16_ANSI_colours(string text, int ansi)
     {
         var color = ThemeColor.Parse(text)!.Value; // one of those above
 

@@ -7,7 +7,7 @@ public sealed class TimelineFeedTests
     private long _sequence;
 
     [Fact]
-    public void An_action_says_what_came_of_it_or_why_it_was_refused()
+    public void The_timeline_row_of_an_action_shows_its_effect_or_why_it_was_refused()
     {
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "undo" });
         Add(new JournalEntry { Kind = JournalKind.Note, Detail = "undo: 1 agent healed" });
@@ -20,7 +20,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Everyday_updates_are_counted_until_something_happens()
+    public void Routine_status_updates_share_one_timeline_row_until_the_next_action()
     {
         Add(Update("TASK_RUNNING"), Update("TASK_FINISHED"), Update("TASK_RUNNING", "web-2"));
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "agents kill all" });
@@ -33,7 +33,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void A_failure_is_told_once_by_its_draw_or_by_its_update()
+    public void The_timeline_lists_a_task_failure_once_as_a_random_draw_or_as_its_update()
     {
         Add(Update("TASK_LOST"));
         Add(DrawOf("TASK_FAILED"));
@@ -44,7 +44,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Updates_that_are_sent_again_are_told_once()
+    public void The_console_timeline_lists_a_resent_status_update_only_once()
     {
         Add(Update("TASK_RUNNING"), Update("TASK_RUNNING"), Update("TASK_RUNNING"));
         Add(Update("TASK_LOST", "web-2"), Update("TASK_LOST", "web-2"));
@@ -55,7 +55,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void A_failure_whose_update_had_to_wait_is_told_by_its_draw_alone()
+    public void The_timeline_lists_a_random_task_failure_once_even_if_its_update_is_late()
     {
         Add(Update("TASK_RUNNING"), DrawOf("TASK_DROPPED"));
         Add(Update("TASK_RUNNING"), Update("TASK_LOST"), Update("TASK_LOST"));
@@ -64,7 +64,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Each_error_of_tasks_with_one_id_is_counted()
+    public void Two_TASK_ERROR_updates_of_one_task_share_a_row_of_the_console_timeline()
     {
         Add(Update("TASK_ERROR"), Update("TASK_ERROR"));
 
@@ -72,7 +72,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Tasks_that_are_lost_for_one_reason_share_a_row()
+    public void Tasks_lost_for_the_same_reason_share_a_row_of_the_console_timeline()
     {
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "agents kill agent(S0)" });
         Add([.. Enumerable.Range(1, 1_000).Select(i => Lost($"web-{i}", "REASON_AGENT_REMOVED"))]);
@@ -86,7 +86,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Notes_about_agents_and_frameworks_matter_and_calls_do_not()
+    public void By_default_the_timeline_shows_agent_notes_but_no_calls()
     {
         Add(new JournalEntry { Kind = JournalKind.Call, Type = "ACCEPT", Framework = "demo" });
         Add(new JournalEntry { Kind = JournalKind.Note, Detail = "Ignoring decline" });
@@ -104,7 +104,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Old_rows_go()
+    public void The_oldest_timeline_rows_are_dropped_at_the_limit()
     {
         for (var i = 0; i < 300; i++)
         {
@@ -116,7 +116,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void Of_old_rows_those_about_tasks_go_first()
+    public void A_full_timeline_drops_old_task_rows_before_old_action_rows()
     {
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "agents kill all" });
         Add([.. Enumerable.Repeat(DrawOf("TASK_FAILED"), 150)]);
@@ -126,7 +126,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void What_became_of_tasks_can_be_left_out()
+    public void Task_outcomes_can_be_left_out_of_the_timeline()
     {
         _feed.Add(
             [

@@ -17,7 +17,7 @@ public sealed class TimelinePaneTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void Entries_that_come_while_it_reads_are_shown_once()
+    public void Entries_that_arrive_while_the_timeline_reads_the_journal_are_shown_once()
     {
         _journal.Add(6);
         _journal.Late = 2;
@@ -31,7 +31,7 @@ public sealed class TimelinePaneTests : IDisposable
     }
 
     [Fact]
-    public void A_paused_view_stands_still_when_it_shows_everything_and_counts_its_rows()
+    public void A_paused_timeline_counts_newer_rows_and_stays_paused_on_show_all()
     {
         _console.Press("p");
         _journal.Add(2);
@@ -46,7 +46,7 @@ public sealed class TimelinePaneTests : IDisposable
     }
 
     [Fact]
-    public void End_goes_on_from_a_pause()
+    public void The_End_key_resumes_a_paused_timeline()
     {
         _console.Press("p");
         _journal.Add(2);

@@ -21,7 +21,7 @@ public sealed class TrafficPaneTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void Calls_and_events_have_their_subjects()
+    public void The_Traffic_pane_shows_which_task_each_call_or_event_is_about()
     {
         var screen = _console.Screen();
 
@@ -34,7 +34,8 @@ public sealed class TrafficPaneTests : IDisposable
     [Theory]
     [InlineData("{\"type\": \"ACCEPT\", \"framework_id\": {\"value\": \"ID\"}, \"accept\": 1}", "")]
     [InlineData("{", "stream-0")]
-    public void A_refused_call_is_found_by_its_framework(string body, string stream)
+    public void The_Traffic_pane_attributes_a_refused_call_to_its_framework(
+        string body, string stream)
     {
         using var console = new DrivenConsole();
         var traffic = new FakeTraffic();
@@ -56,11 +57,11 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void An_update_shows_how_long_its_acknowledgement_took() =>
+    public void The_Traffic_pane_shows_how_long_the_acknowledgement_of_an_update_took() =>
         Assert.Matches("FAILED +✓ acknowledged in 25.0 ms +418 +25.0 ms", _console.Screen());
 
     [Fact]
-    public void A_call_stands_before_what_came_of_it()
+    public void The_Traffic_pane_lists_a_call_before_the_events_that_it_caused()
     {
         var came = DateTimeOffset.UnixEpoch.AddSeconds(1);
         _traffic.Add(new TrafficRecord { Time = came.AddMilliseconds(1), Size = 777 });
@@ -76,7 +77,8 @@ public sealed class TrafficPaneTests : IDisposable
     [InlineData("size:>100", "1 of 2")]
     [InlineData("latency:>20ms", "1 of 2")]
     [InlineData("size:<0.4k !type:ACK", "1 of 3")]
-    public void Filters_know_columns_and_numbers(string filter, string count)
+    public void The_search_text_of_the_Traffic_pane_supports_columns_and_numbers(
+        string filter, string count)
     {
         _console.Press("/").Type(filter).Press("Enter");
 
@@ -84,11 +86,12 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void Who_followed_before_a_filter_follows_after_it() => Assert.Contains(
-        "following", _console.Press("/").Type("zzz").Press("Enter", "Escape").Screen());
+    public void Clearing_the_search_text_of_the_Traffic_pane_restores_follow_mode() =>
+        Assert.Contains(
+            "following", _console.Press("/").Type("zzz").Press("Enter", "Escape").Screen());
 
     [Fact]
-    public void Who_looked_at_a_row_before_a_filter_looks_at_it_after_it()
+    public void Clearing_the_search_text_of_the_Traffic_pane_restores_the_selected_row()
     {
         _console.Press("g", "/").Type("zzz").Press("Enter", "Escape");
         Assert.DoesNotContain("following", _console.Screen());
@@ -100,7 +103,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void Messages_that_the_server_forgets_are_forgotten_here()
+    public void Messages_that_the_server_evicts_also_leave_the_Traffic_pane()
     {
         _traffic.Forget();
         _traffic.Add(new TrafficRecord { Size = 77 });
@@ -110,7 +113,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_flood_of_which_some_are_only_counted_is_told()
+    public void The_Traffic_pane_reports_messages_that_it_missed_under_heavy_load()
     {
         _traffic.Missed = 9;
 
@@ -118,7 +121,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void Json_folds()
+    public void The_JSON_of_a_message_in_the_Traffic_pane_can_be_collapsed()
     {
         _console.Press("Enter");
         Assert.Contains("\"state\": \"TASK_FAILED\"", _console.Screen());
@@ -130,7 +133,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_message_tells_its_keys()
+    public void The_message_view_of_the_Traffic_pane_shows_its_keyboard_shortcuts()
     {
         _console.Press("Enter");
         Assert.Contains("Tab other view · Enter folds · b breakpoint", _console.Screen());
@@ -139,7 +142,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_call_that_could_not_be_read_shows_its_answer_and_its_bytes()
+    public void The_Traffic_pane_shows_the_response_and_raw_bytes_of_an_unparsable_call()
     {
         _console.Press("g");
         Assert.Contains("it's broken", _console.Screen());
@@ -152,7 +155,8 @@ public sealed class TrafficPaneTests : IDisposable
     [InlineData("{\"a\": {\"type\": \"NO\"}, \"type\": \"KILL\", \"kill\": {", "KILL")]
     [InlineData("[\"type\"]", "(unreadable)")]
     [InlineData("", "(no body)")]
-    public void A_refused_call_shows_the_type_that_its_body_names(string body, string type)
+    public void The_Traffic_pane_takes_the_type_of_a_refused_call_from_its_body(
+        string body, string type)
     {
         _traffic.Add(new TrafficRecord
         {
@@ -169,7 +173,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_copied_call_has_its_stream_and_not_the_headers_of_one_hop()
+    public void A_call_copied_as_curl_has_its_stream_id_but_no_hop_by_hop_headers()
     {
         var intents = ShowAcknowledgement().Press("y", "c").Intents();
 
@@ -182,7 +186,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_copied_event_is_a_comment_above_a_command_that_subscribes()
+    public void An_event_copied_as_curl_is_a_comment_above_a_command_that_subscribes()
     {
         var intents = _console.Press("y", "c").Intents();
 
@@ -195,7 +199,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_long_body_is_not_put_into_words_unasked()
+    public void The_Traffic_pane_renders_a_long_message_body_only_on_request()
     {
         _traffic.Add(new TrafficRecord
         {
@@ -209,7 +213,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_refused_body_says_how_much_of_it_was_not_kept()
+    public void The_Traffic_pane_says_how_many_bytes_of_a_refused_call_were_not_kept()
     {
         _traffic.Add(new TrafficRecord
         {
@@ -229,7 +233,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
-    public void A_paused_view_counts_what_it_misses_kept_or_not()
+    public void A_paused_Traffic_pane_counts_newer_messages_including_evicted_ones()
     {
         _console.Press("p");
         _traffic.Add(new TrafficRecord { IsCall = true });

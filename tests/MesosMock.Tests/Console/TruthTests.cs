@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TruthTests
 {
     [Fact]
-    public void A_task_that_came_back_and_was_killed_has_its_cause_and_its_whole_history()
+    public void The_console_shows_cause_and_history_of_a_task_killed_after_a_partition()
     {
         var console = new PlayedConsole(140, 40).Press("c").Wait(9).Press("u").Wait(2);
 
@@ -18,7 +18,7 @@ public sealed class TruthTests
     }
 
     [Fact]
-    public void An_update_that_waited_for_an_acknowledgement_keeps_the_action_as_its_cause()
+    public void An_update_queued_behind_an_unacknowledged_one_shows_the_action_as_cause()
     {
         var console = new DrivenConsole(140, 40);
         console.Framework.Acknowledges = false;
@@ -34,7 +34,7 @@ public sealed class TruthTests
     }
 
     [Fact]
-    public void Traffic_folds_acknowledgements_marks_faults_and_hides_routine_by_one_key()
+    public void The_Traffic_pane_folds_acknowledgements_marks_faults_and_can_hide_routine()
     {
         var console = new HeadlessConsole(140, 30);
         var traffic = new FakeTraffic();
@@ -61,7 +61,7 @@ public sealed class TruthTests
     }
 
     [Fact]
-    public void An_action_on_many_agents_takes_few_rows_and_few_words()
+    public void The_console_timeline_summarises_an_action_on_many_agents_in_a_few_rows()
     {
         var console = new PlayedConsole(120, 40, agents: 200);
         var agents = console.Run.Cluster.View.AllAgents.Take(100).Select(agent => agent.Id.Value);
@@ -73,6 +73,6 @@ public sealed class TruthTests
     }
 
     [Fact]
-    public void The_time_since_the_start_goes_on_after_a_failover() =>
+    public void A_master_failover_does_not_reset_the_uptime_shown_in_the_console() =>
         Assert.Contains("up 00:45", new PlayedConsole().Press("m f").Wait(20).Screen);
 }

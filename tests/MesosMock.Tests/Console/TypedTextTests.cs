@@ -12,7 +12,8 @@ public sealed class TypedTextTests
     [InlineData("tasks force", "all FAILED --message")]
     [InlineData("tasks disconnect", "all --error")]
     [InlineData("frameworks error", "all")]
-    public void A_text_of_the_command_line_arrives(string action, string arguments)
+    public void Text_typed_in_the_command_palette_reaches_its_recipient_unchanged(
+        string action, string arguments)
     {
         foreach (var text in AwkwardTexts.GenerateLines().Take(Rounds))
         {
@@ -31,7 +32,8 @@ public sealed class TypedTextTests
     [InlineData("tasks force", "4 f F", "message")]
     [InlineData("tasks disconnect", "4 x X", "error text")]
     [InlineData("frameworks error", "2 x E", "text")]
-    public void A_text_of_a_form_arrives(string action, string keys, string name)
+    public void Text_typed_in_a_console_form_reaches_its_recipient_unchanged(
+        string action, string keys, string name)
     {
         foreach (var text in AwkwardTexts.GenerateLines().Take(Rounds))
         {
@@ -47,7 +49,7 @@ public sealed class TypedTextTests
     }
 
     [Fact]
-    public void An_entry_whose_key_is_a_digit_has_a_form()
+    public void The_Right_key_opens_the_form_of_a_menu_entry_whose_shortcut_is_a_digit()
     {
         using var console = DrivenConsole.ReadyFor("tasks crash").Press("4", "x");
         var menu = Assert.IsType<Menu>(console.App.Context.Dialog);

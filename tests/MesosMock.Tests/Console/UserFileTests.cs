@@ -13,7 +13,7 @@ public sealed class UserFileTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Whoever_reads_the_old_content_reads_it_to_its_end()
+    public void An_open_reader_still_gets_the_old_content_of_a_replaced_file()
     {
         File.WriteAllText(Target, "old content");
         using var reader = new StreamReader(Target);
@@ -27,7 +27,7 @@ public sealed class UserFileTests : IDisposable
 
     [LinuxFact(Linux.Files)]
     [UnsupportedOSPlatform("windows")]
-    public void Rights_and_links_stay_as_they_were()
+    public void Writing_a_file_keeps_its_permissions_and_links()
     {
         File.WriteAllText(Target, "old");
         File.SetUnixFileMode(Target, UnixFileMode.UserRead | UnixFileMode.UserWrite);
@@ -43,7 +43,7 @@ public sealed class UserFileTests : IDisposable
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_device_is_written_to_and_not_replaced()
+    public void Saving_to_a_device_file_writes_to_the_device_instead_of_replacing_it()
     {
         UserFile.Write("/dev/null", "text"u8);
 
@@ -52,7 +52,7 @@ public sealed class UserFileTests : IDisposable
     }
 
     [Fact]
-    public void A_new_file_overwrites_none()
+    public void Creating_a_new_file_never_overwrites_an_existing_one()
     {
         UserFile.Create(Target, "first"u8);
 

@@ -15,7 +15,8 @@ public sealed class ViewFeedTests
     [InlineData(0, 100)]
     [InlineData(4, 400)]
     [InlineData(50, 2_000)]
-    public void The_more_work_a_view_was_the_later_comes_the_next(int cost, int next)
+    public void The_console_waits_longer_for_the_next_snapshot_after_an_expensive_one(
+        int cost, int next)
     {
         _time.Advance(Interval);
         _feed.Ask(Interval);
@@ -32,7 +33,7 @@ public sealed class ViewFeedTests
     }
 
     [Fact]
-    public void After_an_action_the_next_view_comes_without_a_pause()
+    public void After_an_action_the_console_gets_the_next_snapshot_without_an_extra_pause()
     {
         _time.Advance(Interval);
         _feed.Ask(Interval);

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 public sealed class WaitTests
 {
     [Fact]
-    public void A_missing_acknowledgement_is_told_on_the_board_and_with_its_task()
+    public void A_missing_acknowledgement_shows_on_the_board_and_with_its_task()
     {
         using var console = new DrivenConsole(120, 30);
         console.Framework.Acknowledges = false;
@@ -23,7 +23,7 @@ public sealed class WaitTests
     }
 
     [Fact]
-    public void Menus_and_questions_say_what_an_action_is_going_to_do()
+    public void Console_menus_and_confirmation_prompts_say_what_an_action_is_going_to_do()
     {
         using var console = new DrivenConsole(120, 30).Press("3", "x");
         Assert.Contains("1 task of demo", console.Screen());

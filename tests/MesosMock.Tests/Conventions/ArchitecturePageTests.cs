@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Conventions;
 public sealed partial class ArchitecturePageTests
 {
     [Fact]
-    public void Every_file_that_the_page_names_exists()
+    public void Every_file_that_the_architecture_document_names_exists()
     {
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "ARCHITECTURE.md"));
 

@@ -24,7 +24,7 @@ public sealed partial class FactsTests
     private static readonly string[] Statuses = ["proven", "differs", "absent", "exempt"];
 
     [Fact]
-    public void Every_fact_has_one_row()
+    public void Every_documented_Mesos_fact_has_exactly_one_row_in_the_fact_tables()
     {
         var rows = Rows().ToLookup(row => row.Fact);
         var wrong = FactsMax
@@ -38,12 +38,12 @@ public sealed partial class FactsTests
     }
 
     [Fact]
-    public void Every_row_has_a_known_status_and_a_sentence() => AssertNone(
+    public void Every_documented_Mesos_fact_has_a_known_status_and_a_description() => AssertNone(
         Rows().Where(row => !Statuses.Contains(row.Status) || row.Sentence.Length == 0)
             .Select(row => $"{row.Fact}: status '{row.Status}', sentence '{row.Sentence}'"));
 
     [Fact]
-    public void What_is_called_proven_is_named_by_a_test()
+    public void Every_Mesos_fact_documented_as_proven_is_cited_by_a_test()
     {
         var named = NamedFacts();
 
@@ -52,7 +52,7 @@ public sealed partial class FactsTests
     }
 
     [Fact]
-    public void No_test_names_a_fact_that_is_called_absent_or_is_not_on_the_page()
+    public void No_test_cites_a_Mesos_fact_that_is_undocumented_or_documented_as_absent()
     {
         var listed = Rows().ToLookup(row => row.Fact, row => row.Status);
 

@@ -22,7 +22,7 @@ public sealed partial class FolderEdgeTests
     [InlineData("Simulation", "Selectors", "Actions")]
     [InlineData("Simulation", "Judging", "Waits")]
     [InlineData("Simulation", "Stories", "Waits")]
-    public void A_lower_folder_names_no_type_of_a_higher_one(
+    public void Code_in_a_lower_layer_folder_uses_no_type_of_a_higher_layer_folder(
         string project, string lower, string higher)
     {
         var folders = FoldersOf(project);
@@ -31,7 +31,7 @@ public sealed partial class FolderEdgeTests
     }
 
     [Fact]
-    public void No_folder_of_the_server_names_a_type_of_its_root_which_composes_them()
+    public void No_subfolder_of_the_server_project_uses_a_type_of_the_project_root()
     {
         var folders = FoldersOf("Server");
         var others = folders.Where(folder => folder.Key != Root).SelectMany(files => files);
@@ -48,7 +48,7 @@ public sealed partial class FolderEdgeTests
     [InlineData("Selectors")]
     [InlineData("Resources")]
     [InlineData("Journal")]
-    public void What_makes_a_run_only_notifies_the_observers(string folder)
+    public void Simulation_code_uses_observers_only_to_notify_them(string folder)
     {
         var folders = FoldersOf("Simulation");
         var observers = ObserverFolders.SelectMany(name => folders[name]);
@@ -82,7 +82,8 @@ public sealed partial class FolderEdgeTests
     [InlineData("class A { object B => Problem.None; }", 1)]
     [InlineData("class A { string Problem { get; } int B => Problem.Length; }", 0)]
     [InlineData("class A { object B => new C { Problem = d.Problem }; }", 0)]
-    public void A_type_is_told_from_a_member_of_its_name(string code, int count)
+    public void The_dependency_scan_tells_a_type_from_a_member_with_the_same_name(
+        string code, int count)
     {
         var used = new SourceFile("Problem.cs", ["internal sealed record Problem;"]);
 

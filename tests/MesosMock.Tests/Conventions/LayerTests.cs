@@ -25,7 +25,7 @@ public sealed partial class LayerTests
     }
 
     [Fact]
-    public void Only_the_shell_of_the_console_knows_what_draws_it()
+    public void Only_the_console_shell_references_the_UI_library()
     {
         var offenders = SourceTree.Files
             .Where(file => file.Path.StartsWith("src/MesosMock.Console/", StringComparison.Ordinal)
@@ -46,7 +46,8 @@ public sealed partial class LayerTests
     [InlineData("MesosMock.Configuration", "Toml Tables Keys . Import")]
     [InlineData("MesosMock.Console", "Remote Themes Data Commands Panes Shell")]
     [InlineData("MesosMock.Scenarios", "Files Processes Running Reports Export Grading Exploring")]
-    public void A_folder_never_names_a_type_of_a_folder_above_it(string project, string order)
+    public void A_source_folder_never_uses_a_type_from_a_folder_of_a_higher_layer(
+        string project, string order)
     {
         var files = SourceTree.Files
             .Where(file => file.Path.StartsWith($"src/{project}/", StringComparison.Ordinal))

@@ -18,7 +18,7 @@ public sealed class OperatorCallsTests
 
     [Theory]
     [MemberData(nameof(HandledTypes))]
-    public void Every_type_of_call_is_carried_out(CallType type)
+    public void Every_operator_call_type_is_implemented(CallType type)
     {
         var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
 
@@ -28,7 +28,7 @@ public sealed class OperatorCallsTests
     }
 
     [Fact]
-    public void Only_the_unknown_type_is_not_implemented()
+    public void Only_the_operator_call_type_UNKNOWN_gets_501_Not_Implemented()
     {
         var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
 

@@ -28,7 +28,7 @@ public sealed class ParserPropertyTests
     ];
 
     [Fact]
-    public void Selectors_read_back_as_they_are_written() => Each(text =>
+    public void Selectors_survive_a_round_trip_through_text() => Each(text =>
     {
         if (Selector.TryParse(text, out var selector, out var error))
         {
@@ -42,7 +42,7 @@ public sealed class ParserPropertyTests
     });
 
     [Fact]
-    public void Lines_of_actions_read_back_as_they_are_written() => Each(text =>
+    public void Action_lines_survive_a_round_trip_through_text() => Each(text =>
     {
         if (ActionLineParser.Parse(text, out var parsed) is { } refusal)
         {
@@ -56,18 +56,19 @@ public sealed class ParserPropertyTests
     });
 
     [Fact]
-    public void Expressions_to_wait_for_are_read_or_refused() => Each(text =>
-    {
-        if (WaitExpression.TryParse(text, out var expression, out var error))
+    public void The_wait_expression_parser_accepts_or_refuses_any_text_without_throwing() =>
+        Each(text =>
         {
-            _ = expression!.IsMet(_ => 1); // parsed
-        }
+            if (WaitExpression.TryParse(text, out var expression, out var error))
+            {
+                _ = expression!.IsMet(_ => 1); // parsed
+            }
 
-        return error;
-    });
+            return error;
+        });
 
     [Fact]
-    public void Durations_read_back_as_they_are_written() => Each(text =>
+    public void Durations_survive_a_round_trip_through_text() => Each(text =>
     {
         if (DurationText.TryParse(text, out DurationDistribution? delay, out var error))
         {
@@ -80,11 +81,12 @@ public sealed class ParserPropertyTests
     });
 
     [Fact]
-    public void Resources_and_attributes_are_read_or_refused() => Each(text =>
-        ResourceText.TryParse(text, out _, out var error)
-        && AttributeText.TryParse(text, out _, out error)
-            ? ""
-            : error);
+    public void Resource_and_attribute_parsers_accept_or_refuse_any_text_without_throwing() =>
+        Each(text =>
+            ResourceText.TryParse(text, out _, out var error)
+            && AttributeText.TryParse(text, out _, out error)
+                ? ""
+                : error);
 
     /// <summary>Calls a parser, which returns its error, with many texts.</summary>
     private static void Each(Func<string, string> parse)

@@ -19,7 +19,7 @@ public sealed class PublicApiTests
     [InlineData("MesosMock.Server")]
     [InlineData("MesosMock.Simulation")]
     [InlineData("MesosMock.Testing")]
-    public void An_assembly_of_the_package_has_the_public_members_that_are_listed(string name)
+    public void The_public_API_of_each_packaged_assembly_matches_its_golden_file(string name)
     {
         var api = Assembly.Load(name).GeneratePublicApi(new()
         {
@@ -31,6 +31,6 @@ public sealed class PublicApiTests
     }
 
     [Fact]
-    public void The_other_assemblies_have_no_public_type() =>
+    public void Assemblies_outside_the_public_API_export_no_types() =>
         Assert.Empty(WithoutPublicTypes.SelectMany(name => Assembly.Load(name).GetExportedTypes()));
 }

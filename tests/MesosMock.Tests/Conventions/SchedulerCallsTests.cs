@@ -16,7 +16,7 @@ public sealed class SchedulerCallsTests
 
     [Theory]
     [MemberData(nameof(HandledTypes))]
-    public void Every_type_of_call_is_carried_out(CallType type)
+    public void Every_scheduler_call_type_is_implemented(CallType type)
     {
         var (cluster, id) = Subscribed();
 
@@ -26,7 +26,7 @@ public sealed class SchedulerCallsTests
     }
 
     [Fact]
-    public void Only_the_unknown_type_is_not_implemented()
+    public void Only_the_scheduler_call_type_UNKNOWN_gets_501_Not_Implemented()
     {
         var (cluster, id) = Subscribed();
 

@@ -25,7 +25,7 @@ public sealed class ThirdPartyTests
     };
 
     [Fact]
-    public void Every_package_that_is_published_along_is_listed_with_its_licence()
+    public void Every_bundled_package_is_listed_with_its_licence()
     {
         var path = Path.Combine(Checkout.Root, "THIRD_PARTY.md");
         var packages = Packages("MesosMock").Concat(Packages("MesosMock.Testing"))

@@ -16,13 +16,13 @@ public sealed partial class TidyTests
     ];
 
     [Fact]
-    public void No_line_is_longer_than_a_hundred_columns() => Refuse(
+    public void No_source_line_is_longer_than_a_hundred_columns() => Refuse(
         file => file.Lines.Index()
             .Where(line => line.Item.EnumerateRunes().Count() > ColumnsMax)
             .Select(line => $"{file.Path}:{line.Index + 1}"));
 
     [Fact]
-    public void No_file_has_more_than_six_hundred_lines() => Refuse(
+    public void No_source_file_has_more_than_six_hundred_lines() => Refuse(
         file => file.Lines.Count > LinesMax ? [$"{file.Path}: {file.Lines.Count} lines"] : []);
 
     /// <summary>A file with several types may be named after their topic.</summary>
@@ -33,11 +33,11 @@ public sealed partial class TidyTests
             : []);
 
     [Fact]
-    public void The_name_of_a_file_is_written_as_the_name_of_a_type() => Refuse(
+    public void Source_file_names_follow_the_naming_style_of_types() => Refuse(
         file => TypeName().IsMatch(file.Name) ? [] : [file.Path]);
 
     [Fact]
-    public void Nothing_is_left_for_later_and_nothing_is_folded_away() => Refuse(
+    public void Source_files_have_no_to_do_markers_and_no_regions() => Refuse(
         file => file.Path.EndsWith("Conventions/TidyTests.cs", StringComparison.Ordinal)
             ? []
             : Matching(
@@ -58,7 +58,7 @@ public sealed partial class TidyTests
     });
 
     [Fact]
-    public void Members_are_named_without_this() => Refuse(
+    public void Source_code_accesses_members_without_the_this_qualifier() => Refuse(
         file => Matching(WithoutComments(file), file, ThisMember()));
 
     [Fact]
@@ -74,7 +74,8 @@ public sealed partial class TidyTests
     [InlineData("(low, high) = (high, low);", false)]
     [InlineData("var (low, high) = Range();", false)]
     [InlineData("_ = SendAsync(isLast ? end : next);", false)]
-    public void A_dense_statement_is_told_from_a_plain_one(string statement, bool isDense)
+    public void The_style_scan_tells_a_statement_with_hidden_logic_from_a_plain_one(
+        string statement, bool isDense)
     {
         var found = DenseStatements.Find(new SourceFile("Sample.cs", [statement]));
 
@@ -97,13 +98,13 @@ public sealed partial class TidyTests
             : []);
 
     [Fact]
-    public void The_wire_s_old_word_for_agent_stays_in_the_files_of_wire_strings() => Refuse(
+    public void The_legacy_term_for_agent_appears_only_in_the_wire_string_files() => Refuse(
         file => file.IsTest || FilesWithOldWords.Contains(file.Path)
             ? []
             : Matching(WithoutComments(file), file, OldWord()));
 
     [Fact]
-    public void The_machine_reads_no_clock_and_draws_no_ambient_number() => Refuse(
+    public void The_simulation_uses_no_system_clock_and_no_unseeded_randomness() => Refuse(
         file => file.Path.StartsWith("src/MesosMock.Simulation/", StringComparison.Ordinal)
             ? Matching(file.Code, file, AmbientSource())
             : []);
@@ -111,7 +112,7 @@ public sealed partial class TidyTests
     /// <summary>A namespace made of the full folder path is the older form. A public type keeps the
     /// namespace it was released with, wherever its file lies.</summary>
     [Fact]
-    public void A_namespace_is_the_project_and_its_first_folder() => Refuse(
+    public void A_namespace_consists_of_the_project_name_and_the_top_level_folder() => Refuse(
         file => file.Namespace is not { } declared
             || declared == file.ExpectedNamespace
             || declared == file.NamespaceOfPath

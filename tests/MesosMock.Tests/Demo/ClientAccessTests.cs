@@ -15,7 +15,8 @@ public sealed class ClientAccessTests : IDisposable
     [InlineData("\r\nann  x\r\nbob y\r\n\r\n", "utf-16")]
     [InlineData("ann:x\n", "utf-8")]
     [InlineData("# operators\n\nann x\n", "utf-8")]
-    public void A_file_gives_its_first_credential(string text, string encoding)
+    public void A_client_uses_the_first_credential_of_a_credentials_file(
+        string text, string encoding)
     {
         File.WriteAllText(_file.Path, text, Encoding.GetEncoding(encoding));
 
@@ -26,7 +27,7 @@ public sealed class ClientAccessTests : IDisposable
     }
 
     [Fact]
-    public void All_mistakes_are_told_at_once_and_without_the_secret()
+    public void Client_credential_and_TLS_file_errors_are_listed_together_without_secrets()
     {
         File.WriteAllText(_file.Path, """{"principal":"ann","secret":hush}""");
         var path = _file.Path;
@@ -44,7 +45,7 @@ public sealed class ClientAccessTests : IDisposable
     }
 
     [Fact]
-    public void Options_that_are_printed_show_no_secret()
+    public void Printing_the_options_of_the_demo_framework_reveals_no_secret()
     {
         var access = new ClientAccess { Credential = "ann:hush", Token = "hush" };
 

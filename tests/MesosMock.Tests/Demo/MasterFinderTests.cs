@@ -19,7 +19,8 @@ public sealed class MasterFinderTests
     [Theory]
     [InlineData("//c:3/master/api/v1/scheduler")]
     [InlineData("http://c:3/master/api/v1/scheduler")]
-    public async Task A_redirect_is_followed_with_the_own_scheme(string location)
+    public async Task The_leader_search_follows_a_redirect_with_the_URL_scheme_of_the_client(
+        string location)
     {
         var finder = new MasterFinder(Three);
 
@@ -34,7 +35,8 @@ public sealed class MasterFinderTests
     [InlineData("503")]
     [InlineData("nowhere")]
     [InlineData("//a:1")]
-    public async Task A_master_that_does_not_help_is_passed_over(string answer)
+    public async Task The_leader_search_skips_a_master_that_does_not_point_to_the_leader(
+        string answer)
     {
         var finder = new MasterFinder(Three);
 
@@ -44,7 +46,7 @@ public sealed class MasterFinderTests
     }
 
     [Fact]
-    public async Task In_a_circle_each_master_is_asked_once()
+    public async Task In_a_redirect_loop_each_master_is_asked_once()
     {
         var error = await Assert.ThrowsAsync<HttpRequestException>(
             () => SearchAsync(new(Three), host => host == "a" ? "//b:2" : "//a:1"));
@@ -54,7 +56,7 @@ public sealed class MasterFinderTests
     }
 
     [Fact]
-    public async Task An_endless_row_of_redirects_is_given_up()
+    public async Task An_endless_redirect_chain_is_abandoned()
     {
         var finder = new MasterFinder(Three with { OtherMasters = [] });
 
@@ -65,7 +67,7 @@ public sealed class MasterFinderTests
     }
 
     [Fact]
-    public async Task The_host_of_a_redirect_can_be_replaced()
+    public async Task The_RedirectHost_option_replaces_the_host_name_in_a_master_redirect()
     {
         var finder = new MasterFinder(Three with { RedirectHost = "c" });
 

@@ -13,7 +13,7 @@ public sealed class RecordReaderTests
     [InlineData(2)]
     [InlineData(7)]
     [InlineData(1000)]
-    public async Task Records_are_whole_wherever_reads_end(int size)
+    public async Task RecordIO_records_are_reassembled_wherever_reads_split_them(int size)
     {
         var records = await ReadAsync(Encoding.UTF8.GetBytes(Records), size);
 
@@ -28,7 +28,7 @@ public sealed class RecordReaderTests
     [InlineData("2147483647\n")]
     [InlineData("5")]
     [InlineData("5\nhell")]
-    public async Task What_is_no_record_is_refused(string bytes) =>
+    public async Task Malformed_RecordIO_input_is_refused(string bytes) =>
         await Assert.ThrowsAsync<InvalidDataException>(
             () => ReadAsync(Encoding.UTF8.GetBytes(bytes), 100));
 

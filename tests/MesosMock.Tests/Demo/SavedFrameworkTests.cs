@@ -28,7 +28,7 @@ public sealed class SavedFrameworkTests : IDisposable
     }
 
     [Fact]
-    public void A_restart_keeps_the_id_the_launches_and_the_kills()
+    public void A_restarted_demo_framework_remembers_its_id_its_launches_and_its_kills()
     {
         var (workload, tracker) = Start();
         tracker.Launch(workload.Jobs[0], "S0", TimeSpan.Zero);
@@ -45,7 +45,7 @@ public sealed class SavedFrameworkTests : IDisposable
     }
 
     [Fact]
-    public void A_finished_job_is_saved_before_its_update_is_acknowledged()
+    public void The_demo_framework_saves_a_finished_job_before_it_acknowledges_the_update()
     {
         var (workload, tracker) = Start();
         tracker.Launch(workload.Find("batch-1")!, "S0", TimeSpan.Zero);

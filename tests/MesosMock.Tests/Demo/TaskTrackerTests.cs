@@ -35,7 +35,7 @@ public sealed class TaskTrackerTests : IDisposable
     public void Dispose() => _outbox.Dispose();
 
     [Fact]
-    public void A_task_that_stays_missing_is_asked_for_less_and_less_often()
+    public void The_demo_framework_reconciles_a_task_that_stays_unreachable_with_backoff()
     {
         List<double> asked = [];
         Tell("TASK_UNREACHABLE", null);
@@ -54,7 +54,7 @@ public sealed class TaskTrackerTests : IDisposable
     }
 
     [Fact]
-    public void What_runs_under_another_framework_id_is_launched_anew()
+    public void The_demo_framework_launches_its_tasks_again_if_it_gets_a_new_framework_id()
     {
         _tracker.OnSubscribed("framework-1", _now);
         Assert.DoesNotContain(_task.Job, _workload.Wanted(_now));

@@ -47,7 +47,8 @@ public sealed class CauseTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    public async Task One_bug_is_one_cause_whose_evidence_ends_at_the_mistake(Bug bug)
+    public async Task Grading_reports_one_bug_as_one_cause_whose_evidence_ends_at_the_mistake(
+        Bug bug)
     {
         var grade = await Grades[bug].Value;
 
@@ -60,7 +61,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task Any_two_bugs_stay_two_causes_and_the_first_screen_names_both()
+    public async Task A_grade_report_shows_any_two_bugs_as_two_causes_on_its_first_screen()
     {
         var grades = await Task.WhenAll(Grades.Values.Select(grade => grade.Value));
 
@@ -80,7 +81,8 @@ public sealed class CauseTests
         + "pending-launch-reconnect pending-kill-restart")]
     [InlineData(Bug.TakesReconciledTaskAsAlive, "agent-gone task-rare-ends launch-lost "
         + "refused-connection down-agent-gone")]
-    public async Task A_bug_with_several_effects_is_one_cause(Bug bug, string checks)
+    public async Task A_bug_that_fails_several_grading_checks_is_reported_as_one_cause(
+        Bug bug, string checks)
     {
         var grade = await RunAsync(new(bug), Only(checks.Split(' ')).As(FrameworkKind.Service));
 
@@ -88,7 +90,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task The_error_of_a_long_stack_trace_is_on_the_first_screen()
+    public async Task The_first_screen_of_a_grade_report_shows_the_error_of_a_long_stack_trace()
     {
         var grade = await Grades[Bug.NeedsOptionalFields].Value;
         string[] output = [.. Enumerable.Repeat("  File x", 19), "KeyError: 'reason'"];
@@ -99,7 +101,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task The_simplest_check_comes_first_and_only_it_is_repeated()
+    public async Task Of_grading_checks_with_one_cause_only_the_simplest_is_rerun_and_is_first()
     {
         var grade = await Grades[Bug.IgnoresLost].Value;
 
@@ -112,7 +114,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task The_page_has_a_row_for_the_cause_and_the_files_a_case_for_each_check()
+    public async Task The_HTML_grade_report_has_a_row_per_cause_and_JUnit_has_a_case_per_check()
     {
         var reports = new GradeReports(await Grades[Bug.IgnoresLost].Value);
 
@@ -126,7 +128,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task A_known_failure_does_not_hide_a_new_one_with_the_same_cause()
+    public async Task A_failure_in_the_baseline_file_does_not_hide_a_new_one_with_the_same_cause()
     {
         var known = new Dictionary<string, KnownFailure> { ["task-lost"] = new("lost", "") };
 
@@ -138,7 +140,7 @@ public sealed class CauseTests
     [Theory]
     [InlineData(false, "no REVIVE after TASK_FAILED, so its own SUPPRESS")]
     [InlineData(true, "but not here")]
-    public async Task Its_own_suppress_is_blamed_only_if_it_never_revives(
+    public async Task Grading_blames_a_SUPPRESS_only_if_the_framework_never_sends_REVIVE(
         bool revivesElsewhere, string expected)
     {
         var grade = await Grades[Bug.StaysSuppressedAfterLostRevive].Value;
@@ -159,7 +161,8 @@ public sealed class CauseTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Nobody_is_asked_to_state_health_twice(bool isStated)
+    public void A_grade_report_advises_configuring_health_criteria_only_if_there_are_none(
+        bool isStated)
     {
         var seen = SeenFramework.None with { HasStatedHealth = isStated };
         var check = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Pass, "")
@@ -174,7 +177,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task An_old_stream_id_fails_each_reconnection_and_shows_the_first_refusal()
+    public async Task A_stale_stream_id_fails_each_reconnect_check_and_shows_the_first_refusal()
     {
         var plan = Only("stream-closed", "stream-silent", "master-refuses", "master-down");
         plan = plan with { Profile = Profile.Standard };
@@ -191,7 +194,7 @@ public sealed class CauseTests
     [InlineData(Bug.SavesOnlyLaunchedWork, "pending-offer-restart", true)]
     [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "pending-offer-reconnect", true)]
     [InlineData(Bug.IgnoresLost, "task-lost", false)]
-    public async Task A_lone_check_names_both_causes_that_it_cannot_tell_apart(
+    public async Task A_single_grading_check_names_both_causes_that_it_cannot_tell_apart(
         Bug bug, string id, bool namesBoth)
     {
         var grade = await RunAsync(new(bug), Only(id));
@@ -206,7 +209,8 @@ public sealed class CauseTests
     [Theory]
     [InlineData(null, 2)]
     [InlineData("REASON_RECONCILIATION", 1)]
-    public async Task Two_states_share_a_cause_only_by_a_reason(string? reason, int causes)
+    public async Task Checks_failed_on_different_task_states_share_a_cause_only_if_reasons_match(
+        string? reason, int causes)
     {
         var lost = (await Grades[Bug.IgnoresLost].Value).Checks[^1];
         var grade = await Grades[Bug.DropsWorkWithoutOffers].Value;
@@ -223,7 +227,8 @@ public sealed class CauseTests
     [Theory]
     [InlineData(Bug.StaysWithRedirectTarget, true)]
     [InlineData(Bug.NeverResubscribes, false)]
-    public async Task The_remedy_is_about_redirects_if_only_they_fail(Bug bug, bool expected)
+    public async Task The_grade_remedy_names_redirects_only_if_just_the_redirect_check_fails(
+        Bug bug, bool expected)
     {
         var grade = await RunAsync(new(bug), Only("stream-closed", "master-redirects"));
 
@@ -246,7 +251,8 @@ public sealed class CauseTests
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 2)]
-    public async Task A_weak_step_shares_the_cause_of_its_warning(bool hasWarning, int causes)
+    public async Task A_weak_grading_check_is_grouped_under_the_cause_of_its_lint_warning(
+        bool hasWarning, int causes)
     {
         var grade = await RunAsync(new(Bug.RelaunchesWithoutPause), Only("crash-loop"));
         var noisy = grade.Checks[0];

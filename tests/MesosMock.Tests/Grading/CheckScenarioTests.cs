@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class CheckScenarioTests
 {
     [Fact]
-    public void Every_built_in_step_is_valid_and_plays_as_its_written_file_does()
+    public void Every_step_of_a_built_in_check_is_valid_and_matches_its_scenario_file()
     {
         var plan = SimulatedGrade.Full();
         var bursts = ExploreFault.All

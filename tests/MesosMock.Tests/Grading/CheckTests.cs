@@ -66,7 +66,7 @@ public sealed class CheckTests
     [Theory]
     [MemberData(nameof(Bugs))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_bug_fails_its_own_checks_and_no_others(Bug bug)
+    public async Task A_framework_bug_fails_the_expected_grading_checks_and_no_others(Bug bug)
     {
         var grade = await RunAsync(new(bug), Plain() with { Jobs = 8 });
 
@@ -75,7 +75,8 @@ public sealed class CheckTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    public async Task A_bug_fails_the_first_of_its_checks(Bug bug)
+    public async Task A_framework_bug_fails_the_first_grading_check_that_is_meant_to_find_it(
+        Bug bug)
     {
         var expected = OfServices[bug].Split(", ")[0];
 
@@ -85,7 +86,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void Every_plain_check_has_a_bug_and_every_bug_is_tried()
+    public void Every_plain_grading_check_has_a_seeded_bug_and_every_seeded_bug_is_tested()
     {
         var hit = OfServices.Values.SelectMany(text => text.Split(", "))
             .Select(one => one.Split(' ')[0]);
@@ -110,7 +111,7 @@ public sealed class CheckTests
     [Theory]
     [InlineData(1, true)]
     [InlineData(2, false)]
-    public async Task A_correct_service_passes_all_checks_without_an_error_or_a_warning(
+    public async Task A_correct_service_passes_all_grading_checks_without_an_error_or_a_warning(
         int seed, bool isPartitionAware)
     {
         var grade = await RunAsync(new() { IsPartitionAware = isPartitionAware }, Full(seed));
@@ -132,7 +133,7 @@ public sealed class CheckTests
     [InlineData("")]
     [InlineData("a, b) \"{task}\" 😀")]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Any_name_does_for_a_framework_and_its_tasks(string name)
+    public async Task Grading_checks_work_with_any_framework_name_and_task_names(string name)
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
@@ -175,7 +176,8 @@ public sealed class CheckTests
     [Theory]
     [InlineData(Bug.GivesUpAtFailure, true)]
     [InlineData(Bug.None, false)]
-    public async Task Only_a_job_that_may_have_crashed_is_quoted(Bug bug, bool isQuoted)
+    public async Task A_grade_report_quotes_batch_job_output_only_if_the_job_may_have_crashed(
+        Bug bug, bool isQuoted)
     {
         var plan = Only("task-failed");
         var grade = await RunAsync(new(bug, Purpose.Batch), plan);
@@ -204,7 +206,8 @@ public sealed class CheckTests
         "flawed came back with a new id, and left its tasks behind")]
     [InlineData(Bug.RelaunchesLate, "task-lost",
         "recovered 41.0 s after the failure; the limit for a pass is 30s")]
-    public async Task A_verdict_says_what_happened(Bug bug, string id, string expected)
+    public async Task The_verdict_of_a_grading_check_says_what_happened(
+        Bug bug, string id, string expected)
     {
         var grade = await RunAsync(new(bug), Only(id).As(FrameworkKind.Service));
 
@@ -212,7 +215,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void The_checks_are_shown_as_the_golden_file_has_them()
+    public void The_printed_definitions_of_the_grading_checks_match_the_golden_file()
     {
         var plan = new GradePlan(GradeCluster.Load(null, null).Settings!.Server, []);
 
@@ -223,7 +226,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void Full_runs_another_check_in_the_place_of_a_merged_one()
+    public void Full_grading_skips_a_merged_check_and_runs_the_check_it_was_merged_into()
     {
         var full = Full().Checks;
 
@@ -235,7 +238,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void Each_file_of_a_check_is_in_the_catalogue() => Assert.Equal(
+    public void Each_embedded_grading_check_file_is_in_the_check_catalogue() => Assert.Equal(
         typeof(Check).Assembly.GetManifestResourceNames()
             .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal))
             .SelectMany(name => CheckReader.Read(Path.GetFileNameWithoutExtension(name)))
@@ -243,7 +246,7 @@ public sealed class CheckTests
         CheckCatalogue.All.Select(check => check.Id).Order());
 
     [Fact]
-    public void Each_check_is_shown_as_a_scenario_file_without_a_mistake()
+    public void Each_grading_check_can_be_printed_as_a_valid_scenario_file()
     {
         foreach (var check in CheckCatalogue.All)
         {
@@ -259,7 +262,8 @@ public sealed class CheckTests
     [Theory]
     [InlineData(Bug.None, "pass")]
     [InlineData(Bug.KeepsReplacedTasks, "fail")]
-    public async Task A_check_that_is_shown_runs_as_a_scenario(Bug bug, string expected)
+    public async Task The_printed_definition_of_a_grading_check_runs_as_a_scenario(
+        Bug bug, string expected)
     {
         var plan = Only("agent-returns");
         var text = new CheckFile(plan.Checks[0], FrameworkFacts.Typical, plan).Show();
@@ -272,7 +276,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void The_manual_lists_the_plain_checks_as_the_catalogue_has_it()
+    public void The_manual_lists_the_plain_grading_checks_of_the_check_catalogue()
     {
         const string Begin = "<!-- checks -->\n";
         var path = Path.Combine(Checkout.Root, "docs", "CHECKS.md");

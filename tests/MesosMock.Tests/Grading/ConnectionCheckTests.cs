@@ -13,7 +13,8 @@ public sealed class ConnectionCheckTests
     [InlineData(Mishap.CutRecord, "stream-flaps")]
     [InlineData(Mishap.CutRecord, "away-record")]
     [InlineData(Mishap.Silence, "stream-silent")]
-    public async Task A_service_must_survive_a_mishap_twice(Mishap mishap, string id)
+    public async Task To_pass_grading_a_service_must_survive_the_same_connection_failure_twice(
+        Mishap mishap, string id)
     {
         var words = new List<string>();
         for (var time = 1; time <= 3; time++)
@@ -28,7 +29,8 @@ public sealed class ConnectionCheckTests
     [Theory]
     [InlineData(Bug.None, "pass")]
     [InlineData(Bug.TruncatesIdBeforeSubscribing, "lost")]
-    public async Task A_crash_point_waits_for_a_slow_subscription(Bug bug, string word)
+    public async Task The_crash_on_SUBSCRIBE_check_waits_for_a_framework_that_reconnects_slowly(
+        Bug bug, string word)
     {
         var grade = await RunAsync(new(bug) { ReconnectPause = 60 }, Only("crash-subscribe"));
 
@@ -38,7 +40,8 @@ public sealed class ConnectionCheckTests
     [Theory]
     [InlineData(false, "n/a")]
     [InlineData(true, "pass")]
-    public async Task A_shared_mock_redirects_only_if_it_has_followers(bool hasThem, string word)
+    public async Task The_redirect_check_applies_to_a_shared_mock_only_if_it_has_followers(
+        bool hasThem, string word)
     {
         var plan = Only("master-redirects");
 

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class DatabaseTests
 {
     [Fact]
-    public async Task A_move_to_an_empty_volume_is_found_although_the_old_agent_is_well()
+    public async Task Grading_finds_a_task_that_abandons_its_volume_on_a_healthy_agent()
     {
         var traits = new FrameworkTraits(Bug.MovesToEmptyVolume)
         {
@@ -19,7 +19,7 @@ public sealed class DatabaseTests
     }
 
     [Fact]
-    public async Task A_database_that_waits_for_its_volume_has_no_finding()
+    public async Task A_database_framework_that_waits_for_its_volume_gets_no_lint_finding()
     {
         var grade = await RunAsync(
             Bug.None, "agent-drained", "agent-dies", "agent-gone", "agent-new-id", "crash-loop");
@@ -32,7 +32,8 @@ public sealed class DatabaseTests
     [InlineData(Bug.MovesToEmptyVolume, "agent-drained", "VOLUME-ABANDONED")]
     [InlineData(Bug.MovesToEmptyVolume, "agent-dies", "VOLUME-ABANDONED")]
     [InlineData(Bug.LeaksReservations, "crash-loop", "RESERVATION-LEAK")]
-    public async Task A_bug_is_found_by_its_rule(Bug bug, string check, string rule)
+    public async Task Each_bug_of_a_database_framework_is_reported_by_the_expected_lint_rule(
+        Bug bug, string check, string rule)
     {
         var grade = await RunAsync(bug, check);
 
@@ -40,7 +41,7 @@ public sealed class DatabaseTests
     }
 
     [Fact]
-    public async Task A_move_on_purpose_passes_when_it_is_declared_as_the_verdict_says()
+    public async Task Abandoning_a_volume_passes_with_the_lint_ignore_that_the_verdict_suggests()
     {
         const string Declaration = "lint.ignore = [\"VOLUME-ABANDONED\"]";
         using var file = new TemporaryFile(Declaration);

@@ -64,7 +64,7 @@ public sealed class DeepBugTests
     [Theory]
     [MemberData(nameof(Bugs))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_deep_bug_fails_a_check_of_full(Bug bug)
+    public async Task Each_subtle_framework_bug_fails_a_check_of_the_full_grading_profile(Bug bug)
     {
         var purpose = OfJobs.Contains(bug) ? Purpose.Batch : Purpose.Service;
 
@@ -74,12 +74,12 @@ public sealed class DeepBugTests
     }
 
     [Fact]
-    public void The_bugs_that_no_check_finds_are_known() => Assert.Equal(
+    public void The_seeded_framework_bugs_that_no_grading_check_finds_are_listed() => Assert.Equal(
         [Bug.RerunsJobFinishedWhileAway],
         Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
 
     [Fact]
-    public async Task A_finding_after_a_crash_is_shown_with_the_crash()
+    public async Task The_evidence_of_a_lint_finding_after_an_injected_crash_includes_the_crash()
     {
         var grade = await RunAsync(new(Bug.SavesLaunchAfterAccept), Only("crash-accept"));
 
@@ -89,7 +89,7 @@ public sealed class DeepBugTests
     }
 
     [Fact]
-    public async Task Only_full_fails_a_task_at_the_end_of_each_check()
+    public async Task Only_full_grading_injects_a_task_failure_at_the_end_of_each_check()
     {
         var plan = Only("stream-closed") with { Profile = Profile.Standard };
 
@@ -99,7 +99,7 @@ public sealed class DeepBugTests
     }
 
     [Fact]
-    public async Task A_framework_that_fails_a_plain_restart_is_not_crashed_at_every_point()
+    public async Task Grading_skips_crash_checks_for_a_framework_that_fails_a_plain_restart()
     {
         var grade = await RunAsync(
             new(Bug.ForgetsItsId), Only("scheduler-restart", "crash-accept", "down-failover"));

@@ -14,7 +14,8 @@ public sealed class DesignLimitTests
     [InlineData(Design.Task, Purpose.Batch, 1)]
     [InlineData(Design.Gang, Purpose.Batch, 3)]
     [InlineData(Design.Gang, Purpose.Service, 3)]
-    public async Task Only_kills_of_live_tasks_make_a_gang(Design design, Purpose purpose, int size)
+    public async Task Grading_learns_the_gang_size_of_a_framework_only_from_kills_of_live_tasks(
+        Design design, Purpose purpose, int size)
     {
         var grade = await RunAsync(
             new(Purpose: purpose) { Design = design, KillsFailedTask = true }, Only("task-failed"));
@@ -25,7 +26,8 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(2, false)]
     [InlineData(3, true)]
-    public void A_gang_may_repeat_only_as_much_work_as_it_has_lost(int repeats, bool isTwice)
+    public void In_grading_a_gang_scheduled_job_may_repeat_only_as_much_work_as_it_lost(
+        int repeats, bool isTwice)
     {
         FinishedTask[] work = [new("a", false), new("b", false), new("c", false)];
         var run = new JobOutcome([.. work, .. work[..repeats]], 0) { RepeatsAllowed = 2 };
@@ -36,7 +38,8 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(false, "pass")]
     [InlineData(true, "twice")]
-    public async Task A_rolling_update_must_kill_the_older_copy(bool withdraws, string word)
+    public async Task To_pass_grading_a_rolling_update_must_kill_the_older_copy_of_a_task(
+        bool withdraws, string word)
     {
         var traits = new FrameworkTraits { UpdateEvery = 45, WithdrawsUpdates = withdraws };
         CheckStep[] steps = [CheckStep.Sleep(TimeSpan.FromMinutes(1))];
@@ -48,7 +51,7 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(Add, Cut, "pass")]
     [InlineData(Cut, Add, "twice")]
-    public async Task A_launch_while_a_task_is_missing_is_no_growth(
+    public async Task Grading_does_not_count_a_launch_as_scaling_up_while_a_task_is_missing(
         string first, string second, string word)
     {
         string[] lines = [first, second, "agents heal agent({agent})"];
@@ -62,7 +65,7 @@ public sealed class DesignLimitTests
     [InlineData(double.MaxValue, false, "pass")]
     [InlineData(double.MaxValue, true, "weak")]
     [InlineData(13, false, "weak")]
-    public async Task A_framework_that_flaps_does_not_pass_the_baseline(
+    public async Task A_framework_that_flaps_does_not_pass_the_baseline_check_of_grading(
         double streamLife, bool withdraws, string word)
     {
         var traits = new FrameworkTraits
@@ -78,7 +81,7 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(60, 1, "pass")]
     [InlineData(5, 60, "slow")]
-    public async Task Only_the_wait_for_an_unreachable_task_is_not_slow(
+    public async Task Grading_excuses_a_late_relaunch_only_as_a_wait_for_an_unreachable_task(
         double wait, double lateness, string word)
     {
         var traits = new FrameworkTraits(Bug.RelaunchesLate) { Patience = wait };
@@ -93,7 +96,7 @@ public sealed class DesignLimitTests
     }
 
     [Fact]
-    public async Task The_wait_for_a_replacement_does_not_depend_on_earlier_checks()
+    public async Task A_grading_check_waits_equally_long_for_a_relaunch_whatever_ran_before_it()
     {
         var traits = new FrameworkTraits(Bug.WaitsForUnreachable);
 
@@ -106,7 +109,8 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(true, "weak")]
     [InlineData(false, "lost")]
-    public async Task A_check_that_allows_waiting_does_so_in_each_round(bool mayWait, string word)
+    public async Task A_check_that_lets_a_framework_wait_for_unreachable_tasks_does_so_each_time(
+        bool mayWait, string word)
     {
         var recovery = CheckCatalogue.Find("twice-cut").Steps.Single(step => step.AwaitsRecovery);
         var check = CheckCatalogue.Find("task-lost") with
@@ -121,7 +125,8 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(Design.Gang, "twice")]
     [InlineData(Design.Task, "n/a")]
-    public async Task A_crash_at_an_early_kill_is_judged(Design design, string word)
+    public async Task The_crash_on_KILL_check_gives_a_verdict_even_if_the_KILL_comes_early(
+        Design design, string word)
     {
         var check = CheckCatalogue.Find("crash-kill") with { Requires = [] };
 
@@ -131,7 +136,8 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(0, true)]
     [InlineData(70, false)]
-    public async Task Only_the_export_for_a_slow_framework_waits_longer(int boot, bool givesUp)
+    public async Task A_check_exported_as_a_scenario_waits_longer_only_for_a_slow_framework(
+        int boot, bool givesUp)
     {
         var plan = Only("task-failed");
         var grade = await RunAsync(new() { Boot = boot }, plan);

@@ -33,7 +33,7 @@ public sealed class DesignTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task A_correct_design_passes_the_quick_profile(string name)
+    public async Task Each_correct_framework_design_passes_the_quick_grading_profile(string name)
     {
         var grade = await GradeAsync(name, Quick());
 
@@ -43,7 +43,8 @@ public sealed class DesignTests
     [Theory]
     [MemberData(nameof(Names))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_correct_design_has_no_failed_and_no_unclear_check(string name)
+    public async Task No_grading_check_fails_or_is_unclear_for_a_correct_framework_design(
+        string name)
     {
         var grade = await GradeAsync(name, Full());
 
@@ -69,7 +70,8 @@ public sealed class DesignTests
     [InlineData("patient", Bug.TakesUnreachableTaskAsKilled, "pending-flap twice")]
     [InlineData("patient", Bug.ReconcilesOnlyExplicitly, "down-task-returns twice")]
     [InlineData("slow start", Bug.IgnoresLost, "task-lost lost")]
-    public async Task A_design_with_a_bug_fails(string name, Bug bug, string expected)
+    public async Task Each_framework_design_fails_the_expected_grading_check_if_it_has_a_bug(
+        string name, Bug bug, string expected)
     {
         var grade = await RunAsync(Designs[name] with { Bug = bug }, Only(expected.Split(' ')[0]));
 
@@ -79,7 +81,8 @@ public sealed class DesignTests
     [Theory]
     [InlineData(Bug.None, "pass")]
     [InlineData(Bug.KeepsReplacedTasks, "twice")]
-    public async Task A_daemon_may_grow_with_the_cluster(Bug bug, string expected)
+    public async Task Grading_lets_a_daemon_framework_launch_more_tasks_when_agents_are_added(
+        Bug bug, string expected)
     {
         CheckStep[] steps =
         [
@@ -96,7 +99,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task A_job_that_waits_for_an_unreachable_task_is_not_slow()
+    public async Task A_batch_job_that_waits_for_an_unreachable_task_is_not_graded_as_slow()
     {
         var traits = Designs["patient"] with { Purpose = Purpose.Batch };
 
@@ -106,7 +109,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task A_framework_that_exits_without_its_stream_is_told_of_supervise_once()
+    public async Task Grading_suggests_the_supervise_flag_once_if_stream_loss_ends_the_framework()
     {
         var grade = await RunAsync(
             new() { NeedsSupervisor = true }, Only("stream-closed", "master-failover"));
@@ -117,7 +120,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task A_framework_with_a_fixed_port_is_not_blamed_for_meeting_itself()
+    public async Task A_framework_with_a_fixed_port_passes_grading_checks_that_run_in_parallel()
     {
         var grade = await RunAsync(
             new() { HasFixedPort = true }, Only("task-lost", "agent-gone") with { Jobs = 2 });
@@ -126,7 +129,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task State_that_outlives_a_mock_is_named_as_the_cause_of_an_unclear_check()
+    public async Task Stale_framework_state_from_another_mock_is_blamed_for_an_unclear_check()
     {
         var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };
 
@@ -137,7 +140,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task State_that_outlives_a_mock_does_no_harm_to_a_framework_that_reconciles()
+    public async Task A_framework_that_reconciles_passes_grading_despite_state_from_another_mock()
     {
         var grade = await RunAsync(
             new() { SharedStore = new() }, Only("task-lost", "agent-gone") with { Jobs = 2 });

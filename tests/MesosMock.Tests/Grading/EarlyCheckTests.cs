@@ -8,7 +8,7 @@ public sealed class EarlyCheckTests
         SimulatedGrade.Quick().Stating(new() { Replicas = 3 }) with { Jobs = 11 };
 
     [Fact]
-    public async Task Each_check_plays_once_during_a_baseline_of_the_full_length()
+    public async Task Each_grading_check_runs_once_in_parallel_with_a_full_length_baseline_check()
     {
         var listener = new SimulatedGrade(new(), Stated);
 
@@ -25,7 +25,8 @@ public sealed class EarlyCheckTests
     [InlineData(nameof(Bug.KeepsReplacedTasks))]
     [InlineData(nameof(Bug.HasNoFailoverTimeout))]
     [InlineData(nameof(Bug.CrashesAtUnknown))]
-    public async Task A_bug_gets_the_verdicts_of_checks_that_play_one_by_one(string bug)
+    public async Task A_framework_bug_gets_the_same_verdicts_from_parallel_and_serial_grading(
+        string bug)
     {
         var traits = new FrameworkTraits(Enum.Parse<Bug>(bug));
 
@@ -37,7 +38,7 @@ public sealed class EarlyCheckTests
     }
 
     [Fact]
-    public async Task A_framework_with_a_fixed_port_still_passes()
+    public async Task A_fixed_port_framework_passes_when_checks_start_during_the_baseline_check()
     {
         var grade = await SimulatedGrade.RunAsync(new() { HasFixedPort = true }, Stated);
 
@@ -48,7 +49,7 @@ public sealed class EarlyCheckTests
     [InlineData("stream-closed", "alone")]
     [InlineData("split-records", "alone")]
     [InlineData(null, "beside others")]
-    public async Task It_is_observed_again_after_an_early_or_a_late_conflict(
+    public async Task After_a_port_conflict_grading_observes_the_framework_again_on_its_own(
         string? conflictAt, string expected)
     {
         var plan = Stated with { Jobs = 3 };
@@ -69,7 +70,7 @@ public sealed class EarlyCheckTests
     }
 
     [Fact]
-    public async Task Stated_health_cuts_no_failure_short()
+    public async Task Configured_health_criteria_shorten_no_grading_check_and_change_no_verdict()
     {
         var plan = SimulatedGrade.Plain() with { Profile = Profile.Standard, Jobs = 50 };
 

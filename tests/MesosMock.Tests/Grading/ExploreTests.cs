@@ -9,7 +9,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_correct_service_has_no_finding_and_meets_every_trouble()
+    public async Task Explore_reaches_every_fault_and_finds_nothing_in_a_correct_service()
     {
         var result = await ExploreAsync(new(), minutes: 3, Plan);
 
@@ -21,7 +21,7 @@ public sealed class ExploreTests
     }
 
     [Fact]
-    public async Task Failures_with_one_cause_are_one_finding_with_a_short_file_that_repeats()
+    public async Task Explore_gives_one_finding_and_a_short_scenario_for_failures_with_one_cause()
     {
         var traits = new FrameworkTraits(Bug.CrashesAtEndOfUnknownTask);
         List<ExploreFinding> saved = [];
@@ -45,7 +45,7 @@ public sealed class ExploreTests
     [InlineData(Mishap.RefusedCall, "conn.refused")]
     [InlineData(Mishap.CutRecord, "wire.corrupt")]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_client_that_dies_of_a_mishap_gets_a_file_that_shows_it(
+    public async Task Explore_writes_a_scenario_that_reproduces_a_crash_on_a_connection_failure(
         Mishap mishap, string troubles)
     {
         var traits = new FrameworkTraits { DiesAt = (mishap, 1) };
@@ -62,7 +62,7 @@ public sealed class ExploreTests
     [InlineData("master-down")]
     [InlineData("conn.refused")]
     [InlineData("wire.corrupt")]
-    public void A_trouble_comes_again_after_the_recovery(string name)
+    public void Explore_repeats_a_fault_after_the_recovery(string name)
     {
         var generator = new FaultSequenceGenerator(1, _ => true, jobTime: TimeSpan.Zero);
 
@@ -74,7 +74,7 @@ public sealed class ExploreTests
     }
 
     [Fact]
-    public void The_same_seed_draws_the_same_bursts()
+    public void Explore_draws_the_same_fault_sequences_from_the_same_seed()
     {
         Assert.Equal(Draw(1), Draw(1));
         Assert.NotEqual(Draw(1), Draw(2));
@@ -88,7 +88,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_framework_that_fails_a_plain_restart_is_never_killed()
+    public async Task Explore_never_kills_a_framework_that_fails_a_plain_restart()
     {
         var result = await ExploreAsync(new(Bug.ForgetsItsId), minutes: 1, Plan);
 
@@ -98,7 +98,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_correct_batch_job_has_no_finding()
+    public async Task Explore_finds_nothing_in_a_correct_batch_job()
     {
         var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 2, Plan);
 
@@ -108,7 +108,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task The_file_of_a_batch_job_says_what_work_is_to_finish()
+    public async Task The_scenario_that_explore_writes_for_a_batch_job_lists_the_work_to_finish()
     {
         var traits = new FrameworkTraits(Bug.AcknowledgesBeforeSaving, Purpose.Batch);
 

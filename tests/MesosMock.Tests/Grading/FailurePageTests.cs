@@ -79,12 +79,12 @@ public sealed class FailurePageTests
         Known.UnionBy(FaultCatalogue.All.Select(fault => new Row(fault.Id)), row => row.Failure);
 
     [Fact]
-    public void The_page_is_written_from_the_catalogues() => Golden.Verify(
+    public void The_manual_page_about_failures_is_generated_from_the_catalogues() => Golden.Verify(
         Path.Combine("..", "..", "..", "docs", "FAILURES.md"),
         Head.ReplaceLineEndings("\n") + string.Concat(Rows.Select(LineOf)));
 
     [Fact]
-    public void Every_name_exists_and_every_plain_check_has_a_row()
+    public void The_failures_manual_uses_only_known_names_and_has_every_plain_grade_check()
     {
         var faults = Known.Select(row => row.Failure).Where(text => !text.Contains(' '));
         var ratios = Known.SelectMany(row => Split(row.Ratios));

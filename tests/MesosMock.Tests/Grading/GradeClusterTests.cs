@@ -26,7 +26,7 @@ public sealed class GradeClusterTests
     [Theory]
     [InlineData(Configuration, "allow_task_directives speed crash_after")]
     [InlineData("emulation.resources.competitors = 1", "competitors")]
-    public void The_warnings_name_only_what_is_dropped(string text, string expected)
+    public void The_warnings_name_only_the_settings_that_grade_drops(string text, string expected)
     {
         var warnings = GradeCluster.WarnOfIgnored(Load(text));
 
@@ -35,7 +35,7 @@ public sealed class GradeClusterTests
     }
 
     [Fact]
-    public void The_mock_and_the_written_files_have_the_executor_but_not_its_crash()
+    public void Grade_and_its_scenarios_keep_the_configured_executor_but_not_its_crash()
     {
         var plan = Only("task-lost") with { Server = GradeCluster.ServerOf(Load(Configuration)) };
         var facts = FrameworkFacts.Typical;
@@ -58,7 +58,7 @@ public sealed class GradeClusterTests
     [Theory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.IgnoresLost, "agent-new-id lost")]
-    public async Task What_is_kept_changes_no_verdict(Bug bug, string expected)
+    public async Task The_settings_that_grade_keeps_change_no_verdict(Bug bug, string expected)
     {
         var plan = Only("agent-new-id", "agent-restarts", "offer-share", "master-failover");
 

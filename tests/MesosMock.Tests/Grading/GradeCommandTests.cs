@@ -30,7 +30,7 @@ public sealed class GradeCommandTests
     [InlineData("--baseline a.toml --write-baseline b.toml -- x", "name different files")]
     [InlineData("--html a.html --json a.html -- x", "is for another report")]
     [InlineData("--write-baseline no/such.toml -- x", "there is no such directory")]
-    public async Task A_mistake_makes_the_exit_code_2(string line, string expected)
+    public async Task A_usage_error_makes_grade_exit_with_2(string line, string expected)
     {
         var answer = await InvokeAsync(line);
 
@@ -49,7 +49,7 @@ public sealed class GradeCommandTests
     [InlineData("--work")]
     [InlineData("--reset")]
     [InlineData("--probe")]
-    public async Task An_empty_value_is_a_mistake(string option)
+    public async Task An_empty_value_of_a_grade_option_is_a_usage_error(string option)
     {
         var answer = await CommandLineHarness.InvokeAsync(["grade", option, "", "--", "x"]);
 
@@ -58,7 +58,7 @@ public sealed class GradeCommandTests
     }
 
     [Fact]
-    public async Task All_mistakes_are_told_at_once()
+    public async Task Grade_reports_all_usage_errors_at_once()
     {
         var answer = await InvokeAsync("--profile x --replicas 0 --only y,z");
 
@@ -72,7 +72,7 @@ public sealed class GradeCommandTests
     [InlineData("--list --only crash-starting", 1)]
     [InlineData("--list --profile quick", 11)]
     [InlineData("--list --only stream-* --skip *-way", 3)]
-    public async Task The_list_has_the_checks_that_are_chosen(string line, int count)
+    public async Task Grade_lists_only_the_checks_that_its_options_select(string line, int count)
     {
         var answer = await InvokeAsync(line);
 
@@ -80,7 +80,7 @@ public sealed class GradeCommandTests
     }
 
     [Fact]
-    public async Task A_check_is_shown_with_the_patience_that_is_given()
+    public async Task The_scenario_that_grade_shows_for_a_check_uses_the_given_timeout()
     {
         var answer = await InvokeAsync("--show task-lost --timeout 40s");
 
@@ -90,7 +90,8 @@ public sealed class GradeCommandTests
     [Theory]
     [InlineData("master-redirects", true)]
     [InlineData("master-failover", false)]
-    public async Task A_check_is_shown_with_the_masters_that_it_needs(string id, bool hasThree)
+    public async Task The_scenario_that_grade_shows_for_a_check_has_as_many_masters_as_it_needs(
+        string id, bool hasThree)
     {
         var answer = await InvokeAsync($"--show {id}");
 

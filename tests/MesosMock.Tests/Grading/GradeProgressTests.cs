@@ -14,7 +14,8 @@ public sealed class GradeProgressTests : IDisposable
     [InlineData(2, false, "11 checks will take about 2 min, or 70 s with --jobs 11\n")]
     [InlineData(11, false, "11 checks will take about 70 s\n")]
     [InlineData(1, true, "11 checks will take about 3 min\n")]
-    public void The_wait_is_told_before_the_start(int jobs, bool isByHand, string expected)
+    public void Grade_prints_its_estimated_duration_before_it_starts(
+        int jobs, bool isByHand, string expected)
     {
         var plan = SimulatedGrade.Quick() with { Jobs = jobs, IsByHand = isByHand };
         using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
@@ -25,7 +26,7 @@ public sealed class GradeProgressTests : IDisposable
     }
 
     [Fact]
-    public void The_wait_includes_the_checks_that_a_chosen_one_builds_on()
+    public void The_estimated_duration_of_a_grade_includes_prerequisite_checks()
     {
         var plan = SimulatedGrade.Only("pending-kill-failover");
         using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
@@ -36,7 +37,7 @@ public sealed class GradeProgressTests : IDisposable
     }
 
     [Fact]
-    public void The_wait_is_told_again_for_a_long_batch_job()
+    public void Grade_prints_a_new_time_estimate_for_a_long_batch_job()
     {
         using var progress = new GradeProgress(_plan, _output, isTerminal: false, _time);
 
@@ -46,7 +47,7 @@ public sealed class GradeProgressTests : IDisposable
     }
 
     [Fact]
-    public void No_time_is_promised_while_a_check_is_overdue()
+    public void Grade_shows_no_time_estimate_while_a_check_is_overdue()
     {
         var plan = SimulatedGrade.Only("task-failed");
         using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
@@ -60,7 +61,8 @@ public sealed class GradeProgressTests : IDisposable
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 31)]
-    public void What_runs_and_the_time_left_are_shown(bool isTerminal, int seconds)
+    public void Grade_progress_shows_the_running_checks_and_the_time_left(
+        bool isTerminal, int seconds)
     {
         using var progress = new GradeProgress(_plan, _output, isTerminal, _time);
 
@@ -72,7 +74,7 @@ public sealed class GradeProgressTests : IDisposable
     }
 
     [Fact]
-    public void No_time_is_promised_while_a_failure_is_repeated()
+    public void Grade_shows_no_time_estimate_while_it_repeats_a_failed_check()
     {
         var plan = SimulatedGrade.Only("task-failed");
         using var progress = new GradeProgress(plan, _output, isTerminal: true, _time);

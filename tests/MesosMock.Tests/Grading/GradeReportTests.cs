@@ -22,7 +22,7 @@ public sealed class GradeReportTests
     });
 
     [Fact]
-    public async Task The_summary_has_the_worst_first_with_evidence_and_the_line_that_repeats_it()
+    public async Task The_grade_summary_lists_the_worst_first_with_evidence_and_a_rerun_command()
     {
         string[] lines = [.. GradeText.Summary(await Mixed.Value)];
 
@@ -40,7 +40,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task Each_report_has_the_command_for_the_console()
+    public async Task Each_grade_report_has_the_command_to_rerun_a_failed_check_in_the_console()
     {
         var reports = new GradeReports(await Mixed.Value);
 
@@ -50,7 +50,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task Json_has_the_name_as_it_was_sent_and_the_timeline()
+    public async Task The_JSON_grade_report_has_the_unchanged_framework_name_and_the_timeline()
     {
         var reports = new GradeReports(await Mixed.Value);
 
@@ -66,7 +66,8 @@ public sealed class GradeReportTests
     [InlineData(false, "", "system-out failure skipped")]
     [InlineData(true, "", "failure failure skipped")]
     [InlineData(false, "[agent-gone]\nverdict = 'lost'", "system-out skipped skipped")]
-    public async Task JUnit_has_a_case_for_each_check(bool isStrict, string known, string expected)
+    public async Task The_JUnit_grade_report_has_a_test_case_for_each_check(
+        bool isStrict, string known, string expected)
     {
         var grade = await Mixed.Value with
         {
@@ -82,7 +83,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task The_page_has_no_script_no_control_character_and_no_outside_address()
+    public async Task The_HTML_grade_report_has_no_script_control_character_or_external_link()
     {
         var page = TextOf(new GradeReports(await Mixed.Value).WriteHtml);
 
@@ -92,7 +93,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task The_decisive_entries_and_the_red_bar_are_those_of_the_tasks_that_run_twice()
+    public async Task The_evidence_and_red_bars_of_a_grade_report_show_the_tasks_that_run_twice()
     {
         var grade = await RunAsync(new(Bug.KeepsReplacedTasks), Only("agent-returns"));
 
@@ -104,7 +105,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task The_page_stays_below_55_kilobytes_a_check_whatever_happened()
+    public async Task The_HTML_grade_report_always_stays_below_55_kilobytes_per_check()
     {
         var grade = await Mixed.Value;
         var text = new string('x', 5000);
@@ -133,7 +134,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task GitHub_gets_nine_annotations_of_a_kind_and_the_number_of_the_rest()
+    public async Task Grade_writes_nine_GitHub_annotations_of_a_kind_and_counts_the_rest()
     {
         var grade = await Mixed.Value;
         var failed = grade.Checks[2] with { Sentence = Name };
@@ -154,7 +155,8 @@ public sealed class GradeReportTests
     [InlineData("twice", 1)]
     [InlineData("weak", 1)]
     [InlineData("unclear", 1)]
-    public async Task A_known_failure_is_excused_and_a_worse_one_is_not(string word, int exitCode)
+    public async Task A_baseline_file_excuses_a_known_failure_but_not_a_worse_one(
+        string word, int exitCode)
     {
         var grade = await Mixed.Value with { Baseline = Read($"agent-gone.verdict = '{word}'") };
 
@@ -162,7 +164,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task A_baseline_that_is_written_again_keeps_reasons_and_checks_that_did_not_run()
+    public async Task A_rewritten_baseline_file_keeps_its_reasons_and_checks_that_did_not_run()
     {
         var grade = await Mixed.Value with
         {
@@ -181,7 +183,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public void All_mistakes_of_a_baseline_are_told_with_their_lines()
+    public void All_errors_in_a_baseline_file_are_reported_with_their_lines()
     {
         using var file = new TemporaryFile(
             "[agent-gon]\nverdict = 'lost'\n[baseline]\nverdict = 'lots'\nbecause = 1\n[takeover]");
@@ -198,7 +200,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public void The_output_of_the_framework_goes_into_the_file_of_its_check()
+    public void Grade_writes_the_output_of_the_framework_to_one_log_file_per_check()
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("baseline.log"), "of an earlier run");

@@ -12,7 +12,7 @@ public sealed class GraderTests
     [InlineData(Purpose.OnDemand, 38, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Each_kind_is_told_apart_and_passes_all_that_applies(
+    public async Task Each_framework_kind_is_recognised_and_passes_all_applicable_grade_checks(
         Purpose purpose, int passed, string expected)
     {
         var grade = await RunAsync(new(Purpose: purpose), Plain());
@@ -24,7 +24,7 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Purpose.Batch)]
     [InlineData(Purpose.OnDemand)]
-    public async Task A_job_whose_tasks_finish_by_themselves_as_real_ones_do_is_known_as_a_job(
+    public async Task Grade_recognises_a_batch_job_whose_tasks_finish_by_themselves(
         Purpose purpose)
     {
         var plan = Only("baseline", "task-failed");
@@ -37,7 +37,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_framework_that_is_never_steady_fails_baseline_and_the_rest_is_unclear()
+    public async Task A_never_steady_framework_fails_the_baseline_check_and_the_rest_are_unclear()
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("baseline", "task-lost"));
 
@@ -46,7 +46,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task Why_it_was_never_steady_is_told_even_without_the_check_baseline()
+    public async Task Grade_says_why_a_framework_is_never_steady_even_without_the_baseline_check()
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("task-lost"));
 
@@ -55,7 +55,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_rule_that_is_broken_in_baseline_spoils_no_other_check()
+    public async Task A_lint_rule_violated_in_the_baseline_check_affects_no_other_grade_check()
     {
         var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("baseline", "task-lost"));
 
@@ -64,7 +64,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_service_without_names_that_is_slow_to_launch_is_no_batch_job()
+    public async Task A_slow_service_whose_tasks_share_a_name_is_not_graded_as_a_batch_job()
     {
         var traits = new FrameworkTraits(Bug.RelaunchesLate)
         {
@@ -79,7 +79,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_service_that_crashes_when_a_task_finishes_is_no_batch_job()
+    public async Task A_service_that_crashes_when_a_task_finishes_is_not_graded_as_a_batch_job()
     {
         var grade = await RunAsync(new(Bug.CrashesAtFinish), Only("baseline"));
 
@@ -87,7 +87,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_service_that_starts_its_tasks_one_by_one_has_its_whole_level()
+    public async Task Grade_learns_the_replica_count_of_a_service_that_starts_tasks_one_by_one()
     {
         var grade = await RunAsync(new() { Ramp = 25 }, Only("baseline", "task-failed"));
 
@@ -95,7 +95,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_job_that_goes_on_from_a_checkpoint_is_not_judged_by_what_was_left_there()
+    public async Task Grade_does_not_blame_a_batch_job_for_the_checkpoint_of_an_earlier_check()
     {
         var traits = new FrameworkTraits(Bug.IgnoresLost, Purpose.Batch) { Checkpoint = [] };
 
@@ -105,7 +105,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_reset_that_fails_later_keeps_the_results_so_far()
+    public async Task Grade_keeps_earlier_results_when_the_reset_command_fails_at_a_later_check()
     {
         var grade = await RunAsync(
             new() { ResetFailsAt = "task-lost" }, Only("task-failed", "task-lost"));
@@ -115,7 +115,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_crash_loop_follows_tasks_that_share_a_name()
+    public async Task The_crash_loop_check_of_grade_also_works_if_all_tasks_share_a_name()
     {
         var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause) { TaskName = "same" };
 
@@ -125,7 +125,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task An_idle_framework_loses_nothing_with_its_id()
+    public async Task An_idle_framework_without_a_failover_timeout_passes_the_grade_checks()
     {
         var grade = await RunAsync(new(Bug.HasNoFailoverTimeout, Purpose.Idle), Plain());
 
@@ -136,7 +136,7 @@ public sealed class GraderTests
     [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
     [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]
-    public async Task The_end_of_the_patience_fails_no_framework_that_may_be_correct(
+    public async Task The_grade_timeout_fails_no_framework_that_may_be_correct(
         Bug bug, string id, int patience, string expected)
     {
         var plan = Only(id) with
@@ -154,7 +154,7 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Bug.NeverForgetsFailures, "task-lost", "")]
     [InlineData(Bug.CrashesAtSecondEnd, "task-lost", "task-lost dead")]
-    public async Task The_second_failure_at_the_end_of_a_check_may_be_late_but_not_fatal(
+    public async Task A_framework_may_be_slow_but_not_die_at_the_second_failure_of_a_grade_check(
         Bug bug, string id, string expected)
     {
         var grade = await RunAsync(new(bug), Only(id).As(FrameworkKind.Service));
@@ -163,7 +163,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_check_that_another_one_needs_is_shown_if_it_fails()
+    public async Task The_grade_summary_shows_a_prerequisite_check_if_it_fails()
     {
         var grade = await RunAsync(new(Bug.GivesUpAtFailure), Only("offer-rescinded"));
 
@@ -172,7 +172,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_finding_that_comes_after_its_check_is_told_and_counts_for_no_other()
+    public async Task A_lint_finding_after_its_grade_check_is_reported_but_fails_no_later_check()
     {
         var plan = Only("stream-closed", "agent-restarts");
         Check[] checks =
@@ -186,7 +186,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_level_that_is_not_reached_makes_all_unclear()
+    public async Task A_framework_below_its_stated_replicas_is_reported_as_never_steady()
     {
         var grade = await RunAsync(
             new(), Only("task-lost").Stating(new() { Replicas = 5 }));
@@ -195,7 +195,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task Another_framework_than_the_one_that_is_meant_does_not_count()
+    public async Task A_framework_other_than_the_graded_one_is_ignored()
     {
         var grade = await RunAsync(new(), Only("baseline") with { Framework = "other" });
 
@@ -209,7 +209,7 @@ public sealed class GraderTests
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
         + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 33)]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_framework_that_is_started_by_hand_goes_on_if_it_gets_well_again(
+    public async Task Grading_a_manually_started_framework_continues_if_it_recovers(
         Bug bug, string expected, int passed)
     {
         var grade = await RunAsync(new(bug) { IsByHand = true }, Plain());
@@ -218,7 +218,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public void A_configuration_shapes_the_cluster_and_breaks_nothing()
+    public void Grade_takes_the_agents_from_a_configuration_but_not_its_faults()
     {
         using var file = new TemporaryFile("""
             [[agents]]

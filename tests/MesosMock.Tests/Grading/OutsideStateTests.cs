@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class OutsideStateTests
 {
     [Fact]
-    public async Task A_database_with_a_file_of_its_own_passes_the_quick_profile()
+    public async Task A_database_framework_with_its_own_state_file_passes_the_quick_grade()
     {
         var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };
 
@@ -18,7 +18,8 @@ public sealed class OutsideStateTests
     [Theory]
     [InlineData(Design.Task, "task-lost lost")]
     [InlineData(Design.Database, "task-lost lost, update-twice unclear")]
-    public async Task A_bug_fails_its_check_and_not_the_next(Design design, string expected)
+    public async Task With_external_framework_state_a_bug_fails_only_its_own_grade_check(
+        Design design, string expected)
     {
         var traits = new FrameworkTraits(Bug.IgnoresLost) { Design = design, SharedStore = new() };
 
@@ -28,7 +29,7 @@ public sealed class OutsideStateTests
     }
 
     [Fact]
-    public async Task The_restart_that_looks_for_state_is_not_held_against_a_service_without_any()
+    public async Task A_stateless_service_is_not_blamed_when_grade_restarts_it_to_look_for_state()
     {
         var grade = await GradeAsync(new(Bug.ForgetsItsId), Only("baseline", "task-lost"));
 
@@ -41,7 +42,7 @@ public sealed class OutsideStateTests
     [InlineData(Bug.None, 3, "")]
     [InlineData(Bug.IgnoresLost, 1, "task-lost lost")]
     [InlineData(Bug.IgnoresLost, 3, "task-lost lost")]
-    public async Task A_job_is_not_blamed_for_the_checkpoint_of_another_run(
+    public async Task Grade_does_not_blame_a_batch_job_for_the_checkpoint_of_another_run(
         Bug bug, int jobs, string expected)
     {
         var traits = new FrameworkTraits(bug, Purpose.Batch) { Checkpoint = ["work-0"] };
@@ -54,7 +55,7 @@ public sealed class OutsideStateTests
     }
 
     [Fact]
-    public async Task A_job_without_a_checkpoint_still_runs_side_by_side()
+    public async Task Grade_runs_checks_in_parallel_for_a_batch_job_without_a_checkpoint()
     {
         var plan = Only("task-failed").As(FrameworkKind.Batch) with { Jobs = 3 };
 

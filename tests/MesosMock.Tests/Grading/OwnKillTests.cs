@@ -7,7 +7,8 @@ public sealed class OwnKillTests
     [InlineData("{ after = '8s', do = 'restart' },")]
     [InlineData("{ after = '8s', trigger = 'tasks force task(state=RUNNING) FAILED --mode one', "
         + "crash = 'event(UPDATE, state=FAILED)' },")]
-    public async Task Kills_that_repeat_at_the_same_moment_cause_no_finding(string step)
+    public async Task Repeated_kills_of_the_scheduler_at_the_same_point_cause_no_lint_finding(
+        string step)
     {
         var text = $"step = [{{ after = '3s', do = 'restart' }}, {step} {step} {step} "
             + "{ after = '3s', expect = 'count(task(state=RUNNING)) == 3' }]";

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class OwnObstacleTests
 {
     [Fact]
-    public async Task Offers_that_are_never_declined_are_one_cause()
+    public async Task Grade_reports_offers_that_are_never_declined_as_one_cause_of_two_failures()
     {
         var plan = Only("crash-loop", "offer-share");
 
@@ -20,7 +20,8 @@ public sealed class OwnObstacleTests
     [Theory]
     [InlineData(0, "")]
     [InlineData(1, "offer-share weak")]
-    public async Task One_offer_that_is_kept_from_a_competitor_is_weak(int offers, string expected)
+    public async Task Holding_a_single_offer_back_from_a_competing_framework_is_graded_weak(
+        int offers, string expected)
     {
         var grade = await RunAsync(new() { ForgottenOffers = offers }, Only("offer-share"));
 
@@ -28,7 +29,7 @@ public sealed class OwnObstacleTests
     }
 
     [Fact]
-    public async Task Offers_in_stock_do_not_hide_an_ignored_state()
+    public async Task Grade_names_an_ignored_task_state_as_the_cause_even_if_offers_are_held()
     {
         var traits = new FrameworkTraits(Bug.HoldsOffers) { Gap = new(TaskState.Lost) };
 

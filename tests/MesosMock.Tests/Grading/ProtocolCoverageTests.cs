@@ -100,7 +100,7 @@ public sealed class ProtocolCoverageTests
     public static TheoryData<string> Names => [.. Rows.Select(row => NameOf(row.Message))];
 
     [Fact]
-    public void Each_state_event_and_answer_has_a_check_of_full_or_a_reason()
+    public void Each_state_event_and_response_has_a_grade_check_or_a_reason_for_exemption()
     {
         object[] all =
         [
@@ -119,7 +119,8 @@ public sealed class ProtocolCoverageTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Its_check_tells_handling_from_ignoring_and_crashing(string name)
+    public async Task Grade_tells_handling_ignoring_and_crashing_apart_for_each_protocol_message(
+        string name)
     {
         var row = Rows.Single(row => NameOf(row.Message) == name);
 
@@ -138,7 +139,8 @@ public sealed class ProtocolCoverageTests
     [Theory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.CrashesAtExecutorFailure, "task-rare-ends dead")]
-    public async Task The_FAILURE_of_a_custom_executor_arrives(Bug bug, string expected)
+    public async Task A_grade_check_sends_a_FAILURE_event_to_a_framework_with_a_custom_executor(
+        Bug bug, string expected)
     {
         var grade = await RunAsync(new(bug) { Design = Design.Executor }, Only("task-rare-ends"));
 
@@ -146,7 +148,7 @@ public sealed class ProtocolCoverageTests
     }
 
     [Fact]
-    public void The_manual_has_the_same_list()
+    public void The_protocol_coverage_table_of_the_manual_matches_the_tested_one()
     {
         var rows = Rows.Select(row => $"| {NameOf(row.Message)} | `{row.Check}` | {row.IfCrashing} "
             + $"| {row.IfIgnoring}{(row.Harmless is null ? "" : ": ")}{row.Harmless} |\n");

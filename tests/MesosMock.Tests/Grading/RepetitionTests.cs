@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class RepetitionTests
 {
     [Fact]
-    public void A_second_run_is_told_as_what_it_was()
+    public void The_grade_report_states_the_outcome_of_repeating_a_failed_check()
     {
         var first = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Fail, "why")
         {

@@ -10,7 +10,8 @@ public sealed class SafeResultTests : IDisposable
     [Theory]
     [InlineData("grade")]
     [InlineData("explore")]
-    public async Task A_folder_that_cannot_be_made_is_refused_at_the_start(string command)
+    public async Task An_output_folder_that_cannot_be_created_is_a_usage_error_at_the_start(
+        string command)
     {
         File.WriteAllText(_folder.PathOf("afile"), "");
 
@@ -22,7 +23,7 @@ public sealed class SafeResultTests : IDisposable
     }
 
     [Fact]
-    public void Only_unchanged_files_of_the_same_run_are_replaced_or_deleted()
+    public void Explore_replaces_or_deletes_only_unedited_files_that_the_same_run_wrote()
     {
         File.WriteAllText(_folder.PathOf("burst-4.toml"), "older");
         var files = new FindingFolder(_folder.Path, TextWriter.Null);
@@ -40,7 +41,7 @@ public sealed class SafeResultTests : IDisposable
     }
 
     [Fact]
-    public async Task A_grade_hands_out_a_failure_before_the_next_check()
+    public async Task A_grade_reports_a_failure_before_the_next_check_starts()
     {
         List<GradeResult> interim = [];
         var plan = SimulatedGrade.Only("scheduler-restart", "stream-closed");

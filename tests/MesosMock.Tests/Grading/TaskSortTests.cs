@@ -17,7 +17,8 @@ public sealed class TaskSortTests
         "a.aaaaaaaa-bbbb-4ccc-addd-eeeeeeeeeeee", "a.12345678-1234-4234-8234-123456789012", true)]
     [InlineData("web1", "db1", false)]
     [InlineData("node-0-server", "node-0-backup", false)]
-    public void Numbers_and_ids_make_no_sort(string one, string other, bool isSame) =>
+    public void Tasks_whose_names_differ_only_in_numbers_or_ids_are_of_one_sort(
+        string one, string other, bool isSame) =>
         Assert.Equal(isSame, TaskSort.PatternOf(one) == TaskSort.PatternOf(other));
 
     [Theory]
@@ -30,7 +31,8 @@ public sealed class TaskSortTests
     [InlineData("agent-dies", TaskState.Unreachable, "weak")]
     [InlineData("agent-drained", TaskState.Killed, "lost")]
     [InlineData("away-agent-new-id", TaskState.Unknown, "lost")]
-    public async Task Each_app_is_hit(string id, TaskState state, string expected)
+    public async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(
+        string id, TaskState state, string expected)
     {
         var plan = Only(id).As(FrameworkKind.Service);
 
@@ -46,7 +48,8 @@ public sealed class TaskSortTests
     [InlineData(Design.Executor, Purpose.Service, "work-* (custom executor)")]
     [InlineData(Design.Database, Purpose.Service, "work-* (volume)")]
     [InlineData(Design.Executor, Purpose.Batch, "work-* (job, custom executor)")]
-    public async Task A_task_of_another_make_is_hit(Design design, Purpose purpose, string sort)
+    public async Task A_grade_check_also_targets_a_task_that_is_launched_unlike_the_others(
+        Design design, Purpose purpose, string sort)
     {
         // The last task of a batch job runs only after the first ones.
         var odd = purpose == Purpose.Batch ? "work-5" : "work-2";
@@ -64,7 +67,8 @@ public sealed class TaskSortTests
     [InlineData(null, "pass")]
     [InlineData(0, "lost")]
     [InlineData(1, "lost")]
-    public async Task A_job_and_a_service_are_both_hit(int? flawedWork, string expected)
+    public async Task A_grade_check_targets_both_the_batch_and_the_service_tasks_of_a_framework(
+        int? flawedWork, string expected)
     {
         using var file = new TemporaryFile("""
             task_rule = [{ match = 'task(work-0)', run_for = '6s' }]
@@ -84,7 +88,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public async Task A_sort_that_does_not_run_again_is_named_and_blames_nobody()
+    public async Task Grade_lists_a_sort_of_task_that_is_not_launched_again_as_unverified()
     {
         using var file = new TemporaryFile("framework.replicas = 3");
         var server = GradeCluster.ServerOf(GradeCluster.Load(file.Path, null));
@@ -102,7 +106,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public async Task A_framework_with_one_sort_gets_one_run()
+    public async Task A_grade_check_runs_once_for_a_framework_with_one_sort_of_task()
     {
         var result = await PlayAsync(new(), Only("task-lost"));
 
@@ -112,7 +116,8 @@ public sealed class TaskSortTests
     [Theory]
     [InlineData("db", "task-failed lost")]
     [InlineData("web", "task-failed lost, offer-drought n/a")]
-    public async Task The_first_run_decides_whether_later_checks_apply(string odd, string expected)
+    public async Task The_first_sort_of_task_that_grade_tries_decides_whether_later_checks_apply(
+        string odd, string expected)
     {
         var traits = Apps with { OddWork = odd, Gap = new(TaskState.Failed) };
         var plan = Only("task-failed", "offer-drought").As(FrameworkKind.Service);
@@ -124,7 +129,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public async Task A_sort_that_is_not_replaced_is_one_cause()
+    public async Task Grade_reports_a_sort_of_task_that_is_never_replaced_as_one_cause()
     {
         var traits = Apps with { OddWork = "db", Gap = new(TaskState.Failed) };
         var plan = Only("task-failed", "launch-lost", "pending-all").As(FrameworkKind.Service);
@@ -137,7 +142,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public async Task A_shared_mock_gets_one_run_and_names_the_other_sorts()
+    public async Task On_a_shared_mock_a_grade_check_runs_once_and_lists_untested_sorts_of_tasks()
     {
         var plan = Only("task-failed").As(FrameworkKind.Service);
 
@@ -147,7 +152,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public void An_action_is_aimed_however_it_spells_its_selector()
+    public void A_grade_check_targets_the_chosen_task_however_its_selector_is_spelled()
     {
         const string Tasks = "task(state=RUNNING, framework={framework})";
         var step = new CheckStep(new Step(Verb.Do)

@@ -9,7 +9,8 @@ public sealed class VictimTests
     [InlineData(Bug.None, "pass: recovered")]
     [InlineData(Bug.WaitsForUnreachable, "pass: it waited for the agents and replaced nothing")]
     [InlineData(Bug.KeepsReplacedTasks, "twice: ")]
-    public async Task Half_the_agents_are_taken_from_those_with_tasks(Bug bug, string expected)
+    public async Task The_grade_check_that_fails_half_the_agents_picks_among_those_with_tasks(
+        Bug bug, string expected)
     {
         var plan = Only("half-the-agents").As(FrameworkKind.Service);
         var cluster = plan.Server.Cluster;

@@ -9,7 +9,7 @@ public sealed class ConfigurationWatcherTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [LinuxFact(Linux.Processes)]
-    public void A_file_behind_links_is_reloaded_when_it_is_saved_and_when_a_link_is_swapped()
+    public void A_symlinked_config_file_is_reloaded_when_saved_and_when_a_link_is_swapped()
     {
         foreach (var version in (string[])["one", "two"])
         {
@@ -31,7 +31,7 @@ public sealed class ConfigurationWatcherTests : IDisposable
     }
 
     [Fact]
-    public void An_empty_file_counts_only_after_a_while()
+    public void An_empty_configuration_file_is_reloaded_only_after_a_delay()
     {
         File.WriteAllText(_folder.PathOf("a.toml"), "old");
         using var watcher = Watch();

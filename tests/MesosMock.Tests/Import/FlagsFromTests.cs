@@ -104,7 +104,7 @@ public sealed class FlagsFromTests
         docker run -e MESOS_MASTER=m:5050 -e MESOS_CLUSTER=x agent
         docker run marathon --master zk://m/mesos
         """)]
-    public async Task Every_form_gives_the_same_keys(string text)
+    public async Task Every_format_of_master_flags_gives_the_same_settings(string text)
     {
         var cluster = (await StartAsync(text)).Cluster;
 
@@ -119,7 +119,8 @@ public sealed class FlagsFromTests
     [InlineData("--quorum=2\n$BIN --authenticate_http_readonly", "http_readonly (line 2)")]
     [InlineData("MESOS_QUORUM=1\n$BIN --quorum=2", "own flags: quorum (line 2)")]
     [InlineData("m:\n  environment: [MESOS_QUORUM=2, MESOS_ROLES]", "own flags: roles (line 2)")]
-    public async Task What_looks_like_a_flag_and_is_not_taken_is_named(string text, string words)
+    public async Task Text_that_looks_like_a_flag_but_is_not_imported_is_reported(
+        string text, string words)
     {
         var answer = await InvokeAsync(text);
 
@@ -128,7 +129,7 @@ public sealed class FlagsFromTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_folder_of_the_Debian_package_has_a_file_for_each_flag()
+    public async Task Master_flags_are_imported_from_a_Debian_style_folder_with_a_file_per_flag()
     {
         using var folder = new TemporaryFolder();
         await File.WriteAllTextAsync(Path.Combine(folder.Path, "cluster"), "north\n");
@@ -141,7 +142,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task Old_names_switches_and_JSON_of_several_lines_are_understood()
+    public async Task The_flag_import_understands_old_names_boolean_switches_and_multiline_JSON()
     {
         var cluster = (await StartAsync(
             $"MESOS_DOMAIN={Domain.Replace(" ", "\n")}\nMESOS_SLAVE_REREGISTER_TIMEOUT=1hrs\n"
@@ -153,7 +154,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task The_flags_that_the_mock_shows_come_back_the_same()
+    public async Task The_flags_that_the_mock_serves_can_be_imported_unchanged()
     {
         var flags = MasterFlags.Of(new()
         {
@@ -170,7 +171,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task What_belongs_to_the_real_cluster_is_left_out_and_the_rest_is_told()
+    public async Task The_flag_import_skips_and_lists_site_specific_and_ineffective_flags()
     {
         var answer = await InvokeAsync("""
             --zk=zk://me:secret@127.0.0.1:1/mesos --ip=127.0.0.9 --advertise_ip=127.0.0.9
@@ -191,7 +192,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task The_configuration_file_ranks_above_them_and_explain_names_their_line()
+    public async Task The_config_file_overrides_imported_flags_and_explain_names_their_line()
     {
         using var flags = new TemporaryFile("--cluster=real\n--offer_timeout=1mins");
         using var file = new TemporaryFile("[master]\ncluster = 'mine'");
@@ -205,7 +206,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task A_missing_file_is_one_problem_until_the_configuration_names_another()
+    public async Task An_imported_flag_that_names_a_missing_file_is_an_error_unless_overridden()
     {
         const string Flags = "MESOS_AUTHENTICATE_HTTP=true\nMESOS_CREDENTIALS=file:///no/such";
         using var credentials = new TemporaryFile("me secret");
@@ -223,7 +224,7 @@ public sealed class FlagsFromTests
     }
 
     [LinuxFact(Linux.Shell)]
-    public async Task A_value_may_stand_in_a_file()
+    public async Task The_value_of_an_imported_master_flag_can_be_read_from_a_file()
     {
         using var domain = new TemporaryFile(Domain);
         using var name = new TemporaryFile("prod\n");
@@ -236,7 +237,7 @@ public sealed class FlagsFromTests
     [Theory]
     [InlineData("", 2)]
     [InlineData("[master]\nports = [5050, 5060]", 1)]
-    public async Task A_quorum_of_two_gives_three_masters_unless_the_file_has_ports(
+    public async Task An_imported_quorum_of_two_gives_three_masters_unless_the_config_sets_ports(
         string configuration, int followers)
     {
         using var file = new TemporaryFile(configuration);
@@ -247,7 +248,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task TLS_is_taken_over_with_own_certificates_for_those_that_are_missing()
+    public async Task TLS_flags_are_imported_and_missing_certificates_are_generated()
     {
         var answer = await InvokeAsync(
             "LIBPROCESS_SSL_ENABLED=1\nLIBPROCESS_SSL_REQUIRE_CERT=1\n"
@@ -266,7 +267,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task ACLs_as_a_master_prints_them_become_JSON()
+    public async Task The_flag_import_converts_ACLs_from_the_text_format_of_a_master_to_JSON()
     {
         var settings = await StartAsync(JsonSerializer.Serialize(new { acls = Acls }));
 
@@ -284,7 +285,8 @@ public sealed class FlagsFromTests
     [InlineData("a { } }")]
     [InlineData("a { b { c { } } }")]
     [InlineData("a: 1 ?")]
-    public void Damaged_ACLs_give_no_JSON(string text) => Assert.Null(AclsText.ToJson(text));
+    public void Malformed_ACL_text_is_not_converted_to_JSON(
+        string text) => Assert.Null(AclsText.ToJson(text));
 
     [Theory]
     [InlineData("", "it has no flags of a master")]
@@ -301,7 +303,7 @@ public sealed class FlagsFromTests
         """--domain='{"fault_domain":{"region":{"name":"r"},"zone":{"name":""}}}'""",
         "FILE:1: domain: is not JSON with")]
     [InlineData("--quorum=0", "FILE:1: quorum: 0 is below 1")]
-    public async Task A_mistake_is_one_line_without_secrets(string text, string words)
+    public async Task A_flag_import_error_is_one_line_without_secrets(string text, string words)
     {
         var answer = await InvokeAsync(text);
 
@@ -311,7 +313,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task A_file_in_UTF_16_is_read()
+    public async Task Master_flags_are_imported_from_a_UTF_16_file()
     {
         using var file = new TemporaryFile(null);
         await File.WriteAllTextAsync(file.Path, "MESOS_CLUSTER=prod\r\n", Encoding.Unicode);

@@ -15,7 +15,7 @@ public sealed class ImportCommandTests
         """;
 
     [Fact]
-    public async Task A_state_works_together_with_the_example_configuration()
+    public async Task An_imported_master_state_works_together_with_the_example_configuration()
     {
         using var state = new TemporaryFile(State);
         var example = Path.Combine(Checkout.Root, "config.example.toml");
@@ -54,7 +54,8 @@ public sealed class ImportCommandTests
            "domain": {"fault_domain": {"region": {"name": "r"}, "zone": {"name": "z"}}}}}]}}}}
         """,
         "lacks the master's region")]
-    public async Task What_a_state_tells_is_carried_over_or_named(string state, string pattern)
+    public async Task Each_part_of_a_saved_state_is_imported_or_reported_as_left_out(
+        string state, string pattern)
     {
         using var file = new TemporaryFile(state);
 
@@ -64,7 +65,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task Fields_of_a_task_that_are_left_out_are_named()
+    public async Task The_state_import_names_the_task_fields_that_it_leaves_out()
     {
         using var state = new TemporaryFile("""
             {"slaves": [{"id": "S0", "hostname": "a"}], "frameworks": [{"id": "f", "tasks": [
@@ -80,7 +81,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task Agents_keep_their_ids_also_if_no_task_runs()
+    public async Task An_import_with_tasks_keeps_the_agent_ids_even_if_no_task_runs()
     {
         using var state = new TemporaryFile("""{"slaves": [{"id": "c-S7", "hostname": "a"}]}""");
 
@@ -91,7 +92,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task Equal_agents_become_one_group()
+    public async Task The_state_import_merges_identical_agents_into_one_agent_group()
     {
         using var file = new TemporaryFile(State);
 
@@ -128,7 +129,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task A_run_from_a_state_has_the_agents_of_its_configuration()
+    public async Task A_saved_state_and_the_configuration_imported_from_it_give_the_same_agents()
     {
         using var file = new TemporaryFile(State);
         using var configuration = new TemporaryFile(content: null);
@@ -148,7 +149,7 @@ public sealed class ImportCommandTests
     [Theory]
     [InlineData("off", "10.0.0.8:6001 10.0.0.9:6001 10.0.0.7:6005")]
     [InlineData("17210", "127.0.0.1:17210 127.0.0.1:17211 127.0.0.1:17212")]
-    public async Task Agents_that_listen_tell_where_and_others_what_was_saved(
+    public async Task Imported_agents_report_their_saved_address_unless_they_listen_on_a_port(
         string port, string expected)
     {
         using var file = new TemporaryFile(
@@ -177,7 +178,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task Agents_of_the_configuration_give_way_to_those_of_a_state()
+    public async Task Agents_of_a_saved_state_replace_those_of_the_configuration()
     {
         using var file = new TemporaryFile(State);
         using var configuration = new TemporaryFile("seed = 7\n[[agents]]\ncount = 9\n");
@@ -195,7 +196,8 @@ public sealed class ImportCommandTests
     [Theory]
     [InlineData("<title>Sign in</title>", " is a page of HTML with the title \"Sign in\"")]
     [InlineData(null, " cannot be read: there is no such file")]
-    public async Task What_cannot_be_read_is_one_line(string? content, string expected)
+    public async Task An_unreadable_state_file_gives_a_one_line_error(
+        string? content, string expected)
     {
         using var file = new TemporaryFile(content);
 
@@ -209,7 +211,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task A_list_of_host_names_has_one_for_each_agent()
+    public async Task An_agent_group_with_fewer_listed_host_names_than_agents_is_invalid()
     {
         using var file = new TemporaryFile("[[agents]]\ncount = 3\nhostname = \"a b\"\n");
 

@@ -42,7 +42,7 @@ public sealed class RunningTaskTests
         """;
 
     [Fact]
-    public void A_scheduler_that_subscribes_with_its_old_id_finds_its_tasks()
+    public void A_scheduler_that_subscribes_with_its_old_id_finds_its_imported_tasks()
     {
         var cluster = Start(out var notes);
         var marathon = new FrameworkId("old-0001");
@@ -74,7 +74,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Tasks_hold_their_resources_and_say_what_they_said()
+    public void Imported_tasks_keep_their_resources_statuses_and_labels()
     {
         var cluster = Start(out _);
 
@@ -90,7 +90,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Their_executors_run_and_can_send_messages()
+    public void Executors_of_imported_tasks_run_and_can_send_messages()
     {
         var cluster = Start(out _);
         var framework = cluster.Subscribe(TestCluster.InfoOf("marathon") with
@@ -108,7 +108,7 @@ public sealed class RunningTaskTests
     [Theory]
     [InlineData("DEFAULT", "web.1 web.2")]
     [InlineData("CUSTOM", "web.1")]
-    public void Tasks_of_one_default_executor_end_together(string type, string killed)
+    public void Imported_tasks_of_one_default_executor_end_together(string type, string killed)
     {
         var cluster = Start(out _, State
             .Replace("\"executor_id\": \"\"", "\"executor_id\": \"e\"", StringComparison.Ordinal)
@@ -130,7 +130,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public async Task Running_tasks_are_brought_on_wish()
+    public async Task Running_tasks_are_imported_only_with_the_with_tasks_flag()
     {
         using var file = new TemporaryFile(State);
 
@@ -147,7 +147,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Dynamic_reservations_and_volumes_of_GET_STATE_stay_what_they_are()
+    public void Importing_GET_STATE_with_tasks_keeps_dynamic_reservations_and_volumes()
     {
         var cluster = Start(out var notes, $$"""
             {"get_state": {
@@ -177,7 +177,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_disk_that_no_agent_can_start_with_is_named_and_the_rest_stays()
+    public void The_state_import_reports_and_drops_a_RAW_disk_but_keeps_other_resources()
     {
         var cluster = Start(out var notes, $$"""
             {"get_agents": {"agents": [{"agent_info": {"id": {"value": "S4"}, "hostname": "a"},
@@ -190,7 +190,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_sum_of_a_task_is_taken_from_several_reservations()
+    public void The_resources_of_an_imported_task_may_span_several_reservations()
     {
         var cluster = Start(out _, $$"""
             {"slaves": [{"id": "S4", "hostname": "a", "unreserved_resources_full": [],

@@ -68,7 +68,7 @@ public sealed class SavedStateTests
     };
 
     [Fact]
-    public void State_tells_of_agents_and_of_what_does_not_fit()
+    public void A_saved_state_yields_its_agents_and_notes_on_the_parts_left_out()
     {
         var state = Read(Encoding.UTF8.GetBytes(State));
 
@@ -98,7 +98,7 @@ public sealed class SavedStateTests
     }
 
     [Fact]
-    public void The_answer_to_GET_STATE_tells_the_same()
+    public void A_GET_STATE_response_imports_like_the_state_endpoint()
     {
         var state = Read(Encoding.UTF8.GetBytes(GetState));
 
@@ -121,7 +121,7 @@ public sealed class SavedStateTests
     [InlineData("headers")]
     [InlineData("headers in utf-16")]
     [InlineData("headers and gzip")]
-    public void However_it_was_saved_it_tells_the_same(string way)
+    public void A_master_state_imports_the_same_with_any_encoding_or_saved_HTTP_headers(string way)
     {
         const string Headers = "HTTP/1.1 307 Temporary Redirect\r\nLocation: //m2:5050\r\n\r\n"
             + "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n";
@@ -156,7 +156,7 @@ public sealed class SavedStateTests
     [InlineData("{\"slaves\": []}", "has no agents")]
     [InlineData("{\"master_hostname\": \"m\"}", "is the state of one agent; ask the master")]
     [InlineData("{\"a\": {}}", "has no list of agents; save /state")]
-    public void What_is_no_state_is_named(string content, string expected)
+    public void Input_that_is_not_a_Mesos_state_is_reported(string content, string expected)
     {
         var error = Assert.Throws<FormatException>(() => Read(Encoding.UTF8.GetBytes(content)));
 
@@ -164,7 +164,7 @@ public sealed class SavedStateTests
     }
 
     [Fact]
-    public void A_long_state_is_read_piece_by_piece()
+    public void A_large_saved_master_state_is_read_incrementally()
     {
         var one = State[State.IndexOf("{\n", 2, StringComparison.Ordinal)..State.IndexOf(
             "],\n  \"recovered", StringComparison.Ordinal)];

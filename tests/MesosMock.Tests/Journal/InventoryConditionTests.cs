@@ -26,14 +26,15 @@ public sealed class InventoryConditionTests
     [InlineData("volume(used=false, agent=S1)", 1)]
     [InlineData("volume(role=web)", 0)]
     [InlineData("operation(*)", 0)]
-    public void A_count_takes_what_matches(string selector, int count) =>
+    public void A_count_in_a_wait_expression_includes_the_items_that_match_its_selector(
+        string selector, int count) =>
         Assert.Empty(Unmet($"count({selector}) == {count}"));
 
     [Theory]
     [InlineData("agents kill agent(S0) --detect 1s", 2)]
     [InlineData("agents new-id agent(S0) --down 1s", 2)]
     [InlineData("agents gone agent(S0)", 1)]
-    public void A_volume_counts_until_its_agent_is_gone(string action, int count)
+    public void A_wait_expression_counts_a_volume_until_its_agent_is_gone(string action, int count)
     {
         _story.Do($"ctl {action}; 10s pass");
 
@@ -41,7 +42,7 @@ public sealed class InventoryConditionTests
     }
 
     [Fact]
-    public void An_operation_counts_until_it_is_acknowledged()
+    public void A_wait_expression_counts_an_offer_operation_until_it_is_acknowledged()
     {
         _story.Do("""G subscribes {"name":"other","role":"eng"}; F declines for 60s; 2s pass""");
         var offer = _story.Cluster.Test.Simulator.AgentTable[0].Offers
@@ -60,7 +61,7 @@ public sealed class InventoryConditionTests
     }
 
     [Fact]
-    public void An_accept_is_found_by_each_of_its_operations()
+    public void A_wait_expression_matches_an_ACCEPT_call_by_any_of_its_operations()
     {
         _story.Do("F on S0 unreserve");
 
@@ -77,7 +78,8 @@ public sealed class InventoryConditionTests
     [InlineData("count(operation(state=RUNNING)) == 1", "PENDING")]
     [InlineData("call(ACCEPT, operation=UNRESERV)", "mean \"UNRESERVE\"")]
     [InlineData("call(KILL, operation=RESERVE)", "allowed fields")]
-    public void A_mistake_is_explained(string text, string expected)
+    public void An_invalid_wait_on_volumes_reservations_or_operations_is_refused(
+        string text, string expected)
     {
         Assert.False(WaitExpression.TryParse(text, out _, out var error));
         Assert.Contains(expected, error);

@@ -13,7 +13,8 @@ public sealed class OlderMockTextTests
     [InlineData("tasks duplicate all")]
     [InlineData("time step 90s")]
     [InlineData("undo")]
-    public void The_note_of_an_action_has_the_facts_that_the_export_needs(string line)
+    public void The_facts_for_a_scenario_export_are_read_from_action_text_of_an_older_mock(
+        string line)
     {
         _world.Act("agents partition agent(S0)");
         _world.Cluster.Apply(new Command.Act(line));
@@ -27,7 +28,7 @@ public sealed class OlderMockTextTests
     }
 
     [Fact]
-    public void The_note_about_an_agent_has_its_change()
+    public void An_agent_change_is_parsed_from_the_journal_text_of_an_older_mock()
     {
         _world.Act("agents partition agent(S0) --detect 1s");
         _world.Act("undo");
@@ -45,7 +46,7 @@ public sealed class OlderMockTextTests
     [InlineData("count(task:web-*,agent=S1) > 3")]
     [InlineData("call(KILL, task=web-1)")]
     [InlineData("not call(KILL)")]
-    public void The_sentence_of_a_wait_has_the_parts_that_a_report_needs(string expression)
+    public void An_unmet_wait_condition_is_parsed_from_the_text_of_an_older_mock(string expression)
     {
         Assert.True(WaitExpression.TryParse(expression, out var wait, out _));
         wait!.Observe(new JournalEntry { Kind = JournalKind.Call, Type = "KILL", Task = "web-2" });

@@ -32,7 +32,8 @@ public sealed class WaitExpressionTests
     [InlineData("call(KILL) == 0 and event(UPDATE)", 0, true)]
     [InlineData("call(KILL) or (count(agent(*)) = 2 and event(UPDATE))", 2, true)]
     [InlineData("not (call(KILL) or event(UPDATE))", 2, false)]
-    public void Expression_holds_when_it_should(string text, int count, bool expected)
+    public void A_wait_expression_holds_exactly_when_its_condition_is_met(
+        string text, int count, bool expected)
     {
         Assert.True(WaitExpression.TryParse(text, out var expression, out var error), error);
 
@@ -51,7 +52,8 @@ public sealed class WaitExpressionTests
     [InlineData("event(ERROR) < 1 or event(UPDATE)", true)]
     [InlineData("count(task(*)) == 0 and not event(UPDATE) > 1", false)]
     [InlineData("count(task(*)) == 0", true)]
-    public void What_depends_on_forgotten_entries_does_not_hold(string text, bool expected)
+    public void A_wait_expression_that_depends_on_evicted_journal_entries_does_not_hold(
+        string text, bool expected)
     {
         Assert.True(WaitExpression.TryParse(text, out var expression, out _));
         expression!.Miss();
@@ -64,7 +66,7 @@ public sealed class WaitExpressionTests
     }
 
     [Fact]
-    public void The_nearest_entry_is_the_one_that_has_most_of_what_is_wanted()
+    public void An_unmet_wait_names_the_journal_entry_that_matches_the_most_fields()
     {
         Assert.True(WaitExpression.TryParse(
             "event(UPDATE, task=web-1, state=KILLED)", out var expression, out _));
@@ -90,7 +92,7 @@ public sealed class WaitExpressionTests
     [InlineData("event(UPDATE) also", "\"also\" is not expected")]
     [InlineData("(event(UPDATE)", "is not closed")]
     [InlineData("event(UPDATE", "needs its arguments in parentheses")]
-    public void Wrong_expression_is_told_what_is_wrong(string text, string expected)
+    public void An_invalid_wait_expression_is_refused_with_the_reason(string text, string expected)
     {
         Assert.False(WaitExpression.TryParse(text, out _, out var error));
 
@@ -101,7 +103,8 @@ public sealed class WaitExpressionTests
     [InlineData("(", ")", 50_000)]
     [InlineData("not ", "", 20_000)]
     [InlineData("not(", ")", 20_000)]
-    public void Deep_nesting_is_refused_with_the_limit(string open, string close, int depth)
+    public void A_wait_expression_nested_too_deeply_gets_an_error_that_names_the_limit(
+        string open, string close, int depth)
     {
         var text = string.Concat(Enumerable.Repeat(open, depth)) + "event(UPDATE)"
             + string.Concat(Enumerable.Repeat(close, depth));
@@ -116,7 +119,7 @@ public sealed class WaitExpressionTests
     [InlineData("a)")]
     [InlineData("(a")]
     [InlineData("\"a\", state=x")]
-    public void A_value_in_quotes_is_text(string id)
+    public void A_quoted_value_in_a_wait_expression_is_taken_literally(string id)
     {
         var quoted = QuotedText.Of(id);
         var text = $"event(UPDATE, task={quoted}, state=FAILED) and count(task({quoted})) == 1";
@@ -128,7 +131,7 @@ public sealed class WaitExpressionTests
     }
 
     [Fact]
-    public void Nesting_below_the_limit_is_read()
+    public void A_wait_expression_nested_below_the_depth_limit_is_accepted()
     {
         var text = string.Concat(Enumerable.Repeat("not (", 49)) + "event(UPDATE)"
             + new string(')', 49);
@@ -140,7 +143,7 @@ public sealed class WaitExpressionTests
     }
 
     [Fact]
-    public void An_expression_that_is_too_long_is_refused_with_the_limit()
+    public void A_wait_expression_that_is_too_long_gets_an_error_that_names_the_limit()
     {
         var text = string.Join(" or ", Enumerable.Repeat("event(UPDATE)", 10_000));
 

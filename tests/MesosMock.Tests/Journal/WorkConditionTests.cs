@@ -12,7 +12,7 @@ public sealed class WorkConditionTests
     [Theory]
     [InlineData("a", "b", "task names")]
     [InlineData("web", "web", "task ids")]
-    public void Work_of_a_lost_agent_is_missing_then_replaced_then_double(
+    public void Waits_see_work_of_a_lost_agent_as_missing_then_replaced_then_duplicated(
         string first, string second, string naming)
     {
         _world.Launch("a.1", first);
@@ -34,7 +34,7 @@ public sealed class WorkConditionTests
     }
 
     [Fact]
-    public void Tasks_that_only_share_a_name_are_no_copies_and_are_counted()
+    public void Tasks_that_only_share_a_name_are_not_duplicates_and_are_compared_by_count()
     {
         _world.Launch("web.1", "web");
         _world.Launch("web.2", "web", agent: 1);
@@ -51,7 +51,7 @@ public sealed class WorkConditionTests
     [Theory]
     [InlineData("web.1", "web.2", "web.3", "web.4")]
     [InlineData("1", "2", "3", "4")]
-    public void Of_tasks_with_one_name_the_copies_are_the_one_that_came_back_and_its_replacement(
+    public void Of_tasks_with_one_name_only_a_returned_one_and_its_replacement_are_copies(
         string lost, string other, string replacement, string newest)
     {
         _world.Launch(lost, "web");
@@ -69,7 +69,7 @@ public sealed class WorkConditionTests
     }
 
     [Fact]
-    public void Ids_that_begin_with_a_random_part_tell_work_of_one_name_apart()
+    public void Task_ids_with_a_random_prefix_still_tell_apart_replicas_with_the_same_name()
     {
         _world.Launch("5f3a9c0d12e1.0.web", "web");
         _world.Launch("0123456789ab.1.web", "web", agent: 1);
@@ -82,7 +82,7 @@ public sealed class WorkConditionTests
     }
 
     [Fact]
-    public void A_replacement_under_a_new_name_makes_up_for_lost_work()
+    public void A_failed_task_replaced_under_a_new_name_no_longer_counts_as_missing()
     {
         _world.Launch("task-1", "task-1");
         _world.Act("tasks force task(task-1) FAILED");
@@ -94,7 +94,7 @@ public sealed class WorkConditionTests
     }
 
     [Fact]
-    public void Work_that_finished_or_that_its_framework_killed_is_not_missing()
+    public void A_task_that_finished_or_that_its_framework_killed_is_not_counted_missing()
     {
         _world.Launch("a.1", "a");
         _world.Launch("b.1", "b");
@@ -111,7 +111,8 @@ public sealed class WorkConditionTests
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
-    public void Work_of_a_removed_framework_is_missing_unless_it_has_left(bool leaves, int missing)
+    public void Tasks_of_a_removed_framework_count_as_missing_unless_it_sent_TEARDOWN(
+        bool leaves, int missing)
     {
         _world.Launch("a.1", "a");
 
@@ -127,7 +128,7 @@ public sealed class WorkConditionTests
     }
 
     [Fact]
-    public void A_failover_loses_no_work_and_a_launch_in_its_silence_is_a_copy()
+    public void After_a_master_failover_no_task_is_missing_and_a_relaunch_is_a_duplicate()
     {
         _world.Launch("a.1", "a");
         _world.Act("master failover --gap 1s --agents-back 20s");
@@ -146,7 +147,8 @@ public sealed class WorkConditionTests
     [InlineData("missing(task(state=RUNNING)) == 0", "takes tasks by name")]
     [InlineData("process(STARTED)", "process needs a scenario")]
     [InlineData("process(EXITED)", "process needs a scenario")]
-    public void What_cannot_be_waited_for_says_why(string text, string expected)
+    public void An_invalid_wait_for_missing_or_duplicate_tasks_is_refused_with_the_reason(
+        string text, string expected)
     {
         Assert.False(WaitExpression.TryParse(text, out _, out var error));
         Assert.Contains(expected, error);

@@ -109,7 +109,7 @@ public sealed partial class AgreementTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task All_five_agree(string name)
+    public async Task All_five_ways_of_judging_give_the_same_verdict(string name)
     {
         var row = Rows[name];
 

@@ -11,7 +11,8 @@ public sealed class EveryFaultTests
     [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void A_task_that_fails_under_a_fault_is_replaced_or_nobody_is_to_blame(string fault)
+    public void No_fault_added_after_a_task_failure_gets_a_correct_framework_judged_failed(
+        string fault)
     {
         var run = new HandRun();
         run.Act("tasks force task({task}) FAILED", 0);

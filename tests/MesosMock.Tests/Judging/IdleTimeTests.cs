@@ -17,7 +17,8 @@ public sealed class IdleTimeTests
     [InlineData(Partition, 10, 16)]
     [InlineData(LateDetection, 15, 22)]
     [InlineData(Window, 65, 76)]
-    public void A_steady_framework_waits_only_for_the_calm_times(string line, int min, int max)
+    public void With_idle_time_skipped_judging_a_steady_framework_takes_only_calm_times(
+        string line, int min, int max)
     {
         var (verdict, seconds) = Play(Bug.None, line, Replicas, skips: true);
 
@@ -26,7 +27,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void A_framework_that_is_healthy_while_it_waits_for_a_task_keeps_its_time()
+    public void No_time_is_skipped_while_a_healthy_framework_waits_for_an_unreachable_task()
     {
         var design = new FrameworkDesign { Healthy = "count(task(state=RUNNING)) >= 0" };
 
@@ -36,7 +37,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void A_stated_wait_for_unreachable_tasks_is_not_skipped()
+    public void Skipping_idle_time_does_not_shorten_a_stated_wait_for_unreachable_tasks()
     {
         var design = Replicas with { UnreachableWait = TimeSpan.FromSeconds(30) };
 
@@ -44,7 +45,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void A_skip_that_comes_after_the_detection_leaves_the_return_alone()
+    public void Shortening_an_already_detected_partition_keeps_the_agent_return_time()
     {
         var run = new HandRun();
         run.Act($"{Partition} --detect 2s", seconds: 3);
@@ -57,7 +58,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void A_wait_for_stated_health_gets_no_time_for_learning()
+    public void With_stated_replicas_a_steady_wait_gets_no_extra_time_to_learn_them()
     {
         var options = SimulatedGrade.Quick().Stating(new() { Replicas = 4 }).Server;
         var run = new HandRun(new(Bug.None), options, seconds: 3);
@@ -74,7 +75,7 @@ public sealed class IdleTimeTests
     [InlineData(Partition)]
     [InlineData(LateDetection)]
     [InlineData(Window)]
-    public void Every_bug_has_the_same_verdict_as_in_real_time(string line)
+    public void Skipping_idle_time_changes_the_verdict_on_no_framework_bug(string line)
     {
         var results = (
             from bug in Enum.GetValues<Bug>()

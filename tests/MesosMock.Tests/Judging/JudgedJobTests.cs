@@ -9,7 +9,8 @@ public sealed class JudgedJobTests
     [Theory]
     [InlineData(Bug.None, "^recovered after", "pass")]
     [InlineData(Bug.LeavesAfterReplacing, "TEARDOWN with work undone: work-", "lost")]
-    public async Task A_job_that_leaves_early_has_not_recovered(Bug bug, string end, string word)
+    public async Task A_batch_job_that_quits_with_unfinished_work_is_not_judged_recovered(
+        Bug bug, string end, string word)
     {
         var traits = new FrameworkTraits(bug, Purpose.Batch);
         var plan = SimulatedGrade.Only("task-failed").As(FrameworkKind.Batch);
@@ -30,7 +31,8 @@ public sealed class JudgedJobTests
     [InlineData("['load']", "Fail: it can no longer hold; not steady: load did not finish")]
     [InlineData("6", "Pass: not verified: that the same work runs (compared by number)")]
     [InlineData("7", "Fail: it can no longer hold; not steady: 6 tasks finished, not 7")]
-    public async Task Work_that_a_file_names_is_compared_by_name(string finishes, string expected)
+    public async Task The_tasks_that_a_scenario_expects_a_batch_job_to_finish_are_found_by_name(
+        string finishes, string expected)
     {
         var text = $$"""
             step = [{ expect = 'steady', within = '2m' }]
@@ -47,7 +49,7 @@ public sealed class JudgedJobTests
     [InlineData("extract load", "extract cleanup", "load did not finish")]
     [InlineData("extract load", "extract load-retry", null)]
     [InlineData("a17 b93", "c20 d41", null)]
-    public void Names_that_were_learned_count_unless_they_change_with_each_run(
+    public void Finished_tasks_of_a_batch_job_are_compared_by_name_unless_the_names_vary(
         string usual, string found, string? problem)
     {
         Assert.Equal(problem, JobOf(found).CompareWith(JobOf(usual), "job")?.Text);

@@ -13,7 +13,8 @@ public sealed class LastingCauseTests
     [InlineData($"{Loop} after=20s")]
     [InlineData("fault add conn.reset --every 12s --for 100s")]
     [InlineData("agents black-hole all --for 100s --mode all;tasks force task({task}) FAILED")]
-    public void The_sign_stays_while_the_cause_lasts_and_the_end_has_the_numbers(string line)
+    public void The_story_of_a_lasting_fault_stays_open_and_ends_by_counting_its_failures(
+        string line)
     {
         var run = new HandRun();
         Array.ForEach(line.Split(';'), part => run.Act(part, 0));
@@ -33,7 +34,7 @@ public sealed class LastingCauseTests
     }
 
     [Fact]
-    public void A_ratio_is_counted()
+    public void The_story_of_a_task_failure_ratio_stays_open_and_counts_failures_and_fixes()
     {
         var options = GradeCluster.For(FrameworkKind.Batch, SimulatedGrade.Full().Server);
         var run = new HandRun(new(Purpose: Purpose.Queue), options);
@@ -46,7 +47,7 @@ public sealed class LastingCauseTests
     }
 
     [Fact]
-    public void A_framework_without_backoff_is_never_called_recovered()
+    public void A_framework_without_backoff_is_never_judged_recovered_from_a_crash_loop()
     {
         var run = new HandRun(new(Bug.RelaunchesWithoutPause), SimulatedGrade.Full().Server);
         run.Act($"{Loop} after=1s", 0);

@@ -43,7 +43,7 @@ public sealed class RandomActionTests
     [Theory]
     [MemberData(nameof(Seeds))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void A_correct_framework_fails_no_story_and_a_broken_one_does(int seed)
+    public void Under_random_failures_only_a_broken_framework_gets_a_failing_verdict(int seed)
     {
         var correct = Play(Bug.None, seed);
         var broken = Play(Bug.NeverResubscribes, seed);

@@ -33,7 +33,8 @@ public sealed class RecoveryTests
     [InlineData("ddddddd", "Unclear", true)]
     [InlineData("wwwwwwwwww", "Unclear", false)]
     [InlineData("wwwwwwwwwwpppp", "Fail", true)]
-    public void Only_time_without_a_doubt_counts(string looks, string verdict, bool isOver)
+    public void Time_with_an_unclear_verdict_does_not_count_towards_the_recovery_timeout(
+        string looks, string verdict, bool isOver)
     {
         var simulator = new Cluster(new ClusterOptions(), Instant.Epoch).Simulator;
         var step = TimeSpan.FromSeconds(10);
@@ -61,7 +62,8 @@ public sealed class RecoveryTests
     [InlineData(false, false, true)]
     [InlineData(true, false, false)]
     [InlineData(false, true, false)]
-    public void A_doubt_hides_no_crash_and_no_lint_error(bool crash, bool lint, bool isExcusable) =>
+    public void An_unclear_verdict_hides_no_crash_and_no_lint_error(
+        bool crash, bool lint, bool isExcusable) =>
         Assert.Equal(isExcusable, Verdicts.IsExcusable(Verdict.Fail, crash, lint));
 
     [Theory]
@@ -75,7 +77,8 @@ public sealed class RecoveryTests
     [InlineData("tasks crash-loop task({task}) --for 100s after=1s")]
     [InlineData("fault add agent.partition-return --target agent({agent}) return_after=100s")]
     [InlineData("fault add conn.reset flap=2 flap_every=100s")]
-    public void A_pass_comes_after_the_last_step_of_the_failure(string line)
+    public void A_framework_is_judged_recovered_only_after_the_injected_failure_has_ended(
+        string line)
     {
         var run = new HandRun();
 
@@ -88,7 +91,8 @@ public sealed class RecoveryTests
     [Theory]
     [InlineData("", true)]
     [InlineData("--return-after 60s", false)]
-    public void A_plain_wait_leaves_a_partition_without_a_time_to_the_test(string time, bool lasts)
+    public void A_steady_wait_does_not_end_a_partition_that_has_no_return_time(
+        string time, bool lasts)
     {
         var run = new HandRun();
         run.Act($"agents partition agent({{agent}}) {time}", 0);
@@ -103,7 +107,7 @@ public sealed class RecoveryTests
     [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void No_fault_is_charged_to_a_correct_framework(string fault)
+    public void No_fault_is_blamed_on_a_correct_framework(string fault)
     {
         var run = new HandRun();
 

@@ -8,7 +8,8 @@ public sealed class StallTests
     [Theory]
     [InlineData(true, 0.25, 13)]
     [InlineData(false, 14, 0)]
-    public void A_gap_is_a_stall_only_if_a_turn_was_due(bool wasDue, double now, int standstill)
+    public void A_time_gap_is_a_stall_of_the_mock_only_if_its_event_loop_was_due_to_run(
+        bool wasDue, double now, int standstill)
     {
         var options = TestCluster.Options(1) with { HeartbeatInterval = TimeSpan.FromSeconds(3) };
         var real = new TestCluster(options).Simulator.Observers.RealTime;
@@ -25,7 +26,8 @@ public sealed class StallTests
     [Theory]
     [InlineData(false, "fail broken: 1")]
     [InlineData(true, "fail fail: 1")]
-    public void A_standstill_takes_back_later_verdicts_but_no_crash(bool crashes, string expected)
+    public void A_stall_of_the_mock_voids_later_verdicts_except_for_a_framework_crash(
+        bool crashes, string expected)
     {
         const string Step = "{ expect = 'call(KILL)', within = '5s' },";
         var host = new TestHost(Step + Step);
@@ -56,7 +58,8 @@ public sealed class StallTests
     [Theory]
     [InlineData(1500, 1500)]
     [InlineData(500, 0)]
-    public void A_child_that_mostly_waits_for_a_processor_is_starved(long waited, long counted)
+    public void A_child_process_that_mostly_waits_for_a_CPU_counts_as_starved(
+        long waited, long counted)
     {
         using var proc = new TemporaryFolder();
         Write(1, "schedstat", "5 0 1");

@@ -86,7 +86,7 @@ public sealed partial class AgreementTests
 
     [Theory]
     [MemberData(nameof(DesignRows))]
-    public async Task With_a_statement_or_a_probe_every_verdict_is_true(
+    public async Task With_stated_health_or_a_probe_every_verdict_is_correct(
         string name, Bug bug, string failure, int lasts)
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: true);
@@ -98,7 +98,7 @@ public sealed partial class AgreementTests
 
     [Theory]
     [MemberData(nameof(DesignRows))]
-    public async Task With_neither_no_wrong_verdict_is_given_as_certain(
+    public async Task Without_stated_health_or_a_probe_no_wrong_verdict_is_called_certain(
         string name, Bug bug, string failure, int lasts)
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: false);
@@ -113,7 +113,8 @@ public sealed partial class AgreementTests
     [Theory]
     [MemberData(nameof(DesignNames))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_stated_design_has_no_failed_and_no_unclear_check(string name)
+    public async Task A_correct_framework_with_stated_health_has_no_failed_or_unclear_check(
+        string name)
     {
         var row = Designs[name].RowOf(new(Bug.None, Failover), isStated: true);
         var plan = SimulatedGrade.Full() with { Server = row.Options };

@@ -18,7 +18,8 @@ public sealed class StatedHealthTests
     [InlineData("probe = 'curl'", "give --probe")]
     [InlineData("calm_time = '1h'", "is longer than 2m")]
     [InlineData("retries_jobs = 1", "retries_jobs")]
-    public void A_mistake_gets_file_line_and_nearest_name(string line, string advice)
+    public void An_invalid_framework_setting_is_reported_with_file_line_and_nearest_name(
+        string line, string advice)
     {
         var problem = Assert.Single(Read(line).Problems);
 
@@ -32,7 +33,7 @@ public sealed class StatedHealthTests
     [InlineData("TimedOut", "Fail")]
     [InlineData("NotStarted", "Fail")]
     [InlineData(null, "Fail")]
-    public void Only_a_probe_that_answers_healthy_after_the_calm_time_is_a_pass(
+    public void Recovery_passes_only_if_the_health_probe_succeeds_after_the_calm_time(
         string? later, string expected)
     {
         ProbeState? state = ProbeState.Healthy;
@@ -46,7 +47,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_probe_must_hold_before_the_failure_and_its_output_stays_out_of_the_export()
+    public void A_health_probe_must_pass_before_the_failure_and_its_output_is_not_exported()
     {
         var run = new HandRun(new FrameworkTraits { Probe = _ => ProbeState.Unhealthy });
 
@@ -62,7 +63,7 @@ public sealed class StatedHealthTests
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "NewId")]
     [InlineData(Bug.RelaunchesWhenSubscribed, "frameworks disconnect all", "WorkTwice")]
     [InlineData(Bug.KeepsReplacedTasks, "agents partition agent({agent})", "WorkTwice")]
-    public void The_rules_of_the_protocol_hold_whatever_the_probe_says(
+    public void A_protocol_violation_fails_a_framework_even_if_its_health_probe_passes(
         Bug bug, string line, string problem)
     {
         var run = new HandRun(new FrameworkTraits(bug) { Probe = _ => ProbeState.Healthy });
@@ -73,7 +74,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void Apps_are_compared_by_name()
+    public void The_recovery_verdict_compares_the_running_task_count_of_each_app_by_name()
     {
         var story = Start(new(Bug.ReplacesWithOtherApp, Purpose.Apps), "").Act(Fail, 130);
 
@@ -85,7 +86,8 @@ public sealed class StatedHealthTests
     [InlineData(Bug.KillsTasksWhenSubscribed, Purpose.Service, "frameworks disconnect all")]
     [InlineData(Bug.IgnoresFailed, Purpose.Periodic, "tasks force task(state=RUNNING) FAILED")]
     [InlineData(Bug.None, Purpose.Service, "agents kill agent({agent})")]
-    public void The_line_of_a_failure_overrides_its_guess(Bug bug, Purpose purpose, string action)
+    public void The_setting_suggested_by_a_failed_verdict_overrides_the_guessed_health(
+        Bug bug, Purpose purpose, string action)
     {
         var traits = new FrameworkTraits(bug, purpose) { Patience = 280 };
         var rules = purpose == Purpose.Periodic ? Jobs : "";
@@ -100,7 +102,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_wait_for_unreachable_tasks_is_weak_in_a_story()
+    public void A_framework_that_keeps_waiting_for_an_unreachable_task_is_judged_weak()
     {
         var story = Start(new() { Patience = 300 }, "").Act("agents kill agent({agent})", 200);
 
@@ -112,7 +114,7 @@ public sealed class StatedHealthTests
     [InlineData("{0}.{1}", Bug.None, "Pass 0")]
     [InlineData("{0}.{1}", Bug.DropsFailedWork, "Fail 0")]
     [InlineData("{1}", Bug.DropsFailedWork, "Pass 1")]
-    public void A_retry_under_a_shared_name_is_known_by_its_id_or_else_unverified(
+    public void If_tasks_share_a_name_a_retry_is_recognised_by_task_id_or_is_unverified(
         string id, Bug bug, string expected)
     {
         var traits = new FrameworkTraits(bug, Purpose.Queue)
@@ -127,7 +129,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void New_streams_do_not_prolong_the_wait_for_an_unreachable_task()
+    public void Resubscribing_does_not_extend_the_allowed_wait_for_an_unreachable_task()
     {
         var traits = new FrameworkTraits(Bug.WaitsForUnreachable) { StreamLife = 40 };
         var run = Start(traits, "unreachable_wait = '1m'");
@@ -139,7 +141,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_pass_names_the_job_that_may_be_lost()
+    public void A_passing_verdict_names_the_failed_job_whose_retry_was_not_verified()
     {
         var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
         run.AwaitRunningTask();
@@ -150,7 +152,8 @@ public sealed class StatedHealthTests
     [Theory]
     [InlineData(Bug.None, true)]
     [InlineData(Bug.IgnoresFailed, false)]
-    public void The_workload_may_change_between_two_failures(Bug bug, bool recovers)
+    public void Recovery_is_judged_correctly_if_a_framework_scales_up_between_two_failures(
+        Bug bug, bool recovers)
     {
         var run = new HandRun(new(bug) { Ramp = 100 }, seconds: 0);
         Assert.True(run.ExpectRecovery(30, "frameworks disconnect all").HasRecovered);
@@ -165,7 +168,7 @@ public sealed class StatedHealthTests
     [Theory]
     [InlineData(Bug.None, "master failover --gap 57s", true)]
     [InlineData(Bug.NeverResubscribes, "master failover --gap 5s", false)]
-    public void A_hard_timeout_is_unclear_if_the_mock_has_used_it_up(
+    public void A_steady_wait_is_unclear_if_the_injected_failure_used_up_its_hard_timeout(
         Bug bug, string line, bool isUnclear)
     {
         var run = new HandRun(bug);
@@ -183,7 +186,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void The_stated_times_replace_the_usual_ones()
+    public void Recovery_is_judged_with_the_configured_calm_time_and_timeout()
     {
         const string Times = "replicas = 3\ncalm_time = '1s'\ntimeout = '20s'";
 
@@ -193,7 +196,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public async Task The_table_that_grade_prints_leaves_nothing_to_learn()
+    public async Task With_the_framework_settings_that_grade_prints_a_rerun_has_nothing_to_learn()
     {
         var gang = new FrameworkTraits { Design = Design.Gang };
         var plan = SimulatedGrade.Only("task-failed", "update-twice");
@@ -208,7 +211,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public async Task The_summary_counts_unverified_passes_apart()
+    public async Task The_grade_summary_counts_unverified_passes_separately()
     {
         var queue = new FrameworkTraits(Bug.DropsFailedWork, Purpose.Queue);
 
@@ -222,7 +225,8 @@ public sealed class StatedHealthTests
     [InlineData(Design.Pod, Bug.None, "Pass")]
     [InlineData(Design.Gang, Bug.None, "Pass")]
     [InlineData(Design.Task, Bug.CountsEachFailedUpdate, "Fail")]
-    public async Task The_file_of_a_check_gives_its_verdict(Design design, Bug bug, string expected)
+    public async Task The_scenario_file_of_a_grade_check_gives_the_same_verdict_as_the_check(
+        Design design, Bug bug, string expected)
     {
         var check = CheckCatalogue.Find("update-twice");
         var file = new CheckFile(check, FrameworkFacts.Typical, SimulatedGrade.Quick()).Show();

@@ -13,7 +13,7 @@ public sealed class SteadyWaitTests
     [InlineData(Bug.None, false, "")]
     [InlineData(Bug.WaitsForUnreachable, true, "did not run again")]
     [InlineData(Bug.WaitsForUnreachable, false, "did not run again")]
-    public void It_holds_only_after_a_failure_was_detected_and_mended(
+    public void A_steady_wait_holds_only_after_a_failure_was_detected_and_repaired(
         Bug bug, bool waitsBefore, string unmet)
     {
         var run = new HandRun(bug);
@@ -31,7 +31,7 @@ public sealed class SteadyWaitTests
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", "2 tasks running, not 3")]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "new id")]
     [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", "healthy task")]
-    public void A_later_action_does_not_make_a_failure_the_steady_state(
+    public void An_unrepaired_failure_still_fails_a_steady_wait_after_a_later_action(
         Bug bug, string line, string unmet)
     {
         var run = new HandRun(bug);
@@ -48,7 +48,7 @@ public sealed class SteadyWaitTests
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", false)]
     [InlineData(Bug.None, "frameworks remove all", false)]
     [InlineData(Bug.None, "master failover", false)]
-    public void It_fails_early_only_if_the_framework_can_no_longer_recover(
+    public void A_steady_wait_fails_early_only_if_the_framework_cannot_recover(
         Bug bug, string line, bool failsEarly)
     {
         var run = new HandRun(bug);
@@ -65,7 +65,7 @@ public sealed class SteadyWaitTests
     }
 
     [Fact]
-    public void It_learns_the_whole_level_of_a_framework_that_is_starting()
+    public void A_steady_wait_learns_all_replicas_of_a_framework_that_is_starting()
     {
         var run = new HandRun(new() { Ramp = 8 }, seconds: 0);
 
@@ -75,7 +75,7 @@ public sealed class SteadyWaitTests
     }
 
     [Fact]
-    public void It_holds_again_after_an_action_has_removed_the_framework()
+    public void A_steady_wait_holds_again_once_a_removed_framework_has_come_back()
     {
         var run = new HandRun();
         Assert.Equal("", Wait(run, 6));
@@ -89,7 +89,8 @@ public sealed class SteadyWaitTests
     [Theory]
     [InlineData(Bug.None, "^$")]
     [InlineData(Bug.RelaunchesWhenSubscribed, "the same work twice")]
-    public void Tasks_that_end_within_an_hour_count_if_there_are_no_others(Bug bug, string unmet)
+    public void A_steady_wait_counts_tasks_that_end_within_an_hour_if_there_are_no_others(
+        Bug bug, string unmet)
     {
         var server = SimulatedGrade.Full().Server;
         var minutes = DurationDistribution.Constant(TimeSpan.FromMinutes(10));

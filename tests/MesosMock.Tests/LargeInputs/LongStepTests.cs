@@ -7,7 +7,8 @@ public sealed class LongStepTests
     [Theory]
     [InlineData(CapacityMode.Finite)]
     [InlineData(CapacityMode.Infinite)]
-    public void A_step_skips_idle_runs_and_ends_as_one_that_does_not(CapacityMode capacity)
+    public void Advancing_the_clock_gives_the_same_result_when_idle_timers_are_skipped(
+        CapacityMode capacity)
     {
         var day = TimeSpan.FromDays(1);
         var plain = WithFilter(capacity);
@@ -27,7 +28,8 @@ public sealed class LongStepTests
     [InlineData("3650d", false)]
     [InlineData("30m", false)]
     [InlineData("5s", true)]
-    public async Task A_mock_that_stops_ends_a_step_after_a_second(string span, bool isFinished)
+    public async Task Stopping_the_mock_interrupts_a_long_clock_advance_after_a_second(
+        string span, bool isFinished)
     {
         var time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMilliseconds(10) };
         var cluster = new TestCluster();

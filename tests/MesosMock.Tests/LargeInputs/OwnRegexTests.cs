@@ -21,7 +21,7 @@ public sealed class OwnRegexTests
         .SelectMany(file => file.Lines);
 
     [Fact]
-    public void Every_regular_expression_is_generated_so_that_these_tests_find_it()
+    public void Every_regex_in_the_product_is_source_generated_so_that_tests_can_find_it()
     {
         var builtAtRunTime = new Regex(@"new Regex\(|\bRegex\.[A-Z]\w+\(|\bRegex\?? \w+ =>? new");
         var declared = SourceLines.Count(
@@ -47,21 +47,22 @@ public sealed class OwnRegexTests
     [InlineData(@"[;,\s]\s*[\w-]+\s*=")]
     [InlineData(@"secret\w*\s*[=:]")]
     [InlineData(@"\GSSL_\w+(=|(?<=ENV +\w+) +)")]
-    public void Quadratic_and_exponential_patterns_are_found(string pattern) =>
+    public void The_backtracking_detector_finds_quadratic_and_exponential_regexes(string pattern) =>
         Assert.NotNull(FindCostlyText(pattern, RegexOptions.None));
 
     [Fact]
-    public void The_counting_matcher_agrees_with_the_real_one() => Assert.All(FindAll(), own =>
-    {
-        var random = new Random(1);
-        var counting = new CountingRegex(own.Pattern, own.Options, random);
-        var real = new Regex(own.Pattern, own.Options);
-        for (var i = 0; i < 20; i++)
+    public void The_regex_matcher_that_counts_steps_agrees_with_the_real_regex_engine() =>
+        Assert.All(FindAll(), own =>
         {
-            var text = GrowingText.From(counting.NextExample(), 5, random).Of(random.Next(3));
-            Assert.True(real.IsMatch(text) == counting.Search(text, StepsMax).IsMatch, text);
-        }
-    });
+            var random = new Random(1);
+            var counting = new CountingRegex(own.Pattern, own.Options, random);
+            var real = new Regex(own.Pattern, own.Options);
+            for (var i = 0; i < 20; i++)
+            {
+                var text = GrowingText.From(counting.NextExample(), 5, random).Of(random.Next(3));
+                Assert.True(real.IsMatch(text) == counting.Search(text, StepsMax).IsMatch, text);
+            }
+        });
 
     private static IEnumerable<GeneratedRegexAttribute> FindAll() =>
         from file in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll")

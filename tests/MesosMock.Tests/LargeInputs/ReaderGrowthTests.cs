@@ -31,7 +31,8 @@ public sealed class ReaderGrowthTests
     [Theory]
     [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Samples))]
-    public Task A_reader_s_cost_grows_linearly(string reader, string sample) =>
+    public Task The_cost_of_each_text_parser_grows_linearly_with_its_input(
+        string reader, string sample) =>
         Growth.AssertNoneAsync(
             from text in Vary(sample)
             let excess = Growth.FindExcess(300, count => () => Read(reader, text.Of(count)))
@@ -41,7 +42,8 @@ public sealed class ReaderGrowthTests
     [Theory]
     [InlineData("[[step]]\nlet = { v# = 'count(task(*))' }\n")]
     [InlineData("[[step]]\nlet = { v# = 'count(task(*))' }\n[[step]]\ndo = '{w#}'\n")]
-    public void A_scenario_s_cost_grows_linearly_with_its_names(string steps) =>
+    public void The_cost_of_loading_a_scenario_grows_linearly_with_the_number_of_its_names(
+        string steps) =>
         Assert.Null(Growth.FindExcess(200, count => () =>
         {
             var numbered = Enumerable.Range(0, count).Select(i => steps.Replace("#", $"{i}"));
@@ -50,7 +52,7 @@ public sealed class ReaderGrowthTests
         }));
 
     [Fact]
-    public void Aliases_of_a_compose_file_are_counted_before_they_are_read()
+    public void The_flag_import_refuses_a_compose_file_whose_YAML_aliases_expand_too_far()
     {
         var levels = Enumerable.Range(0, 40).Select(i => $"a{i + 1}: &a{i + 1} [*a{i}, *a{i}]\n");
         var text = $"a0: &a0 x\n{string.Concat(levels)}m:\n  command: *a40";
@@ -61,14 +63,14 @@ public sealed class ReaderGrowthTests
     }
 
     [Fact]
-    public void A_file_may_end_before_the_value_of_a_variable() =>
+    public void An_imported_flags_file_may_end_before_the_value_of_an_ENV_variable() =>
         Assert.Equal("", Assert.Single(FlagsText.Read("ENV MESOS_CLUSTER ")).Value);
 
     [Theory]
     [InlineData("count(task(#)) > 0")]
     [InlineData("count(volume(#)) > 0")]
     [InlineData("call(KILL, task=#)")]
-    public void A_pattern_with_a_star_has_at_most_a_thousand_characters(string wait)
+    public void A_wildcard_pattern_in_a_wait_expression_is_limited_to_1000_characters(string wait)
     {
         var longest = "*" + new string('a', 999);
 
@@ -78,7 +80,7 @@ public sealed class ReaderGrowthTests
     }
 
     [Fact]
-    public void Very_long_names_get_no_suggestion() =>
+    public void Very_long_names_get_no_spelling_suggestion() =>
         Assert.Null(NearestName.Find(new string('a', 5000), [new string('a', 5001)]));
 
     private static IEnumerable<GrowingText> Vary(string sample)

@@ -13,7 +13,7 @@ public sealed class RepeatedFieldTests
 
     [Theory]
     [MemberData(nameof(Apis))]
-    public void Every_repeated_field_of_the_schema_is_tried(string api)
+    public void The_tests_of_large_calls_cover_every_repeated_field_of_the_schema(string api)
     {
         var inSchema = SampleCall.CallOf(api).Fields
             .SelectMany(body => LargeCall.FindLists([body], seen: []))
@@ -28,14 +28,15 @@ public sealed class RepeatedFieldTests
     [Theory]
     [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Apis))]
-    public Task A_list_without_a_limit_has_a_linear_cost(string api) => Growth.AssertNoneAsync(
+    public Task A_repeated_field_of_a_call_has_either_a_size_limit_or_a_linear_cost(
+        string api) => Growth.AssertNoneAsync(
         from call in CallsOf(api)
         let excess = Growth.FindExcess(150, count => Prepare(call, count))
         where excess is not null && !IsRefused(call, 5_001)
         select $"{call}: {excess}");
 
     [Fact]
-    public void Ten_times_the_single_ports_cost_at_most_fifteen_times_as_much()
+    public void A_launch_with_ten_times_the_ports_allocates_at_most_fifteen_times_as_much()
     {
         var call = Find($"{Operations}.launch.task_infos.resources ports");
         var target = new CallTarget(call.Sample.Api);
@@ -54,7 +55,8 @@ public sealed class RepeatedFieldTests
     [InlineData(Operations + ".launch_group.task_group.tasks groups", 2_001)]
     [InlineData(Operations + ".launch.task_infos ports", 5_001)]
     [InlineData(Operations + ".launch.task_infos.resources names", 50_001)]
-    public void A_call_above_a_limit_is_refused_and_leaves_its_offer(string name, int count)
+    public void A_call_above_a_size_limit_is_refused_and_its_offer_stays_usable(
+        string name, int count)
     {
         var call = Find(name);
         var target = new CallTarget(call.Sample.Api);
@@ -70,7 +72,8 @@ public sealed class RepeatedFieldTests
     [InlineData(".launch.task_infos names", "M-O0")]
     [InlineData(".launch_group.task_group.tasks names", "M-O0")]
     [InlineData(".launch.task_infos names", null)]
-    public void Many_refused_tasks_do_not_each_get_a_long_text(string name, string? offer)
+    public void Many_refused_tasks_of_one_ACCEPT_do_not_each_get_a_long_error_message(
+        string name, string? offer)
     {
         var json = Find(Operations + name).Write(1_000);
         var reserve = JsonNode.Parse(Find($"{Operations}.reserve.resources reserve").Write(1_000));
@@ -92,7 +95,8 @@ public sealed class RepeatedFieldTests
     [InlineData("/unreserve", "resources")]
     [InlineData("/create-volumes", "volumes")]
     [InlineData("/destroy-volumes", "volumes")]
-    public async Task A_form_has_the_limit_of_its_call(string path, string key)
+    public async Task A_form_endpoint_has_the_same_list_limit_as_its_operator_call(
+        string path, string key)
     {
         using var server = new EndpointHarness(new TestCluster());
         var resource = SampleCall.CreateMessage("Resource").ToJsonString();

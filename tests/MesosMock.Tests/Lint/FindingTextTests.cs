@@ -13,7 +13,7 @@ public sealed class FindingTextTests
     [InlineData(0, "cpus:0.1;mem:32", "768", "command.value \"512\", but the launch has \"768\"")]
     [InlineData(900, "mem:32;cpus:0.1", "768", "x512\", but the launch has …x")]
     [InlineData(0, "cpus:0.1;mem:64", "512", "mem:32, but the launch has cpus:0.1; mem:64")]
-    public void A_changed_executor_is_shown_by_the_field_that_differs(
+    public void The_lint_finding_for_a_changed_ExecutorInfo_names_the_field_that_differs(
         int padding, string resources, string command, string expected)
     {
         var cluster = new LintedCluster(TestCluster.Options(), new());
@@ -43,7 +43,7 @@ public sealed class FindingTextTests
     }
 
     [Fact]
-    public void Another_order_of_uris_is_not_shown_as_the_change()
+    public void The_lint_finding_for_a_changed_ExecutorInfo_ignores_the_order_of_URIs()
     {
         var running = ExecutorOf("old", ["a", "b"]);
 
@@ -63,7 +63,7 @@ public sealed class FindingTextTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fuzz)]
-    public void No_finding_or_message_for_random_schedulers_prints_a_record()
+    public void No_lint_finding_or_message_for_random_schedulers_has_a_raw_object_dump()
     {
         List<World> worlds = [];
         for (var seed = 1; seed <= 60; seed++)

@@ -17,7 +17,7 @@ public partial class LintRuleTests
 
     [Theory]
     [MemberData(nameof(Rules))]
-    public void A_rule_fires_and_spares_its_innocent_neighbours(string rule)
+    public void Each_lint_rule_fires_on_violations_and_not_on_similar_valid_cases(string rule)
     {
         var played = StoriesOf(rule).Select(story => Play(story, new())).ToArray();
 
@@ -45,7 +45,7 @@ public partial class LintRuleTests
 
     [Theory]
     [MemberData(nameof(Rules))]
-    public void A_cluster_does_the_same_without_a_linter(string rule) =>
+    public void The_linter_changes_neither_the_output_nor_the_journal_of_a_cluster(string rule) =>
         Assert.All(StoriesOf(rule), story =>
         {
             var watched = Play(story, new()).Story.Cluster;
@@ -56,7 +56,7 @@ public partial class LintRuleTests
         });
 
     [Fact]
-    public void Each_file_is_of_a_rule() => Assert.Equal(
+    public void Each_golden_file_of_the_lint_tests_belongs_to_a_lint_rule() => Assert.Equal(
         LintCatalogue.All.Select(rule => FileOf(rule.Id)).Order(),
         Directory.GetFiles(Folder(), "*.txt").Select(path => Path.GetFileName(path)).Order());
 

@@ -20,7 +20,7 @@ public class LinterTests
     [InlineData("ctl time speed 0.1")]
     [InlineData("ctl time pause")]
     [InlineData("ctl time pause; ctl time step 1h")]
-    public void Limits_are_in_real_time(string clock)
+    public void Linter_time_limits_are_in_real_time(string clock)
     {
         var story = Play(OwesAcknowledgement, clock, "10s pass");
         Assert.Empty(story.Findings);
@@ -34,7 +34,7 @@ public class LinterTests
     [InlineData("stream of F closes; 60s pass; F subscribes again")]
     [InlineData("the mock hangs for 60s")]
     [InlineData("F stops reading; 60s pass; F reads again")]
-    public void Limits_begin_anew_when_a_framework_could_not_answer(string gap)
+    public void Linter_time_limits_restart_when_a_framework_could_not_answer(string gap)
     {
         var story = Play("F subscribes; F keeps offers; 50s pass", gap, "F keeps offers; 60s pass");
         Assert.Empty(story.Findings);
@@ -47,7 +47,8 @@ public class LinterTests
     [Theory]
     [InlineData("F launches  as web on S0")]
     [InlineData("10 times: F kills ")]
-    public void A_finding_about_a_task_with_an_empty_id_has_a_subject(string mistake)
+    public void A_lint_finding_about_a_task_with_an_empty_id_has_a_placeholder_as_subject(
+        string mistake)
     {
         var story = Play("F subscribes", mistake);
 
@@ -55,7 +56,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void Phantoms_and_twins_are_never_judged()
+    public void Frameworks_that_faults_simulate_get_no_lint_findings()
     {
         var story = Play(
             "fault offer.hoard-pressure; F subscribes; F launches web-1; 400s pass",
@@ -70,7 +71,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void Calls_by_hand_are_never_judged()
+    public void Calls_without_a_stream_for_an_unknown_framework_get_no_lint_findings()
     {
         var story = Play("F subscribes; 20s pass");
         var call = new Call { Type = CallType.Revive, FrameworkId = new("nobody") };
@@ -86,7 +87,8 @@ public class LinterTests
     [Theory]
     [InlineData("F subscribes", 1)]
     [InlineData("""F subscribes {"id":{"value":"older-0007"}}""", 0)]
-    public void What_a_framework_brings_from_before_is_unknown_not_wrong(string start, int count)
+    public void Ids_that_a_framework_kept_from_an_earlier_mock_cause_no_lint_finding(
+        string start, int count)
     {
         var story = Play(
             start,
@@ -99,7 +101,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void A_repetition_raises_the_count_and_is_news_at_powers_of_ten()
+    public void A_repeated_lint_finding_is_counted_and_reported_again_at_powers_of_ten()
     {
         var story = Play("F subscribes", "1001 times: F calls without a stream id; 0.1s pass");
 
@@ -112,7 +114,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void Each_rule_and_framework_and_subject_has_a_finding_of_its_own()
+    public void Each_combination_of_lint_rule_framework_and_subject_has_its_own_finding()
     {
         var story = Play(
             """F subscribes; G subscribes {"name":"other"}""",
@@ -128,7 +130,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void A_finding_that_gets_worse_stays_one_and_is_news_again()
+    public void A_lint_finding_whose_severity_rises_is_updated_and_reported_again()
     {
         var story = Play(OwesAcknowledgement, "31s pass");
 
@@ -138,7 +140,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void Of_too_many_findings_the_newest_of_the_least_severe_goes()
+    public void At_its_findings_limit_the_linter_drops_the_newest_of_the_least_severe()
     {
         var story = Play(
             "F subscribes",
@@ -157,7 +159,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void A_full_table_takes_the_first_finding_of_another_rule()
+    public void At_its_findings_limit_the_linter_still_keeps_the_first_of_another_rule()
     {
         var story = Play("F subscribes", $"{LintView.FindingsMax} times: {UnknownAcknowledgement}");
 
@@ -169,7 +171,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void A_framework_with_very_long_ids_is_forgotten()
+    public void The_linter_stops_tracking_a_framework_that_sends_very_long_ids()
     {
         var story = Play("F subscribes", $"20 times: F kills {new string('x', 1001)}");
 
@@ -182,7 +184,7 @@ public class LinterTests
     [InlineData("call-*", "demo other")]
     [InlineData("CALL-*@oth*", "other")]
     [InlineData("SUB-*", "")]
-    public void An_ignored_finding_is_counted_but_no_news_and_fails_nothing(
+    public void An_ignored_lint_finding_is_counted_but_not_announced_and_fails_nothing(
         string pattern, string ignored)
     {
         var story = new LintStory("", new() { Ignore = [pattern] });
@@ -199,7 +201,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void Ended_tasks_and_offers_are_forgotten_and_then_prove_nothing()
+    public void The_linter_forgets_old_ended_tasks_and_offers_and_bases_no_finding_on_them()
     {
         const int Many = 25_000;
         var cluster = new LintedCluster(TestCluster.Options(agents: 500), new());

@@ -17,7 +17,8 @@ public sealed class LoggerFactoryBuilderTests
     [InlineData("info", LogLevel.Information)]
     [InlineData("debug", LogLevel.Debug)]
     [InlineData("trace", LogLevel.Trace)]
-    public void Entries_below_the_level_are_refused_unformatted(string level, LogLevel least)
+    public void Log_entries_below_the_log_level_are_dropped_before_they_are_formatted(
+        string level, LogLevel least)
     {
         var loaded = ConfigurationLoader.Load(null, [new("log.level", "", level, false)]);
 
@@ -30,7 +31,7 @@ public sealed class LoggerFactoryBuilderTests
     }
 
     [Fact]
-    public void Behind_a_console_its_sink_gets_the_lines()
+    public void With_a_console_the_log_lines_go_to_its_sink()
     {
         var sink = new ListSink();
         using (var factory = LoggerFactoryBuilder.Create(new(), Info, sink))
@@ -43,7 +44,7 @@ public sealed class LoggerFactoryBuilderTests
     }
 
     [Fact]
-    public void A_name_can_neither_begin_a_line_nor_act_on_the_terminal()
+    public void A_logged_name_cannot_inject_log_lines_or_terminal_escapes()
     {
         var sink = new ListSink();
         using (var factory = LoggerFactoryBuilder.Create(new(), Info, sink))

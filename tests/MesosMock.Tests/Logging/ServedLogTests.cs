@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Logging;
 public sealed class ServedLogTests
 {
     [Fact]
-    public void A_full_log_starts_again_and_a_download_keeps_its_lines()
+    public void The_served_master_log_restarts_when_full_and_an_open_download_is_unchanged()
     {
         var log = new ServedLog(bytesMax: 8);
         log.Append("one\n");
@@ -17,7 +17,7 @@ public sealed class ServedLogTests
     }
 
     [Fact]
-    public void Other_loggers_and_exceptions_are_not_served()
+    public void The_log_served_over_HTTP_omits_exceptions_and_lines_of_other_loggers()
     {
         using var folder = new TemporaryFolder();
         using var screen = new Serilog.LoggerConfiguration().CreateLogger();
@@ -39,7 +39,8 @@ public sealed class ServedLogTests
     [InlineData("/master/log//", "served")]
     [InlineData("/master/log/.", null)]
     [InlineData("/master/log/../log", null)]
-    public void No_spelling_of_the_path_leads_to_the_file(string path, string? expected)
+    public void No_spelling_of_a_path_makes_the_files_API_serve_the_log_file_on_disk(
+        string path, string? expected)
     {
         using var file = new TemporaryFile("sesame");
         var log = new ServedLog();

@@ -10,7 +10,7 @@ public sealed class LastLaunchTests
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2));
 
     [Fact]
-    public void Invalid_resources_are_refused_each_time()
+    public void Two_tasks_with_the_same_invalid_resources_are_both_refused()
     {
         var framework = _cluster.Subscribe();
         var offer = framework.Offers.First();

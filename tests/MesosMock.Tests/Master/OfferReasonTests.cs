@@ -17,7 +17,8 @@ public sealed class OfferReasonTests
     [InlineData("frameworks no-offers all", "an action has stopped all offers to web")]
     [InlineData("resources shortage", "a resource shortage takes 100% of S0 for 0:57")]
     [InlineData("fault add offer.drought", "fault 1 offer.drought withholds S0 from web")]
-    public void The_advised_action_ends_the_reason(string line, string reason)
+    public void The_advised_action_removes_the_reason_for_getting_no_offers(
+        string line, string reason)
     {
         var cluster = Start();
         var web = cluster.Subscribe("web");
@@ -38,7 +39,8 @@ public sealed class OfferReasonTests
     [InlineData("cpus:4;mem:4096;gpus:2", "S0 has GPUs, and web lacks GPU_RESOURCES")]
     [InlineData("cpus(db):4;mem(db):64", "S0 has cpus:4;mem:64 reserved for role db, not *")]
     [InlineData("cpus:0.001;mem:8", "free for web, but an offer needs cpus:0.01 or mem:32")]
-    public void The_resources_of_an_agent_are_named_as_the_reason(string resources, string reason)
+    public void The_resources_of_an_agent_are_named_as_the_reason_for_no_offers(
+        string resources, string reason)
     {
         var cluster = Start(resources);
 
@@ -49,7 +51,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void A_filter_is_named_with_its_end_and_with_what_the_offer_lacks()
+    public void The_reason_for_no_offers_has_the_filter_expiry_and_what_the_offer_lacked()
     {
         var cluster = Start("cpus(db):4;mem:4096");
         var web = cluster.Subscribe("web");
@@ -64,7 +66,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void Another_framework_is_named_for_its_offer_and_then_for_its_tasks()
+    public void The_reason_for_no_offers_names_the_framework_that_holds_or_uses_the_agent()
     {
         var cluster = Start();
         var other = cluster.Subscribe("other");
@@ -81,7 +83,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void Revocable_resources_name_their_capability()
+    public void A_missing_REVOCABLE_RESOURCES_capability_is_given_as_reason_for_no_offers()
     {
         var cluster = Start();
         var web = cluster.Subscribe("web");
@@ -95,7 +97,8 @@ public sealed class OfferReasonTests
     [Theory]
     [InlineData("dev", "limits", 0, "role dev has a quota limit of cpus:0;mem:0")]
     [InlineData("prod", "guarantees", 4, "for the quota guarantee of role prod (cpus:4;mem:4096)")]
-    public void A_quota_is_named_with_its_role(string role, string kind, int cpus, string reason)
+    public void A_quota_and_its_role_are_named_as_the_reason_for_no_offers(
+        string role, string kind, int cpus, string reason)
     {
         var cluster = Start();
         SetQuota(cluster, role, kind, cpus);
@@ -107,7 +110,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void A_declined_offer_names_its_attributes_and_the_quota_that_has_cut_it()
+    public void The_reason_for_no_offers_has_the_attributes_and_quota_of_a_declined_offer()
     {
         var options = TestCluster.Options(agents: 1, Usual, CapacityMode.Finite);
         var cluster = new TestCluster(
@@ -123,7 +126,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void Maintenance_and_the_offer_timeout_are_named()
+    public void Maintenance_and_the_offer_timeout_are_named_as_reasons_for_no_launches()
     {
         var cluster = new TestCluster(
             TestCluster.Options() with { OfferTimeout = TimeSpan.FromSeconds(2) });
@@ -138,7 +141,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void The_constraint_that_an_agent_fails_is_named()
+    public void The_offer_constraint_that_an_agent_fails_is_given_as_reason_for_no_offers()
     {
         var cluster = Start();
 
@@ -149,7 +152,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void A_framework_without_a_role_is_told_so()
+    public void A_missing_role_is_given_as_the_reason_for_no_offers()
     {
         var cluster = Start();
 
@@ -161,7 +164,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void A_large_cluster_is_examined_whole_only_on_request()
+    public void Reasons_for_no_offers_cover_all_agents_of_a_large_cluster_only_on_request()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1000, $"{Usual};gpus:1"));
         var web = cluster.Subscribe("web");
@@ -175,7 +178,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public void The_judge_gives_the_reason_of_the_allocator()
+    public void The_recovery_verdict_says_why_the_framework_gets_no_offers()
     {
         var run = new HandRun();
         run.Act("offers withhold agent(*)", seconds: 1);
@@ -187,7 +190,7 @@ public sealed class OfferReasonTests
     }
 
     [Fact]
-    public async Task A_step_that_runs_out_gives_the_reason()
+    public async Task A_scenario_step_that_times_out_gives_the_reason_for_no_offers()
     {
         const string Scenario = """
             [[cluster.agents]]

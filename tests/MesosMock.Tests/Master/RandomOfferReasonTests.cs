@@ -11,7 +11,7 @@ public sealed class RandomOfferReasonTests
     private const int Steps = 50;
 
     [Fact]
-    public void The_allocator_makes_no_offer_where_a_reason_is_given_and_one_where_none_is()
+    public void The_allocator_makes_an_offer_exactly_when_no_reason_against_it_is_reported()
     {
         HashSet<NoOfferCause> seen = [];
 
@@ -29,7 +29,7 @@ public sealed class RandomOfferReasonTests
     }
 
     [Fact]
-    public void Asking_for_reasons_changes_no_event()
+    public void Asking_why_a_framework_gets_no_offers_changes_no_scheduler_event()
     {
         for (var seed = 1; seed <= 20; seed++)
         {

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Protocol;
 public sealed class CrossCheckTests
 {
     [Fact]
-    public void Another_reader_finds_every_field_of_the_table_where_it_belongs()
+    public void An_independent_protobuf_reader_finds_every_schema_field_in_our_output()
     {
         foreach (var type in WireType.All)
         {

@@ -9,7 +9,7 @@ public sealed class GoldenMessageTests
 
     [Theory]
     [MemberData(nameof(Packages))]
-    public void Every_message_keeps_its_bytes_in_both_formats(string package)
+    public void Every_protocol_message_matches_its_golden_bytes_in_JSON_and_protobuf(string package)
     {
         var text = new StringBuilder();
         foreach (var type in WireType.All.Where(type => type.Package == package))
@@ -24,7 +24,7 @@ public sealed class GoldenMessageTests
     }
 
     [Fact]
-    public void A_full_message_is_written_as_it_was_read()
+    public void A_JSON_message_with_every_field_set_is_written_exactly_as_it_was_read()
     {
         foreach (var type in WireType.All)
         {

@@ -37,7 +37,7 @@ public sealed class JsonDoubleTests
     }
 
     [Fact]
-    public void Every_double_reads_back_to_itself()
+    public void Every_finite_double_survives_a_JSON_round_trip()
     {
         var random = new Random(Seed);
         for (var i = 0; i < 20_000; i++)
@@ -54,7 +54,7 @@ public sealed class JsonDoubleTests
     }
 
     [Fact]
-    public void Timestamps_and_amounts_have_the_shortest_digits()
+    public void Timestamps_and_amounts_are_written_to_JSON_with_the_fewest_digits()
     {
         var random = new Random(1);
         for (var i = 0; i < 100_000; i++)

@@ -21,14 +21,14 @@ public sealed class JsonErrorTests
     [InlineData("{} x", "Parsed JSON included non-whitespace trailing characters:  x")]
     [InlineData("{}{}", "Parsed JSON included non-whitespace trailing characters: {}")]
     [Trait("Fact", "S-067")]
-    public void Text_that_is_not_json_is_refused_in_the_words_of_picojson(
+    public void Invalid_JSON_is_refused_with_the_error_message_of_picojson(
         string body, string detail)
     {
         Assert.Equal(new WireError(WireErrorKind.Syntax, detail), ErrorOf(body));
     }
 
     [Fact]
-    public void Two_hundred_levels_are_the_most()
+    public void JSON_nesting_is_limited_to_two_hundred_levels()
     {
         var fine = Enumerable.Repeat("{\"x\":", 199)
             .Append("{}")
@@ -89,7 +89,8 @@ public sealed class JsonErrorTests
     [Trait("Fact", "S-064")]
     [Trait("Fact", "S-065")]
     [Trait("Fact", "S-066")]
-    public void Json_of_another_shape_is_refused_in_the_words_of_stout(string body, string detail)
+    public void JSON_of_the_wrong_shape_is_refused_with_the_error_message_of_stout(
+        string body, string detail)
     {
         Assert.Equal(new WireError(WireErrorKind.Conversion, detail), ErrorOf(body));
     }
@@ -128,7 +129,7 @@ public sealed class JsonErrorTests
     }
 
     [Fact]
-    public void Only_the_alphabetically_first_error_is_told_and_before_missing_fields()
+    public void Of_several_JSON_errors_the_alphabetically_first_invalid_field_is_reported()
     {
         const string body =
             "{\"subscribe\":{},\"revive\":{\"roles\":1},\"kill\":{\"task_id\":true}}";

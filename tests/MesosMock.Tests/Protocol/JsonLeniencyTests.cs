@@ -19,7 +19,7 @@ public sealed class JsonLeniencyTests
     [Trait("Fact", "S-057")]
     [Trait("Fact", "S-058")]
     [Trait("Fact", "S-059")]
-    public void What_is_unknown_or_null_counts_as_unset(string body)
+    public void Unknown_and_null_values_in_a_JSON_call_count_as_unset(string body)
     {
         Assert.Equal(new Call(), Read<Call>(body));
     }
@@ -28,7 +28,7 @@ public sealed class JsonLeniencyTests
     [InlineData("{\"type\":\"DECLINE\",\"type\":\"REVIVE\"}")]
     [InlineData("{\"\\u0074ype\":\"REVIVE\"}")]
     [InlineData("{\"type\":\"REV\\u0049VE\"}")]
-    public void The_last_of_equal_names_counts_and_escapes_are_letters(string body)
+    public void The_last_duplicate_JSON_key_wins_and_escapes_in_keys_are_decoded(string body)
     {
         Assert.Equal(new Call { Type = CallType.Revive }, Read<Call>(body));
     }
@@ -46,7 +46,7 @@ public sealed class JsonLeniencyTests
     [InlineData("\"-Infinity\"", double.NegativeInfinity)]
     [InlineData("null", 5.0)]
     [Trait("Fact", "S-061")]
-    public void A_double_may_come_in_many_ways(string text, double expected)
+    public void The_JSON_reader_accepts_a_double_in_many_notations(string text, double expected)
     {
         Assert.Equal(
             new Filters { RefuseSeconds = expected },
@@ -60,13 +60,13 @@ public sealed class JsonLeniencyTests
     [InlineData("-7.9", -7L)]
     [InlineData("7e2", 700L)]
     [InlineData("9223372036854775807", long.MaxValue)]
-    public void An_integer_may_come_in_many_ways(string text, long expected)
+    public void The_JSON_reader_accepts_an_integer_in_many_notations(string text, long expected)
     {
         Assert.Equal(new TimeInfo(expected), Read<TimeInfo>($"{{\"nanoseconds\":{text}}}"));
     }
 
     [Fact]
-    public void Integers_are_cast_as_cpp_casts_them()
+    public void JSON_integers_out_of_range_wrap_around_as_in_a_cpp_cast()
     {
         var range = Read<ValueRange>("{\"begin\":-1,\"end\":9223372036854775808}");
         var address = Read<Address>("{\"port\":4294967297}");
@@ -79,7 +79,7 @@ public sealed class JsonLeniencyTests
     [InlineData("true")]
     [InlineData("\"true\"")]
     [Trait("Fact", "S-062")]
-    public void A_bool_may_be_a_string(string text)
+    public void The_JSON_reader_accepts_a_string_for_a_bool_field(string text)
     {
         Assert.Equal(
             new DrainConfig { MarkGone = true }, Read<DrainConfig>($"{{\"mark_gone\":{text}}}"));
@@ -91,7 +91,7 @@ public sealed class JsonLeniencyTests
     [InlineData("[null,\"a\",null]")]
     [InlineData("[[\"a\"],[]]")]
     [Trait("Fact", "S-063")]
-    public void A_list_may_be_its_only_item(string text)
+    public void The_JSON_reader_accepts_a_single_value_for_a_repeated_field(string text)
     {
         Assert.Equal(new ReviveCall { Roles = ["a"] }, Read<ReviveCall>($"{{\"roles\":{text}}}"));
     }
@@ -101,14 +101,14 @@ public sealed class JsonLeniencyTests
     [InlineData("aGVsbG8")]
     [InlineData("aGVs bG8=")]
     [InlineData("aGVsbG8=====ignored-")]
-    public void Base64_may_be_sloppy(string text)
+    public void Base64_is_parsed_leniently(string text)
     {
         Assert.Equal(
             new SecretValue(new Bytes("hello"u8)), Read<SecretValue>($"{{\"data\":\"{text}\"}}"));
     }
 
     [Fact]
-    public void Unknown_values_of_a_repeated_enum_are_dropped()
+    public void The_JSON_reader_drops_unknown_values_of_a_repeated_enum()
     {
         Assert.Equal(
             new CapabilityInfo { Capabilities = [CapabilityInfoCapability.Kill] },
@@ -116,7 +116,7 @@ public sealed class JsonLeniencyTests
     }
 
     [Fact]
-    public void A_map_is_an_object_and_comes_out_by_key()
+    public void A_protobuf_map_is_read_from_a_JSON_object_and_sorted_by_key()
     {
         var constraints = Read<OfferConstraints>(
             "{\"role_constraints\":{\"b\":{},\"a\":{},\"b\":{\"groups\":[{}]}}}");

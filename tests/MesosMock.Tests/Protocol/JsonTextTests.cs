@@ -17,7 +17,8 @@ public sealed class JsonTextTests
     [InlineData("é", "é")]
     [InlineData("\u0141", "\u0141")] // its low byte is a plain letter
     [InlineData("😀", "😀")]
-    public void A_character_is_written_alike_wherever_it_stands(string given, string written)
+    public void A_character_is_encoded_the_same_at_any_position_of_a_JSON_string(
+        string given, string written)
     {
         for (var before = 0; before < 20; before++)
         {
@@ -37,7 +38,7 @@ public sealed class JsonTextTests
     }
 
     [Fact]
-    public void A_key_keeps_its_end_after_control_characters()
+    public void A_JSON_key_with_control_characters_is_written_in_full()
     {
         const string End = "/messages_received";
         for (var count = 0; count < 200; count++)

@@ -14,7 +14,7 @@ public sealed class ProtobufReadingTests
     [InlineData("0801" + "1001" + "5B0801535408025C", "of a group with a group")]
     [InlineData("0801" + "0A0141" + "1001", "of another layout")]
     [InlineData("0805" + "0801" + "1001", "that occurs again")]
-    public void Fields_that_nobody_knows_are_skipped(string hex, string what)
+    public void The_protobuf_reader_skips_unknown_fields(string hex, string what)
     {
         var (message, _) = Read<ValueRange>(hex);
 
@@ -27,7 +27,7 @@ public sealed class ProtobufReadingTests
     [InlineData("08011001" + "5B")]
     [InlineData("08011001" + "5B64")]
     [InlineData("08011001" + "5C")]
-    public void A_message_with_less_or_more_than_a_message_is_refused(string hex)
+    public void A_protobuf_message_with_missing_or_extra_bytes_is_refused(string hex)
     {
         var (message, error) = Read<ValueRange>(hex);
 
@@ -36,7 +36,7 @@ public sealed class ProtobufReadingTests
     }
 
     [Fact]
-    public void Numbers_may_be_packed_or_not()
+    public void The_protobuf_reader_accepts_repeated_numbers_packed_or_unpacked()
     {
         var expected = new HealthCheckHttpCheckInfo { Port = 80, Statuses = [200, 404] };
 
@@ -57,14 +57,14 @@ public sealed class ProtobufReadingTests
     }
 
     [Fact]
-    public void Of_a_nested_message_that_occurs_again_the_last_counts()
+    public void The_last_occurrence_of_a_nested_protobuf_message_wins()
     {
         Assert.Equal(
             new Call { FrameworkId = new("B") }, Read<Call>("0A030A0141" + "0A030A0142").Message);
     }
 
     [Fact]
-    public void An_entry_of_a_map_may_leave_out_what_is_empty()
+    public void A_protobuf_map_entry_may_omit_an_empty_key_or_value()
     {
         Assert.Equal(
             new OfferConstraints { RoleConstraints = [new("", new())] },
@@ -73,7 +73,7 @@ public sealed class ProtobufReadingTests
     }
 
     [Fact]
-    public void Of_equal_keys_of_a_map_the_last_counts()
+    public void The_last_duplicate_key_of_a_protobuf_map_wins()
     {
         Assert.Equal(
             new OfferFiltersResourceQuantities

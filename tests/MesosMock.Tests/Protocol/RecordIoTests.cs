@@ -9,7 +9,7 @@ public sealed class RecordIoTests
     private static readonly string[] Contents = ["{\"type\":\"HEARTBEAT\"}", "a", "", "x\n7\ny"];
 
     [Fact]
-    public void A_heartbeat_is_twenty_bytes_long()
+    public void A_JSON_heartbeat_is_a_RecordIO_record_of_twenty_bytes()
     {
         var output = new ArrayBufferWriter<byte>();
 
@@ -20,7 +20,7 @@ public sealed class RecordIoTests
     }
 
     [Fact]
-    public void Records_survive_a_split_at_every_byte()
+    public void A_RecordIO_stream_is_read_correctly_when_split_at_any_byte()
     {
         var stream = Encode();
         for (var split = 0; split <= stream.Length; split++)
@@ -40,7 +40,7 @@ public sealed class RecordIoTests
     }
 
     [Fact]
-    public void Records_survive_byte_by_byte_and_all_at_once()
+    public void A_RecordIO_stream_is_read_correctly_in_chunks_of_any_size()
     {
         var stream = Encode();
         foreach (var size in new[] { 1, 2, 3, 7, stream.Length })
@@ -65,7 +65,7 @@ public sealed class RecordIoTests
     [InlineData("12345678901")]
     [InlineData("9999999999\n")]
     [InlineData("33\n")]
-    public void A_bad_length_ends_the_stream(string text)
+    public void The_RecordIO_reader_stops_for_good_at_an_invalid_length_prefix(string text)
     {
         var reader = new RecordIoReader(recordSizeMax: 32);
         reader.Feed(Encoding.UTF8.GetBytes("2\nok" + text));
@@ -79,7 +79,7 @@ public sealed class RecordIoTests
     }
 
     [Fact]
-    public void A_half_record_is_noticed()
+    public void A_truncated_RecordIO_record_is_detected()
     {
         var reader = new RecordIoReader();
         reader.Feed("5\nabc"u8);

@@ -10,7 +10,7 @@ public sealed class RobustnessTests
     private const int Rounds = 300;
 
     [Fact]
-    public void Random_bytes_never_make_the_readers_throw()
+    public void Random_bytes_never_make_the_JSON_and_protobuf_readers_throw()
     {
         var random = new Random(Seed);
         var types = WireType.All;
@@ -23,7 +23,7 @@ public sealed class RobustnessTests
     }
 
     [Fact]
-    public void Damaged_messages_never_make_the_readers_throw()
+    public void Damaged_messages_never_make_the_JSON_and_protobuf_readers_throw()
     {
         var random = new Random(Seed);
         var messages = new RandomMessages(Seed);
@@ -42,7 +42,7 @@ public sealed class RobustnessTests
     }
 
     [Fact]
-    public void What_the_strict_reader_accepts_of_damaged_text_the_lenient_one_reads_alike()
+    public void The_lenient_reader_agrees_on_damaged_JSON_that_the_strict_reader_accepts()
     {
         var random = new Random(Seed);
         var messages = new RandomMessages(Seed);
@@ -67,7 +67,7 @@ public sealed class RobustnessTests
     }
 
     [Fact]
-    public void Deep_nesting_is_refused_not_followed()
+    public void A_protocol_message_that_is_nested_too_deeply_is_refused()
     {
         var deepJson = string.Concat(Enumerable.Repeat("{\"parent\":", 100_000));
         var deepArray = new string('[', 100_000);
@@ -80,7 +80,7 @@ public sealed class RobustnessTests
     }
 
     [Fact]
-    public void Nested_groups_are_refused_not_followed()
+    public void Deeply_nested_protobuf_groups_are_refused()
     {
         var groups = new byte[100_000];
         Array.Fill(groups, (byte)0x0B);
@@ -96,7 +96,7 @@ public sealed class RobustnessTests
     [InlineData("00")]
     [InlineData("0C")]
     [InlineData("0F")]
-    public void Broken_protobuf_is_one_kind_of_error(string hex)
+    public void All_malformed_protobuf_input_gives_the_same_error_without_detail(string hex)
     {
         var (message, error) =
             WireType.Of<Call>().Read(Convert.FromHexString(hex), WireFormat.Protobuf);

@@ -8,7 +8,7 @@ public sealed class RoundTripTests
     private const int MessagesPerType = 40;
 
     [Fact]
-    public void A_random_message_survives_both_formats()
+    public void A_random_message_survives_a_round_trip_through_JSON_and_protobuf()
     {
         ForEachRandomMessage(MessagesPerType, (type, message) =>
         {
@@ -24,7 +24,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
-    public void The_strict_and_the_lenient_reader_agree()
+    public void The_strict_and_the_lenient_JSON_reader_agree_on_random_messages()
     {
         ForEachRandomMessage(MessagesPerType, (type, message) =>
         {
@@ -42,7 +42,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
-    public void Every_truncation_of_a_message_is_answered()
+    public void Parsing_a_truncated_protocol_message_gives_a_value_or_an_error()
     {
         // Each message is read sixty times in each format.
         ForEachRandomMessage(MessagesPerType / 8, (type, message) =>

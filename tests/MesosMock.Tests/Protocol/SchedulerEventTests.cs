@@ -24,7 +24,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void Subscribed_looks_as_in_mesos()
+    public void A_SUBSCRIBED_event_is_serialized_as_in_Mesos()
     {
         var message = new Event
         {
@@ -57,7 +57,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void An_update_without_an_executor_looks_as_in_mesos()
+    public void An_UPDATE_event_generated_by_the_master_is_serialized_as_in_Mesos()
     {
         var message = new Event
         {
@@ -84,7 +84,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void A_heartbeat_in_protobuf_is_its_type()
+    public void A_protobuf_heartbeat_contains_only_its_type()
     {
         var buffer = new ArrayBufferWriter<byte>();
 
@@ -95,7 +95,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void Unset_defaults_are_written_unless_deprecated()
+    public void JSON_output_has_the_defaults_of_unset_fields_unless_they_are_deprecated()
     {
         Assert.Equal(
             "{\"user\":\"u\",\"name\":\"n\",\"failover_timeout\":0.0,\"checkpoint\":false}",
@@ -108,7 +108,7 @@ public sealed class SchedulerEventTests
     [InlineData("{}", null, "{\"share_cgroups\":true}")]
     [InlineData("{\"share_cgroups\":true}", true, "{\"share_cgroups\":true}")]
     [InlineData("{\"share_cgroups\":false}", false, "{\"share_cgroups\":false}")]
-    public void Explicit_default_is_told_from_none_and_written_alike(
+    public void An_explicit_default_differs_from_unset_but_gives_the_same_JSON(
         string json, bool? expected, string written)
     {
         Assert.True(WireCodec.TryRead<LinuxInfo>(
@@ -135,7 +135,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void Long_and_odd_text_is_written_whole()
+    public void Long_strings_and_unusual_Unicode_are_written_to_JSON_in_full()
     {
         var text = string.Concat(Enumerable.Repeat("𝄞\u0002", 5000));
 
@@ -147,7 +147,7 @@ public sealed class SchedulerEventTests
     }
 
     [Fact]
-    public void An_id_that_was_never_given_counts_as_empty()
+    public void An_uninitialized_id_is_written_to_JSON_with_an_empty_value()
     {
         Assert.Equal("{\"value\":\"\"}", Write(default(AgentId), WireFormat.Json));
     }

@@ -28,7 +28,8 @@ public sealed class SchemaTests
 
     [Theory]
     [MemberData(nameof(Unions))]
-    public void Every_type_of_a_union_has_its_member(string name)
+    public void Each_type_of_a_union_message_that_has_a_payload_has_a_field_of_that_name(
+        string name)
     {
         var union = WireType.All.Single(type => type.Name == name).Descriptor;
 
@@ -40,14 +41,14 @@ public sealed class SchemaTests
     }
 
     [Fact]
-    public void The_scheduler_speaks_seventeen_calls_and_eleven_events()
+    public void The_scheduler_API_has_seventeen_calls_and_eleven_events()
     {
         Assert.Equal(17, Enum.GetValues<CallType>().Count(type => type != CallType.Unknown));
         Assert.Equal(11, Enum.GetValues<EventType>().Count(type => type != EventType.Unknown));
     }
 
     [Fact]
-    public void No_message_uses_a_name_or_a_number_twice()
+    public void No_protocol_message_uses_a_field_name_or_field_number_twice()
     {
         foreach (var message in WireType.All.Select(type => type.Descriptor))
         {
@@ -73,7 +74,7 @@ public sealed class SchemaTests
     }
 
     [Fact]
-    public void All_messages_of_the_v1_api_are_there()
+    public void The_schema_has_all_messages_of_the_v1_API()
     {
         Assert.Equal(341, WireType.All.Count);
     }

@@ -41,7 +41,7 @@ public sealed class ValueTests
     }
 
     [Fact]
-    public void Records_are_compared_down_to_the_leaves()
+    public void Protocol_messages_are_compared_deeply()
     {
         var one = new Offer
         {
@@ -57,7 +57,7 @@ public sealed class ValueTests
     }
 
     [Fact]
-    public void Rare_fields_are_copied_and_compared_as_all_others()
+    public void Rarely_used_fields_of_TaskInfo_are_copied_and_compared_like_all_others()
     {
         var plain = new TaskInfo { Name = "n", TaskId = new("t"), AgentId = new("a") };
         var one = plain with { Data = new Bytes([]) };

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Released;
 public sealed class OlderWordTests
 {
     [Fact]
-    public async Task The_older_words_of_grade_do_what_the_current_ones_do()
+    public async Task Older_spellings_of_grade_options_work_like_the_current_ones()
     {
         var older = await CommandLineHarness.InvokeAsync(
             "grade --show peace --patience 40s --level 3 --fail-on weak --json a".Split(' '));
@@ -19,7 +19,7 @@ public sealed class OlderWordTests
     }
 
     [Fact]
-    public async Task A_pattern_matches_the_released_id()
+    public async Task A_wildcard_pattern_also_matches_the_former_id_of_a_renamed_grade_check()
     {
         var older = await CommandLineHarness.InvokeAsync(["grade", "--list", "--only", "pea*"]);
 
@@ -30,7 +30,8 @@ public sealed class OlderWordTests
     [Theory]
     [InlineData("", "7s")]
     [InlineData("variables.patience = '1s'", "45s")]
-    public async Task Patience_sets_the_timeout_unless_the_file_has_both(string own, string timeout)
+    public async Task The_old_patience_variable_sets_the_timeout_unless_the_scenario_has_both(
+        string own, string timeout)
     {
         var shown = await CommandLineHarness.InvokeAsync(
             ["grade", "--show", "baseline", "--timeout", "40s"]);
@@ -47,7 +48,8 @@ public sealed class OlderWordTests
     [Theory]
     [InlineData("peace")]
     [InlineData("baseline")]
-    public void Known_failures_take_both_ids_and_keep_the_released_one(string id)
+    public void A_baseline_file_accepts_both_ids_of_a_renamed_check_and_writes_the_old_one(
+        string id)
     {
         using var file = new TemporaryFile($"{id}.verdict = 'weak'");
         List<string> problems = [];
@@ -60,7 +62,7 @@ public sealed class OlderWordTests
     }
 
     [Fact]
-    public async Task Reports_for_programs_keep_the_released_id()
+    public async Task JSON_and_JUnit_grade_reports_keep_the_old_id_of_a_renamed_check()
     {
         var grade = await SimulatedGrade.RunAsync(new(), SimulatedGrade.Only("baseline"));
         using var stream = new MemoryStream();
@@ -77,7 +79,8 @@ public sealed class OlderWordTests
     [InlineData("level", "", true)]
     [InlineData("replicas", "", true)]
     [InlineData("replicas", "variables.replicas = 3", false)]
-    public void A_scenario_may_have_its_own_replicas(string name, string variables, bool isBuiltIn)
+    public void A_scenario_may_define_its_own_variable_named_replicas(
+        string name, string variables, bool isBuiltIn)
     {
         var text = $$"""
             {{variables}}

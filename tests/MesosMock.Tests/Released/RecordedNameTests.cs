@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Released;
 public sealed class RecordedNameTests
 {
     [Fact]
-    public void Every_command_is_read_and_written_as_it_was()
+    public void Every_command_in_a_recording_keeps_the_format_of_the_first_release()
     {
         var released = ReleasedFiles.Read(ReleasedFiles.First, "commands.jsonl");
         using var source = new MemoryStream(Encoding.UTF8.GetBytes(
@@ -29,7 +29,7 @@ public sealed class RecordedNameTests
     }
 
     [Fact]
-    public void Every_reply_has_the_digest_that_it_had()
+    public void Every_reply_has_the_same_replay_digest_as_in_earlier_releases()
     {
         using var digest = new RunDigest();
         ReplyContent[] contents =
@@ -49,7 +49,7 @@ public sealed class RecordedNameTests
     }
 
     [Fact]
-    public void Every_effect_has_the_digest_that_it_had()
+    public void Every_cluster_effect_has_the_same_replay_digest_as_in_earlier_releases()
     {
         var effects = new Dictionary<string, Effect[]>
         {

@@ -17,7 +17,7 @@ public sealed class ReleasedActionTests
 
     [Theory]
     [MemberData(nameof(Lines))]
-    public void A_line_still_makes_sense(string line)
+    public void Every_action_command_of_an_earlier_release_still_parses(string line)
     {
         var refusal = ActionLineParser.Parse(line, out _);
 

@@ -18,7 +18,8 @@ public sealed partial class ReleasedCommandLineTests
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public async Task A_command_still_has_its_flags_arguments_and_commands(string command)
+    public async Task A_CLI_command_keeps_the_flags_arguments_and_subcommands_of_past_releases(
+        string command)
     {
         string[] released = [.. Pages[command].SelectMany(WordsOf)];
 
@@ -32,7 +33,7 @@ public sealed partial class ReleasedCommandLineTests
 
     /// <summary>A new layout of the help must not hide flags from the test above.</summary>
     [Fact]
-    public void Every_flag_of_a_released_help_is_read()
+    public void The_compatibility_test_parses_every_flag_in_the_help_of_earlier_releases()
     {
         var lines = Pages.SelectMany(pages => pages).SelectMany(page => page.Split('\n'));
 

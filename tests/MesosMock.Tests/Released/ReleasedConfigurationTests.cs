@@ -10,7 +10,7 @@ public sealed class ReleasedConfigurationTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void A_file_loads_without_a_warning_and_gives_the_same_values(
+    public void A_released_config_file_loads_without_a_warning_and_keeps_its_values(
         string release, string? file)
     {
         var path = file is null ? null : ReleasedFiles.PathOf(release, file);
@@ -25,7 +25,7 @@ public sealed class ReleasedConfigurationTests
     }
 
     [Fact]
-    public async Task Explain_still_prints_every_key_with_its_value_and_source()
+    public async Task Config_explain_still_prints_every_released_setting_with_value_and_source()
     {
         var released = ReleasedFiles.LinesOf("explain.txt").Select(Correct);
 

@@ -24,7 +24,7 @@ public sealed class ReleasedConsoleTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public void Every_key_still_has_a_meaning_in_its_pane(string release)
+    public void Every_console_key_of_an_earlier_release_is_still_bound_in_its_pane(string release)
     {
         var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-keys.txt"));
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
@@ -48,11 +48,11 @@ public sealed class ReleasedConsoleTests
     }
 
     [Fact]
-    public void Every_classic_key_has_its_released_meaning() =>
+    public void Every_key_of_the_classic_console_key_map_works_as_in_earlier_releases() =>
         Assert.All(ReleasedPanes(), pane => Assert.Empty(FindChanged(pane, Classic)));
 
     [Fact]
-    public void Only_keys_with_several_verbs_have_changed()
+    public void Only_console_keys_that_had_several_meanings_differ_from_the_classic_map()
     {
         var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
 
@@ -62,7 +62,7 @@ public sealed class ReleasedConsoleTests
     }
 
     [Fact]
-    public void Every_key_and_name_of_the_default_map_has_its_released_meaning()
+    public void Every_key_and_binding_name_of_the_default_console_key_map_is_as_released()
     {
         var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
 
@@ -79,7 +79,7 @@ public sealed class ReleasedConsoleTests
     /// <summary>In earlier releases, a console key that <c>[keys]</c> bound to a name kept its
     /// meaning in panes without that name.</summary>
     [Fact]
-    public void A_released_name_takes_a_key_in_the_same_panes_as_before()
+    public void A_key_bound_to_a_released_binding_name_works_in_the_same_console_panes()
     {
         var panes = ReleasedPanes().ToArray();
         foreach (var name in panes.SelectMany(pane => pane.Keys).Select(key => key.Name).Distinct())
@@ -95,7 +95,7 @@ public sealed class ReleasedConsoleTests
     }
 
     [Fact]
-    public void The_first_pane_is_still_called_by_its_old_name()
+    public void The_first_console_pane_can_still_be_opened_by_its_old_name_overview()
     {
         Assert.Null(KeyLines.FindProblem("overview"));
         Assert.Equal('1', new Console.DrivenConsole().Press("4", ":").Type("pane overview")

@@ -8,7 +8,7 @@ public sealed class ReleasedControlApiTests
 {
     [Theory]
     [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task Everything_that_was_described_is_still_described(string release)
+    public async Task The_OpenAPI_document_still_has_everything_that_was_released(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
         var released = OpenApiText.Expand(ReleasedFiles.Read(release, "openapi.json"));
@@ -22,7 +22,8 @@ public sealed class ReleasedControlApiTests
     [InlineData("requestBody", 0)]
     [InlineData("parameters", 0)]
     [InlineData("responses", 1)]
-    public void Only_what_a_client_sends_may_become_nullable(string part, int losses)
+    public void The_OpenAPI_compatibility_test_lets_only_request_fields_become_nullable(
+        string part, int losses)
     {
         JsonElement With(string type) => OpenApiText.Expand($$"""
             { "servers": [{ "url": "/" }], "post": { "{{part}}": { "type": {{type}} } } }
@@ -35,7 +36,7 @@ public sealed class ReleasedControlApiTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task Every_action_is_still_listed(string release)
+    public async Task The_control_API_still_lists_every_action_of_earlier_releases(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
         using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "actions.json"));
@@ -48,7 +49,7 @@ public sealed class ReleasedControlApiTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task Every_route_is_still_served(string release)
+    public async Task The_control_API_still_serves_every_route_of_earlier_releases(string release)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
         using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "openapi.json"));
@@ -68,7 +69,8 @@ public sealed class ReleasedControlApiTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task The_state_has_the_same_parts_and_values(string release)
+    public async Task The_control_API_state_keeps_the_fields_and_values_of_earlier_releases(
+        string release)
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 6));
         var framework = cluster.Subscribe("demo", ["dev"]);

@@ -14,7 +14,7 @@ public sealed class ReleasedGradeTests
     [InlineData("nightly", 3, 4)]
     [InlineData("rack", 6, 7)]
     [InlineData("soak", 5)]
-    public void A_scenario_file_loads_without_a_warning_and_with_all_its_steps(
+    public void A_scenario_of_an_earlier_release_loads_with_all_steps_and_no_warning(
         string name, params int[] stepsOldestFirst)
     {
         var files = ReleasesThatChanged(name).Select(release => Load(release, name)).ToArray();
@@ -29,7 +29,8 @@ public sealed class ReleasedGradeTests
     [InlineData("failover", Bug.RelaunchesWhenSubscribed, "fail")]
     [InlineData("rack", Bug.None, "pass")]
     [InlineData("rack", Bug.KeepsReplacedTasks, "fail")]
-    public async Task A_scenario_file_gives_the_same_verdict(string name, Bug bug, string expected)
+    public async Task A_scenario_file_of_an_earlier_release_still_gives_the_same_verdict(
+        string name, Bug bug, string expected)
     {
         foreach (var release in ReleasesThatChanged(name))
         {
@@ -41,7 +42,8 @@ public sealed class ReleasedGradeTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task A_baseline_still_excuses_its_failure(string release)
+    public async Task A_baseline_file_of_an_earlier_release_still_excuses_its_failure(
+        string release)
     {
         var grade = await GradeAsync();
         var problems = new List<string>();
@@ -55,7 +57,7 @@ public sealed class ReleasedGradeTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task The_JSON_report_of_a_grade_has_all_its_fields(string release)
+    public async Task The_JSON_grade_report_keeps_all_fields_of_earlier_releases(string release)
     {
         var reports = new GradeReports(await GradeAsync());
 
@@ -64,7 +66,7 @@ public sealed class ReleasedGradeTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task The_JSON_report_of_a_scenario_has_all_its_fields(string release)
+    public async Task The_JSON_scenario_report_keeps_all_fields_of_earlier_releases(string release)
     {
         var result = await PlayAsync(release, "rack", Bug.KeepsReplacedTasks);
 

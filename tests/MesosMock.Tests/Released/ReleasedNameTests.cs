@@ -16,7 +16,7 @@ public sealed class ReleasedNameTests
 
     [Theory]
     [MemberData(nameof(FaultParameters))]
-    public void A_parameter_of_a_fault_still_takes_its_values(string line)
+    public void A_fault_parameter_still_accepts_the_values_of_earlier_releases(string line)
     {
         var words = line.Split(' ');
 
@@ -31,7 +31,8 @@ public sealed class ReleasedNameTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task Every_check_is_still_listed_with_its_profile(string release)
+    public async Task Every_grade_check_of_earlier_releases_is_still_listed_with_its_profile(
+        string release)
     {
         var released = ChecksIn(ReleasedFiles.Read(release, "grade-checks.txt"));
 
@@ -51,7 +52,7 @@ public sealed class ReleasedNameTests
 
     [Theory]
     [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public void The_linter_names_its_rules(string release)
+    public void Lint_rules_keep_their_released_names(string release)
     {
         var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "lint-rules.txt"));
 
@@ -60,7 +61,7 @@ public sealed class ReleasedNameTests
     }
 
     [Fact]
-    public async Task Metrics_and_state_name_the_states_of_agents()
+    public async Task Agent_states_keep_their_released_names_in_metrics_and_state()
     {
         var cluster = new TestCluster();
         using var endpoints = new EndpointHarness(cluster);
@@ -77,7 +78,7 @@ public sealed class ReleasedNameTests
     }
 
     [Fact]
-    public void The_journal_names_its_kinds()
+    public void Journal_entry_kinds_keep_their_released_names()
     {
         string[] released =
         [
@@ -89,7 +90,7 @@ public sealed class ReleasedNameTests
     }
 
     [Fact]
-    public void The_journal_names_its_timers()
+    public void Journal_timers_keep_their_released_names()
     {
         string[] released =
         [

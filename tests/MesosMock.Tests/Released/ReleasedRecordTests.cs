@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Released;
 public sealed class ReleasedRecordTests
 {
     [Fact]
-    public void A_record_that_meets_no_correction_replays_without_a_difference()
+    public void An_old_recording_unaffected_by_later_fixes_replays_without_a_difference()
     {
         var result = Run(ReleasedFiles.Third, "record.jsonl");
 
@@ -16,7 +16,7 @@ public sealed class ReleasedRecordTests
     }
 
     [Fact]
-    public void A_record_of_the_last_release_replays_without_a_difference()
+    public void A_recording_of_the_last_release_replays_without_a_difference()
     {
         var result = Run(ReleasedFiles.Fourth, "record.jsonl");
 
@@ -34,7 +34,7 @@ public sealed class ReleasedRecordTests
     [InlineData(ReleasedFiles.First, "record.jsonl", 143, 2, "9b248aa5e5958cd2")]
     [InlineData(ReleasedFiles.First, "record-of-failures.jsonl", 93, 3, "e3cac07dca23bd3b")]
     [InlineData(ReleasedFiles.Second, "record.jsonl", 99, 2, "642c070f75af3578")]
-    public void An_older_record_replays_to_its_end_with_a_known_result(
+    public void A_recording_of_an_older_release_replays_to_its_end_with_a_known_result(
         string release, string file, long commands, int differentLine, string digest)
     {
         var result = Run(release, file);

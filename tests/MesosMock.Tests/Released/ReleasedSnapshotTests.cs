@@ -12,7 +12,7 @@ public sealed class ReleasedSnapshotTests
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public void The_cluster_of_a_released_mock_is_read_as_it_was(string release)
+    public void The_cluster_state_is_read_from_console_snapshots_of_earlier_releases(string release)
     {
         var view = Read(release)[^1].View;
 
@@ -32,7 +32,8 @@ public sealed class ReleasedSnapshotTests
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public void The_traffic_and_the_journal_of_a_released_mock_are_read(string release)
+    public void Traffic_and_journal_are_read_from_console_snapshots_of_earlier_releases(
+        string release)
     {
         var snapshots = Read(release);
 
@@ -45,7 +46,7 @@ public sealed class ReleasedSnapshotTests
     }
 
     [Fact]
-    public void Stories_come_from_a_release_that_has_them()
+    public void Failure_stories_are_read_from_console_snapshots_of_releases_that_have_them()
     {
         var before = Read(ReleasedFiles.Second)[^1].View.Stories;
         var stories = Read(ReleasedFiles.Third)[^1].View.Stories;
@@ -58,7 +59,7 @@ public sealed class ReleasedSnapshotTests
     }
 
     [Fact]
-    public void The_process_and_the_breakpoints_come_from_a_release_that_has_them()
+    public void Scheduler_process_and_breakpoints_are_read_if_an_old_snapshot_has_them()
     {
         var before = Read(ReleasedFiles.Third)[^1].View;
         var view = Read(ReleasedFiles.Fourth)[^1].View;
@@ -72,7 +73,7 @@ public sealed class ReleasedSnapshotTests
 
     [Theory]
     [MemberData(nameof(Releases))]
-    public void What_a_released_mock_sent_still_arrives_as_it_was(string release)
+    public void Console_snapshots_of_earlier_releases_survive_a_round_trip(string release)
     {
         var snapshots = Read(release);
         var journey = new Journey();
@@ -85,7 +86,8 @@ public sealed class ReleasedSnapshotTests
     /// skips those that follow.</summary>
     [Theory]
     [MemberData(nameof(Releases))]
-    public void Every_released_property_is_still_written_in_its_place(string release)
+    public void Console_snapshots_keep_every_property_of_earlier_releases_in_its_place(
+        string release)
     {
         var released = PropertiesIn(BytesOf(release));
         var writer = new SnapshotWriter();

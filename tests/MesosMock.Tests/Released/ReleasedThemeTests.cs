@@ -10,7 +10,8 @@ public sealed class ReleasedThemeTests
 
     [Theory]
     [MemberData(nameof(Themes))]
-    public void A_theme_loads_without_a_mistake_and_looks_the_same(string release, string name)
+    public void A_console_theme_of_an_earlier_release_loads_and_looks_the_same(
+        string release, string name)
     {
         var (theme, problem) = new ThemeFiles().Find(
             ReleasedFiles.PathOf(release, $"themes/{name}.toml"));

@@ -21,7 +21,7 @@ public sealed class VersionTests
     }
 
     [Fact]
-    public void Each_earlier_section_names_the_commit_of_a_guarded_release()
+    public void Each_earlier_changelog_section_names_the_commit_of_a_release_with_fixtures()
     {
         var folders = Directory.GetDirectories(ReleasedFiles.Root).Select(Path.GetFileName);
 
@@ -47,6 +47,7 @@ public sealed class VersionTests
     [InlineData(null, "")]
     [InlineData("0123456789abcdef", " (0123456)")]
     [InlineData("012", " (012)")]
-    public void A_build_names_its_commit_if_it_knows_one(string? commit, string end) =>
+    public void The_version_text_includes_the_commit_of_the_build_if_it_is_known(
+        string? commit, string end) =>
         Assert.Equal($"mesosmock {ProgramVersion.Text}{end}", ProgramBuild.Describe(commit));
 }

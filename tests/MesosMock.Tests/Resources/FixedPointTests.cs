@@ -9,18 +9,20 @@ public sealed class FixedPointTests
     [InlineData(1.0015, 1002)]
     [InlineData(-0.0005, -1)]
     [InlineData(65536, 65536000)]
-    public void Amounts_round_to_thousandths_halves_away_from_zero(double value, long expected) =>
+    public void Resource_amounts_round_to_thousandths_with_halves_away_from_zero(
+        double value, long expected) =>
         Assert.Equal(expected, FixedPoint.FromDouble(value));
 
     [Theory]
     [InlineData(double.NaN)]
     [InlineData(double.PositiveInfinity)]
     [InlineData(1e300)]
-    public void What_does_not_fit_counts_as_negative(double value) =>
+    public void A_resource_amount_out_of_range_converts_to_a_negative_fixed_point_value(
+        double value) =>
         Assert.True(FixedPoint.FromDouble(value) < 0);
 
     [Fact]
-    public void Sums_stop_at_the_end_of_the_range()
+    public void Fixed_point_sums_saturate_instead_of_overflowing()
     {
         Assert.Equal(long.MaxValue, FixedPoint.Add(long.MaxValue, 1));
         Assert.Equal(long.MinValue, FixedPoint.Add(long.MinValue, -1));
@@ -28,7 +30,7 @@ public sealed class FixedPointTests
     }
 
     [Fact]
-    public void Every_thousandth_survives_the_way_to_a_double_and_back()
+    public void A_fixed_point_amount_survives_a_round_trip_through_a_double()
     {
         for (var seed = 1; seed <= 10000; seed++)
         {
@@ -44,7 +46,7 @@ public sealed class FixedPointTests
     [InlineData(-1000, "-1")]
     [InlineData(1, "0.001")]
     [InlineData(65536125, "65536.125")]
-    public void Amounts_print_without_trailing_zeros(long amount, string expected) =>
+    public void Resource_amounts_print_without_trailing_zeros(long amount, string expected) =>
         Assert.Equal(expected, FixedPoint.Print(amount));
 
     [Theory]
@@ -57,6 +59,6 @@ public sealed class FixedPointTests
     [InlineData(0, "0")]
     [InlineData(-2.5, "-2.5")]
     [InlineData(double.PositiveInfinity, "inf")]
-    public void Numbers_print_as_a_stream_does(double value, string expected) =>
+    public void Numbers_are_formatted_like_a_cpp_stream(double value, string expected) =>
         Assert.Equal(expected, StreamNumber.Format(value));
 }

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Resources;
 public sealed class LargeSetTests
 {
     [Fact]
-    public void A_sum_in_parts_has_the_items_and_the_order_of_one_addition_after_another()
+    public void Summing_resource_sets_at_once_gives_the_same_items_and_order_as_one_by_one()
     {
         var random = new Random(1);
         ResourceSet[] sets =
@@ -21,7 +21,7 @@ public sealed class LargeSetTests
     }
 
     [Fact]
-    public void Ranges_in_any_order_are_judged_as_by_comparing_each_with_the_later_ones()
+    public void Validating_unordered_ranges_agrees_with_pairwise_comparison()
     {
         var random = new Random(1);
         for (var round = 0; round < 2000; round++)

@@ -17,7 +17,7 @@ public sealed class RangeSetTests
     }
 
     [Fact]
-    public void The_highest_number_does_not_wrap_around()
+    public void A_range_that_ends_at_the_highest_integer_does_not_merge_with_one_from_zero()
     {
         var top = RangeSet.Of([new(ulong.MaxValue - 1, ulong.MaxValue)]);
 
@@ -28,7 +28,7 @@ public sealed class RangeSetTests
     }
 
     [Fact]
-    public void Operations_agree_with_plain_sets_of_numbers()
+    public void Range_set_arithmetic_agrees_with_plain_sets_of_numbers()
     {
         for (var seed = 1; seed <= 3000; seed++)
         {

@@ -10,7 +10,7 @@ public sealed class ResourceConversionTests
 
     [Fact]
     [Trait("Fact", "S-152")]
-    public void Reserving_and_creating_a_volume_leaves_the_rest()
+    public void RESERVE_and_CREATE_on_part_of_a_disk_leave_the_rest_unreserved()
     {
         var reserved = Apply(Offered, Reserve(Reserved));
         var created = Apply(reserved, Create(Persistent));
@@ -20,7 +20,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void Destroying_and_unreserving_undoes_it()
+    public void DESTROY_and_UNRESERVE_restore_the_original_resources()
     {
         var created = Apply(Apply(Offered, Reserve(Reserved)), Create(Persistent));
 
@@ -28,7 +28,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void Refining_and_undoing_moves_one_reservation_at_a_time()
+    public void Unreserving_a_refined_reservation_restores_the_parent_reservation()
     {
         var refined = Reserved with
         {
@@ -40,7 +40,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void Growing_and_shrinking_trade_disk_for_volume()
+    public void GROW_VOLUME_and_SHRINK_VOLUME_move_space_between_free_disk_and_the_volume()
     {
         var ten = Reserved with { Scalar = new(10) };
         var before = ResourceSet.FromWire([Persistent, ten]);
@@ -53,7 +53,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void What_is_not_there_is_not_converted()
+    public void An_operation_on_resources_that_the_offer_lacks_fails_and_changes_nothing()
     {
         var (resources, error) = ResourceConversions.Apply(Offered, Unreserve(Reserved), "eng");
 
@@ -65,7 +65,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void A_shared_volume_with_another_copy_stays()
+    public void A_shared_volume_is_not_destroyed_while_another_copy_exists()
     {
         var shared = Persistent with { Shared = new() };
         var twice = ResourceSet.FromWire([shared, shared]);
@@ -80,7 +80,7 @@ public sealed class ResourceConversionTests
     }
 
     [Fact]
-    public void Launches_convert_nothing() => Assert.Empty(
+    public void A_LAUNCH_operation_causes_no_resource_conversion() => Assert.Empty(
         ResourceConversions.Of(new() { Type = OfferOperationType.Launch, Launch = new() }));
 
     private static ResourceSet Apply(ResourceSet resources, OfferOperation operation)

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Resources;
 public sealed class ResourceSetTests
 {
     [Fact]
-    public void Items_print_as_a_master_prints_them()
+    public void Resources_print_as_a_Mesos_master_prints_them()
     {
         var set = Parse("mem:128;cpus:2;ports:[31000-31005, 31007-31007];zones:{b,a}");
 
@@ -52,7 +52,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Sources_and_revocable_resources_print_their_marks()
+    public void Printed_resources_show_their_disk_source_and_whether_they_are_revocable()
     {
         var key = ResourceKey.Of("disk", ValueKind.Scalar);
         var mount = key.With(ResourceDetails.None with
@@ -122,7 +122,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Invalid_and_empty_resources_are_skipped_when_read()
+    public void Invalid_and_empty_resources_are_skipped_when_read_from_the_wire()
     {
         Resource negative = new() { Name = "cpus", Type = ValueKind.Scalar, Scalar = new(-1) };
         Resource empty = new() { Name = "mem", Type = ValueKind.Scalar, Scalar = new(0) };
@@ -142,7 +142,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void A_persistent_volume_is_only_taken_whole()
+    public void Part_of_a_persistent_volume_cannot_be_subtracted_from_a_resource_set()
     {
         var key = ResourceKey.Of("disk", ValueKind.Scalar).With(ResourceDetails.None with
         {
@@ -172,7 +172,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Amounts_count_numbers_and_names_as_one_each()
+    public void Quantities_sum_over_roles_and_count_each_port_as_one()
     {
         var set = Parse("cpus:1;cpus(eng):1;ports:[1-3]");
 

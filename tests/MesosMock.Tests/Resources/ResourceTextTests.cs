@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Resources;
 public sealed class ResourceTextTests
 {
     [Fact]
-    public void All_value_types_and_static_reservations_are_read()
+    public void The_resource_string_parser_reads_all_value_types_and_static_reservations()
     {
         var (resources, error) = ResourceSetText.Parse(
             "cpus:16; mem : 65536;cpus(eng):0.5;ports:[31000-31005, 31003-31010];zones:{a,b}");

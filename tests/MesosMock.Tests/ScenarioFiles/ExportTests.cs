@@ -11,7 +11,7 @@ public sealed class ExportTests
     private string FrameworkId => _world.Framework.Id.Value;
 
     [Fact]
-    public void A_short_name_is_replaced_like_its_id()
+    public void A_scenario_export_replaces_a_shortened_task_id_with_the_task_name()
     {
         _world.Launch("shop_web.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1", "web");
         _world.Act("tasks force task(web.3f2a9c1e.1) FAILED");
@@ -22,7 +22,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_file_has_the_actions_between_a_start_and_a_verdict()
+    public void An_exported_scenario_has_the_actions_between_a_start_step_and_a_verdict()
     {
         _world.Cluster.Cluster.StartLinter(new());
         _world.Launch("web-1.7", "web-1");
@@ -74,7 +74,7 @@ public sealed class ExportTests
     [InlineData("a\n\" }, { do = \"panic\" },\r\n#")]
     [InlineData("\e[2J\0\u007f\u0085\u202e\u2028😀")]
     [InlineData("a), b=(c")]
-    public void Texts_of_users_stay_text(string text)
+    public void A_scenario_export_keeps_names_and_messages_of_the_user_literally(string text)
     {
         _world.Launch("t.1", text);
         var other = _world.Cluster.Subscribe(text);
@@ -98,7 +98,7 @@ public sealed class ExportTests
     [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web", "task(web.*) --mode 1")]
     [InlineData("5e5f8285-0a6d-4144-90e7-0123456789ab", "web",
         "2563fea4-f615-40a6-951c-ba9876543210", "web", "task(*) --mode 1")]
-    public void A_task_is_named_by_its_work(
+    public void A_scenario_export_selects_a_task_by_a_name_that_holds_in_the_next_run(
         string id, string name, string otherId, string otherName, string expected)
     {
         _world.Launch(id, name);
@@ -110,7 +110,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_replacement_is_waited_for_and_keeps_its_name_under_a_new_master()
+    public void An_export_waits_for_a_replacement_task_and_keeps_its_name_after_a_failover()
     {
         _world.Launch("web-1.1", "web-1");
         _world.Act("tasks force task(web-1.1) FAILED");
@@ -135,7 +135,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_task_that_came_back_beside_its_replacement_is_the_same_work()
+    public void An_export_selects_a_returned_task_and_its_replacement_by_the_same_name()
     {
         _world.Launch("web-1.1", "web-1");
         _world.Act("agents partition agent(S0) --detect 1s");
@@ -147,7 +147,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void Offers_are_any_offer_or_their_agent()
+    public void A_scenario_export_replaces_an_offer_id_with_any_offer_or_with_its_agent()
     {
         _world.Subscribe();
         _world.Cluster.Advance(1);
@@ -161,7 +161,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void What_cannot_be_done_again_is_a_comment()
+    public void An_action_that_cannot_be_repeated_is_exported_as_a_comment()
     {
         _world.Act("time pause");
         _world.Act("undo");
@@ -173,7 +173,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_jump_of_time_is_no_pause_and_a_long_story_has_its_timeout()
+    public void A_clock_advance_is_not_exported_as_delay_and_a_long_export_gets_a_timeout()
     {
         _world.Cluster.Act("time step 10s");
         _world.Cluster.Advance(10 + 1200);
@@ -186,7 +186,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void Of_marked_actions_the_faults_have_new_numbers()
+    public void Exporting_only_the_marked_actions_to_a_scenario_renumbers_their_faults()
     {
         _world.Act("fault add update.lost");
         _world.Act("master failover --gap 1s");
@@ -203,7 +203,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_duel_without_options_lets_the_framework_leave()
+    public void An_exported_framework_duel_ends_by_waiting_only_for_the_fault_to_fire()
     {
         _world.Launch("web-1.1", "web-1");
         _world.Act("fault add framework.duel");
@@ -212,7 +212,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void The_rule_of_a_failover_is_known_when_earlier_rules_are_forgotten()
+    public void An_export_renumbers_a_failover_fault_even_if_the_journal_lost_older_faults()
     {
         _world.Act("fault add update.lost");
         var forgotten = _world.Journal.Entries.Count;
@@ -224,7 +224,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void Without_actions_there_is_no_file_and_forgotten_entries_are_told()
+    public void A_scenario_export_needs_an_action_and_warns_of_evicted_journal_entries()
     {
         _world.Subscribe();
         Assert.Contains("nothing was done or found yet", Write([]).Problem);
@@ -240,7 +240,7 @@ public sealed class ExportTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void The_cluster_is_configured_as_it_was(bool hasKeys)
+    public void An_exported_scenario_keeps_the_cluster_configuration(bool hasKeys)
     {
         var loaded = ConfigurationLoader.Read("a.toml", """
             seed = 42
@@ -297,7 +297,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void The_default_cluster_needs_no_table()
+    public void A_scenario_exported_from_the_default_cluster_has_no_cluster_section()
     {
         var loaded = ConfigurationLoader.Load(null, []);
         var options = loaded.Settings!.Cluster.KeepingTasksRunning();

@@ -33,7 +33,7 @@ public sealed class InterpreterTests
         "pass pass broken: 4")]
     [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
         + "{ expect = 'count(agent(*)) == 4' }", "pass pass pass: 0")]
-    public void Each_verb_has_its_verdict(string steps, string expected)
+    public void Each_kind_of_scenario_step_gives_its_expected_verdict(string steps, string expected)
     {
         var stage = new TestHost(steps);
         stage.World.Subscribe();
@@ -42,7 +42,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_wait_for_a_framework_that_has_exited_ends_at_once()
+    public void A_scenario_stops_waiting_at_once_when_the_framework_process_has_exited()
     {
         var stage = new TestHost("{ expect = 'steady', within = '5m' }");
         stage.World.Subscribe();
@@ -58,7 +58,7 @@ public sealed class InterpreterTests
     [Theory]
     [InlineData(1, "pass pass pass: 0")]
     [InlineData(30, "pass pass weak: 0")]
-    public void A_replacement_makes_it_steady_again(int seconds, string expected)
+    public void A_replacement_task_makes_the_framework_steady_again(int seconds, string expected)
     {
         var stage = Service(Recovery);
         stage.Pass(10 + seconds);
@@ -69,7 +69,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_failure_tells_what_is_missing_with_evidence()
+    public void A_failed_scenario_step_reports_what_is_missing_with_evidence()
     {
         var stage = Service(Recovery);
 
@@ -86,7 +86,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void The_right_number_of_the_wrong_work_is_not_steady()
+    public void A_framework_that_replaces_a_task_with_a_copy_of_another_is_not_steady()
     {
         var stage = Service(Recovery);
         stage.Pass(11);
@@ -98,7 +98,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void One_too_many_of_tasks_that_look_alike_is_a_copy()
+    public void A_surplus_task_among_identical_tasks_counts_as_a_copy()
     {
         var stage = new TestHost("""
             { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "panic" },
@@ -114,7 +114,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_never_that_cannot_tell_does_not_pass()
+    public void A_never_step_of_a_scenario_does_not_pass_if_journal_entries_were_evicted()
     {
         var stage = Service("{ never = 'call(ACCEPT)' }");
         stage.World.Journal.Entries.RemoveRange(0, stage.World.Journal.Entries.Count - 1);
@@ -123,7 +123,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void It_is_not_steady_between_quick_rounds()
+    public void A_framework_is_not_steady_between_quickly_repeated_actions()
     {
         var stage = Service("""
             { wait = "steady" }, { do = "agents add 1", every = "3s" }, { expect = "steady" },
@@ -133,7 +133,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void An_update_without_acknowledgement_is_not_steady()
+    public void A_framework_with_an_unacknowledged_update_is_not_steady()
     {
         var stage = Service("{ wait = 'steady' }, { after = '30s', expect = 'steady' }");
         stage.Pass(11);
@@ -150,7 +150,8 @@ public sealed class InterpreterTests
     [InlineData("", "fail pass skipped: 1")]
     [InlineData(", otherwise = 'weak'", "weak pass pass: 0")]
     [InlineData(", until = 'cut'", "pass pass pass: 0")]
-    public void Never_goes_on_beside_the_next_steps(string keys, string expected)
+    public void A_never_step_of_a_scenario_stays_active_during_the_following_steps(
+        string keys, string expected)
     {
         var stage = Service($$"""
             { never = "count(agent(state=unreachable)) > 0"{{keys}} },
@@ -164,7 +165,8 @@ public sealed class InterpreterTests
     [Theory]
     [InlineData("", "pass pass fail: 1")]
     [InlineData(", since = 'first'", "pass pass pass: 0")]
-    public void Events_count_from_the_newest_do_or_from_since(string keys, string expected)
+    public void A_scenario_step_counts_events_since_the_last_action_or_a_step_it_names(
+        string keys, string expected)
     {
         var stage = Service($$"""
             { do = "tasks force task(a) FAILED", id = "first" },
@@ -178,7 +180,8 @@ public sealed class InterpreterTests
     [Theory]
     [InlineData(3, "pass pass: 0")]
     [InlineData(8, "pass fail: 1")]
-    public void Hold_needs_its_time_without_a_break(int seconds, string expected)
+    public void A_scenario_condition_with_a_hold_time_must_be_true_for_that_whole_time(
+        int seconds, string expected)
     {
         var stage = Service($$"""
             { do = "agents partition agent(S0) --detect 5s" },
@@ -189,7 +192,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void After_at_every_and_repeat_keep_their_times()
+    public void Scenario_steps_run_at_the_times_that_after_at_every_and_repeat_specify()
     {
         var stage = new TestHost("""
             { do = "agents add 1", every = "4s", times = 3 },
@@ -208,7 +211,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_later_round_without_a_target_breaks_nothing()
+    public void A_repeated_scenario_action_passes_even_if_a_later_round_has_no_target()
     {
         var stage = Service("""
             { do = "tasks force task(state=RUNNING) FAILED --mode one", every = "2s", times = 3 },
@@ -222,7 +225,7 @@ public sealed class InterpreterTests
     [Theory]
     [InlineData(null, "no framework subscribed in 1m")]
     [InlineData(2, "no framework subscribed: the process exited with code 2")]
-    public void The_first_actions_come_before_a_framework_that_may_never_come(
+    public void The_first_actions_of_a_scenario_run_without_waiting_for_a_framework(
         int? exitCode, string expected)
     {
         var stage = new TestHost("{ do = 'agents add 1' }, { expect = 'call(KILL)' }")
@@ -235,7 +238,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void An_interruption_keeps_what_there_is()
+    public void An_interrupted_scenario_keeps_the_verdicts_of_its_finished_steps()
     {
         var stage = Service(Recovery);
         stage.Pass(12);
@@ -247,7 +250,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void The_id_of_a_task_stays_one_word_of_an_action()
+    public void A_task_id_substituted_into_a_scenario_action_cannot_inject_selector_syntax()
     {
         var stage = new TestHost("{ do = 'tasks force task({task}) FAILED' }");
         stage.World.Launch("a),task(b", "a");

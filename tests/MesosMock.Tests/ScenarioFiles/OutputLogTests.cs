@@ -5,7 +5,7 @@ public sealed class OutputLogTests
     private readonly OutputLog _log = new();
 
     [Fact]
-    public void Pieces_of_two_streams_become_whole_lines()
+    public void Interleaved_stdout_and_stderr_of_a_framework_are_logged_as_whole_lines()
     {
         _log.Append("one ", isError: false);
         _log.Append("error\r\nunfinished", isError: true);
@@ -16,7 +16,7 @@ public sealed class OutputLogTests
     }
 
     [Fact]
-    public void No_sequence_for_a_terminal_is_left()
+    public void Terminal_escape_sequences_are_stripped_from_framework_output()
     {
         _log.Append("\e[31mred\e[0m\t\e]0;title\a\n", isError: false);
 
@@ -24,7 +24,7 @@ public sealed class OutputLogTests
     }
 
     [Fact]
-    public void A_flood_without_a_line_end_is_bounded()
+    public void Framework_output_without_line_breaks_is_limited_in_line_length_and_count()
     {
         for (var i = 0; i < OutputLog.LinesMax; i++)
         {

@@ -10,7 +10,7 @@ public sealed class ProcessStepTests
     [Theory]
     [InlineData("call(ACCEPT)", 2)]
     [InlineData("event(OFFERS)", 1)]
-    public async Task A_crash_after_a_call_applies_it_and_one_after_an_event_drops_the_next_call(
+    public async Task A_scheduler_crash_at_a_call_applies_it_and_at_an_event_drops_the_next_call(
         string point, int launches)
     {
         var result = await PlayAsync($$"""
@@ -26,7 +26,8 @@ public sealed class ProcessStepTests
     [Theory]
     [InlineData("", "n/a")]
     [InlineData(", optional = true", "pass")]
-    public async Task A_crash_point_that_is_never_reached_says_nothing(string keys, string verdict)
+    public async Task A_crash_step_that_never_triggers_is_not_applicable_or_passes_if_optional(
+        string keys, string verdict)
     {
         var result = await PlayAsync($"{{ crash = 'call(KILL)', within = '5s'{keys} }}");
 
@@ -34,7 +35,7 @@ public sealed class ProcessStepTests
     }
 
     [Fact]
-    public async Task A_pause_counts_towards_no_limit_of_the_linter_and_is_not_steady()
+    public async Task A_paused_scheduler_process_is_not_steady_and_uses_up_no_lint_time_limit()
     {
         var result = await PlayAsync($$"""
             { never = 'lint(warning)' }, { do = ['pause', '{{Fail}}'], down = '40s' },
@@ -46,7 +47,7 @@ public sealed class ProcessStepTests
     }
 
     [Fact]
-    public async Task An_optional_step_may_be_refused()
+    public async Task A_scenario_passes_if_the_action_of_an_optional_step_is_refused()
     {
         var result = await PlayAsync("{ do = 'agents gone agent(S99)', optional = true }");
 
@@ -57,7 +58,7 @@ public sealed class ProcessStepTests
     [Theory]
     [InlineData("agents add 1", false)]
     [InlineData("agents gone agent(S99)", true)]
-    public async Task A_late_optional_step_is_left_out_only_if_it_is_refused(
+    public async Task A_late_optional_scenario_step_is_left_out_only_if_its_action_is_refused(
         string line, bool isLeftOut)
     {
         var result = await PlayAsync($$"""
@@ -77,14 +78,16 @@ public sealed class ProcessStepTests
     [InlineData("{ crash = 'call(KILL)', trigger = 'pause' }", "needs a step of its own")]
     [InlineData("{ do = 'panic', down = '1s' }", "down needs restart or pause")]
     [InlineData("{ wait = 'steady', trigger = 'panic' }", "it is for crash")]
-    public void A_mistake_is_told(string step, string expected) =>
+    public void An_invalid_scenario_step_for_the_scheduler_process_is_reported(
+        string step, string expected) =>
         Assert.Contains(expected, Assert.Single(Read(step).Problems));
 
     [Theory]
     [InlineData("finishes = []", "job: finishes is missing")]
     [InlineData("exit_code = 0", "job: finishes is missing")]
     [InlineData("finishes = ['a']\nexit_cod = 0", "did you mean")]
-    public void A_mistake_in_the_job_is_told(string keys, string expected)
+    public void An_invalid_setting_in_the_job_section_of_a_scenario_is_reported(
+        string keys, string expected)
     {
         var loaded = ScenarioReader.Read(
             "a.toml", $"step = [{{ expect = 'steady' }}]\n[job]\n{keys}", ScenarioOverrides.None);

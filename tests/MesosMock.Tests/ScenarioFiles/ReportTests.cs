@@ -28,11 +28,11 @@ public sealed class ReportTests
     }
 
     [LinuxFact(Linux.Shell)]
-    public void The_line_that_repeats_a_run_keeps_a_line_break() => Assert.Contains(
+    public void The_rerun_command_preserves_a_line_break() => Assert.Contains(
         @"again: sh -c $'a\u000ab\''", TextReport.End(_result, ["sh", "-c", "a\nb'"]));
 
     [LinuxFact(Linux.Shell)]
-    public void The_terminal_gets_eighty_columns_without_control_characters()
+    public void The_text_report_of_a_scenario_fits_80_columns_without_control_characters()
     {
         string[] lines = [.. TextReport.End(_result, Again)];
 
@@ -44,7 +44,7 @@ public sealed class ReportTests
     }
 
     [LinuxFact(Linux.Shell)]
-    public void Each_report_has_the_command_for_the_console()
+    public void Each_scenario_report_has_the_command_to_rerun_it_in_the_console()
     {
         string[] again = ["mesosmock", "scenario", "run", "a b", "--", "env", "--", "{url}"];
 
@@ -56,7 +56,7 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void Json_has_the_name_as_it_was_sent()
+    public void The_JSON_scenario_report_has_the_framework_name_unchanged()
     {
         using var stream = new MemoryStream();
 
@@ -70,7 +70,7 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void The_page_has_each_step_and_the_name_as_text()
+    public void The_HTML_scenario_report_has_each_step_and_escapes_the_framework_name()
     {
         using var stream = new MemoryStream();
 
@@ -83,7 +83,7 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void JUnit_has_a_case_for_each_claim_and_for_what_broke()
+    public void The_JUnit_scenario_report_has_a_case_for_each_assertion_and_broken_step()
     {
         using var stream = new MemoryStream();
 
@@ -99,7 +99,7 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void Files_with_one_name_have_different_names_in_JUnit()
+    public void Scenario_files_with_the_same_name_get_different_JUnit_class_names()
     {
         using var stream = new MemoryStream();
         var other = _result with { Scenario = _result.Scenario with { File = "b/a.toml" } };

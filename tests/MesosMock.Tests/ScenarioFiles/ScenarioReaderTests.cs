@@ -8,7 +8,7 @@ public sealed class ScenarioReaderTests
     private const string AnyStep = """step = [{ wait = "steady" }]""";
 
     [Fact]
-    public void All_mistakes_are_told_at_once_with_line_and_step()
+    public void All_scenario_errors_are_reported_at_once_with_line_and_step()
     {
         var loaded = Read("""
             variables = { outage = "45s" }
@@ -66,11 +66,11 @@ public sealed class ScenarioReaderTests
     [InlineData("{ never = 'event(UPDATE, reason=RECONCILATION)' }", "\"RECONCILIATION\"?")]
     [InlineData("{ repeat = 2 }", "steps are missing")]
     [InlineData("{ repeat = 2, step = [{ do = 'panik' }] }", "step 1.1: do:")]
-    public void A_mistake_in_a_step_is_told(string steps, string expected) =>
+    public void An_invalid_scenario_step_is_reported(string steps, string expected) =>
         Assert.Contains(expected, Assert.Single(Read($"step = [{steps}]").Problems));
 
     [Fact]
-    public void Variables_cannot_blow_a_text_up()
+    public void Variable_expansion_in_a_scenario_has_a_size_limit()
     {
         var loaded = Read($$"""
             variables = { a = "{{new string('x', 100_000)}}" }
@@ -81,7 +81,7 @@ public sealed class ScenarioReaderTests
     }
 
     [Fact]
-    public void The_mock_listens_on_the_loopback_and_writes_no_file_whatever_the_file_says()
+    public void A_scenario_cannot_make_the_mock_listen_beyond_loopback_or_write_files()
     {
         var loaded = Read($$"""
             {{AnyStep}}
@@ -112,7 +112,8 @@ public sealed class ScenarioReaderTests
     [Theory]
     [InlineData("", true)]
     [InlineData("cluster.emulation.task_state.follow_capabilities = false", false)]
-    public void Capabilities_are_followed_unless_the_file_says_otherwise(string key, bool expected)
+    public void In_a_scenario_task_states_follow_framework_capabilities_by_default(
+        string key, bool expected)
         => Assert.Equal(
             expected,
             Read($"{AnyStep}\n{key}").Scenario!.Server.Cluster.TaskState.FollowCapabilities);
@@ -122,13 +123,14 @@ public sealed class ScenarioReaderTests
     [InlineData("cluster.seed = 2", null, 2)]
     [InlineData("cluster.seed = 2\nseed = 3", null, 3)]
     [InlineData("cluster.seed = 2\nseed = 3", 4L, 4)]
-    public void The_nearest_seed_counts(string keys, long? flag, ulong expected) => Assert.Equal(
+    public void The_most_specific_seed_setting_of_a_scenario_wins(
+        string keys, long? flag, ulong expected) => Assert.Equal(
         expected,
         ScenarioReader.Read("a", $"{AnyStep}\n{keys}", ScenarioOverrides.None with { Seed = flag })
             .Scenario!.Server.Cluster.Seed);
 
     [Fact]
-    public void Set_replaces_variables_in_durations_and_numbers()
+    public void The_set_option_overrides_scenario_variables_in_durations_and_numbers()
     {
         const string Text = """
             variables = { pause = "1s", n = 2 }
@@ -143,7 +145,7 @@ public sealed class ScenarioReaderTests
     }
 
     [Fact]
-    public void Config_is_relative_to_the_file()
+    public void The_config_path_in_a_scenario_is_relative_to_the_scenario_file()
     {
         using var folder = new TemporaryFolder();
         var path = folder.PathOf("a.toml");

@@ -25,7 +25,8 @@ public sealed class WatchedScenarioTests
     [InlineData("time stop", 19, Bug.IgnoresFailed, "Fail")]
     [InlineData("break event(UPDATE, state=FAILED)", 1, Bug.None, "Pass")]
     [InlineData("break event(UPDATE, state=FAILED)", 1, Bug.IgnoresFailed, "Fail")]
-    public async Task A_stop_changes_no_verdict(string line, int second, Bug bug, string expected)
+    public async Task Pausing_the_cluster_during_a_scenario_changes_no_verdict(
+        string line, int second, Bug bug, string expected)
     {
         var result = await PlayAsync(Recovery, new(bug), line, second);
 
@@ -34,7 +35,7 @@ public sealed class WatchedScenarioTests
     }
 
     [Fact]
-    public async Task No_line_runs_while_the_cluster_stands_at_a_breakpoint()
+    public async Task No_scenario_action_runs_while_the_cluster_is_stopped_at_a_breakpoint()
     {
         const string Steps = """
             { wait = 'steady' },
@@ -50,7 +51,7 @@ public sealed class WatchedScenarioTests
     [Theory]
     [InlineData("'time stop'")]
     [InlineData("['break event(UPDATE)', 'tasks force task({task}) FAILED']")]
-    public async Task A_scenario_goes_on_during_its_own_stop(string lines)
+    public async Task A_scenario_keeps_running_when_it_has_paused_the_cluster_itself(string lines)
     {
         var steps = $$"""
             { wait = 'steady' }, { do = {{lines}} },
@@ -63,7 +64,7 @@ public sealed class WatchedScenarioTests
     }
 
     [Fact]
-    public async Task The_progress_has_each_step_and_the_reason_for_a_failure()
+    public async Task Scenario_progress_shows_each_step_and_the_reason_for_a_failure()
     {
         await PlayAsync(Recovery, new(Bug.IgnoresFailed));
 
@@ -74,7 +75,7 @@ public sealed class WatchedScenarioTests
     }
 
     [Fact]
-    public async Task It_waits_for_work_from_the_subscription_to_the_first_launch()
+    public async Task Scenario_progress_shows_a_wait_for_work_from_subscription_to_first_launch()
     {
         await PlayAsync("{ wait = 'steady', within = '50s' }", new() { WarmUp = 10 });
 

@@ -20,7 +20,7 @@ public sealed class SelectorTests
     [InlineData("framework(mara*)", "framework:mara*")]
     [InlineData("offer(O7)", "offer:O7")]
     [InlineData("stream(demo)", "stream:demo")]
-    public void Selector_reads_back_as_it_was_written(string text, string expected)
+    public void A_selector_survives_parsing_and_formatting(string text, string expected)
     {
         var first = Parse(text).ToString();
 
@@ -46,7 +46,7 @@ public sealed class SelectorTests
     [InlineData("agent(state=RUNNING)", "allowed: registered, partitioned")]
     [InlineData("framework(state=conected)", "did you mean \"connected\"?")]
     [InlineData("stream(state=gone)", "no state of stream(…); allowed: connected")]
-    public void Wrong_selector_is_told_what_is_wrong(string text, string expected)
+    public void An_invalid_selector_is_refused_with_the_reason(string text, string expected)
     {
         Assert.False(Selector.TryParse(text, out _, out var error));
 
@@ -59,7 +59,7 @@ public sealed class SelectorTests
     [InlineData("task(state=*ED)")]
     [InlineData("agent(state=Partitioned)")]
     [InlineData("framework(state=*connected)")]
-    public void Every_state_and_form_of_one_is_taken(string text) => Parse(text);
+    public void A_selector_accepts_every_state_in_every_spelling(string text) => Parse(text);
 
     [Theory]
     [InlineData("all", "S0 S1 S2")]
@@ -79,7 +79,8 @@ public sealed class SelectorTests
     [InlineData("agent(state=registered)", "S0 S1 S2")]
     [InlineData("agent(framework=demo)", "S0")]
     [InlineData("task(web-1)", "S0")]
-    public void Agents_are_found_in_the_order_of_their_numbers(string text, string expected) =>
+    public void A_selector_returns_agents_in_the_order_of_their_numbers(
+        string text, string expected) =>
         Assert.Equal(
             expected,
             string.Join(' ', Cluster().Simulator.Targets.Agents(Parse(text))
@@ -102,7 +103,7 @@ public sealed class SelectorTests
     [InlineData("agent(S0)", "web-1 web-2")]
     [InlineData("framework(demo)", "web-1 web-2")]
     [InlineData("framework(other)", "")]
-    public void Tasks_are_found_in_the_order_of_their_launch(string text, string expected) =>
+    public void A_selector_returns_tasks_in_launch_order(string text, string expected) =>
         Assert.Equal(
             expected,
             string.Join(' ', Cluster().Simulator.Targets.Tasks(Parse(text))
@@ -114,7 +115,8 @@ public sealed class SelectorTests
     [InlineData("framework(other)", "O3 O4 O5")]
     [InlineData("agent(S2)", "O2 O5")]
     [InlineData("offer(agent=S2,framework=demo)", "O2")]
-    public void Offers_are_found_in_the_order_of_their_numbers(string text, string expected)
+    public void A_selector_returns_offers_in_the_order_of_their_numbers(
+        string text, string expected)
     {
         var cluster = new TestCluster(Options());
         cluster.Subscribe("demo");
@@ -126,7 +128,7 @@ public sealed class SelectorTests
     }
 
     [Fact]
-    public void Departed_agent_is_found_by_its_full_name_alone()
+    public void A_selector_finds_a_gone_agent_by_exact_id_or_state_but_not_by_wildcard()
     {
         var cluster = Cluster();
         cluster.Simulator.Agents.Losses.MarkGone(cluster.Simulator.AgentTable[1]);
@@ -139,7 +141,7 @@ public sealed class SelectorTests
     }
 
     [Fact]
-    public void Task_that_has_ended_is_found_by_its_state_whether_acknowledged_or_not()
+    public void A_selector_finds_a_terminal_task_by_state_whether_acknowledged_or_not()
     {
         var cluster = new TestCluster(Options());
         var framework = cluster.Subscribe("demo");
@@ -162,7 +164,8 @@ public sealed class SelectorTests
     [InlineData("1000", 100)]
     [InlineData("30%", 30)]
     [InlineData("1%", 1)]
-    public void Mode_takes_as_many_and_keeps_their_order(string text, int expected)
+    public void A_target_mode_picks_the_right_number_of_targets_and_keeps_their_order(
+        string text, int expected)
     {
         Assert.True(TargetMode.TryParse(text, out var mode));
         var chance = new DeterministicRandom(3);
@@ -184,7 +187,7 @@ public sealed class SelectorTests
     [InlineData("101%")]
     [InlineData("-1")]
     [InlineData("")]
-    public void Wrong_mode_is_refused(string text) =>
+    public void An_invalid_target_mode_is_refused(string text) =>
         Assert.False(TargetMode.TryParse(text, out _));
 
     private static Selector Parse(string text)

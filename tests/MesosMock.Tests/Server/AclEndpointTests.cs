@@ -30,7 +30,7 @@ public sealed class AclEndpointTests
     [InlineData("/api/v1", "GET_FRAMEWORKS")]
     [InlineData("/api/v1", "GET_TASKS")]
     [InlineData("/api/v1", "GET_EXECUTORS")]
-    public async Task Frameworks_tasks_and_executors_of_other_users_are_left_out(
+    public async Task ACLs_hide_the_frameworks_tasks_and_executors_of_other_users(
         string path, string type)
     {
         using var endpoints = new EndpointHarness(Busy());
@@ -47,7 +47,7 @@ public sealed class AclEndpointTests
     [Theory]
     [InlineData("/state", "")]
     [InlineData("/api/v1", "GET_STATE")]
-    public async Task A_long_list_shows_each_reader_only_the_tasks_that_it_may_see(
+    public async Task A_long_task_list_shows_each_principal_only_the_tasks_that_ACLs_allow(
         string path, string type)
     {
         var cluster = new TestCluster(TestCluster.Options() with { Acls = Acls });
@@ -71,7 +71,7 @@ public sealed class AclEndpointTests
 
     [Fact]
     [Trait("Fact", "P-041")]
-    public async Task Sums_and_counts_include_what_is_hidden()
+    public async Task Sums_and_counts_include_items_that_ACLs_hide()
     {
         using var endpoints = new EndpointHarness(Busy());
 
@@ -93,7 +93,8 @@ public sealed class AclEndpointTests
     [InlineData("/api/v1", "GET_ROLES")]
     [InlineData("/api/v1", "GET_AGENTS")]
     [InlineData("/api/v1", "GET_OPERATIONS")]
-    public async Task Other_roles_are_left_out(string path, string type)
+    public async Task Endpoints_omit_the_roles_that_ACLs_hide_from_the_principal(
+        string path, string type)
     {
         using var endpoints = new EndpointHarness(Busy());
 
@@ -107,7 +108,7 @@ public sealed class AclEndpointTests
 
     [Fact]
     [Trait("Fact", "P-043")]
-    public async Task The_state_is_shown_without_flags()
+    public async Task The_state_endpoint_omits_the_flags_if_ACLs_hide_them_from_the_principal()
     {
         using var endpoints = new EndpointHarness(Busy(), "master.log");
 
@@ -137,7 +138,7 @@ public sealed class AclEndpointTests
         {"type":"SET_LOGGING_LEVEL","set_logging_level":{"level":1,"duration":{"nanoseconds":1}}}
         """,
         Forbidden)]
-    public async Task A_request_without_the_right_is_forbidden(
+    public async Task A_request_that_ACLs_deny_gets_403(
         string target, string body, string answer)
     {
         using var temporary = new TemporaryFile();
@@ -153,7 +154,7 @@ public sealed class AclEndpointTests
 
     [Fact]
     [Trait("Fact", "P-045")]
-    public async Task A_rule_covers_only_its_own_way_to_the_master()
+    public async Task An_ACL_rule_covers_only_its_own_endpoint_or_call()
     {
         const string Toggle = "/logging/toggle?level=1&duration=1secs";
         using var endpoints = new EndpointHarness(Busy());
@@ -166,7 +167,7 @@ public sealed class AclEndpointTests
     }
 
     [Fact]
-    public async Task Older_endpoints_know_the_principal_and_the_list_of_roles()
+    public async Task The_v0_endpoints_enforce_ACLs_and_the_role_whitelist()
     {
         const string Weights = """[{"role":"a","weight":2}]""";
         using var endpoints = new EndpointHarness(
@@ -184,7 +185,7 @@ public sealed class AclEndpointTests
 
     [Fact]
     [Trait("Fact", "P-044")]
-    public void Events_are_hidden_by_the_same_rights()
+    public void Operator_API_events_are_filtered_by_the_same_ACLs_as_the_endpoints()
     {
         var cluster = Busy();
         cluster.Act("agents add 1");
@@ -204,7 +205,7 @@ public sealed class AclEndpointTests
     }
 
     [Fact]
-    public void Background_frameworks_need_no_rights()
+    public void Simulated_competing_frameworks_are_exempt_from_ACLs()
     {
         const string OnlyAgents = """
             {"permissive":false,

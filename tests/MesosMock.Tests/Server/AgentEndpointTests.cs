@@ -18,7 +18,7 @@ public sealed class AgentEndpointTests
     [InlineData("state")]
     [InlineData("containers")]
     [InlineData("monitor/statistics")]
-    public async Task An_agent_with_something_of_everything_looks_like_this(string name)
+    public async Task Endpoints_of_a_fully_populated_agent_match_their_golden_files(string name)
     {
         using var agent = new EndpointHarness(Everything());
 
@@ -31,7 +31,7 @@ public sealed class AgentEndpointTests
     [Theory]
     [InlineData(null, 200)]
     [InlineData("{}", 404)]
-    public async Task It_serves_the_log_only_if_the_master_serves_it_to_anybody(
+    public async Task An_agent_serves_the_log_only_if_the_master_serves_it_to_everyone(
         string? acls, int expected)
     {
         using var log = new TemporaryFile("a line");
@@ -48,7 +48,8 @@ public sealed class AgentEndpointTests
     [InlineData("1", "/monitor/statistics.json", 200)]
     [InlineData("1.8.0", "/state.json", 404)]
     [InlineData("1.7.3", "/flags.json", 404)]
-    public async Task An_old_version_has_the_old_names(string version, string path, int expected)
+    public async Task An_agent_of_an_old_Mesos_version_serves_the_old_endpoint_paths(
+        string version, string path, int expected)
     {
         using var agent =
             new EndpointHarness(new(TestCluster.Options() with { Version = version }));
@@ -63,7 +64,7 @@ public sealed class AgentEndpointTests
     [InlineData("GET_STATE", "")]
     [InlineData("GET_CONTAINERS", ",\"get_containers\":{\"show_nested\":true}")]
     [InlineData("GET_AGENT", "")]
-    public async Task Its_calls_tell_the_same(string type, string rest)
+    public async Task Agent_API_responses_match_their_golden_files(string type, string rest)
     {
         using var agent = new EndpointHarness(Everything());
 
@@ -90,7 +91,7 @@ public sealed class AgentEndpointTests
     [InlineData("/tasks", 404)]
     [InlineData("/frameworks", 404)]
     [InlineData("/redirect", 404)]
-    public async Task An_agent_has_paths_of_its_own(string path, int expected)
+    public async Task An_agent_serves_its_own_set_of_HTTP_endpoints(string path, int expected)
     {
         using var agent = new EndpointHarness(new());
 
@@ -101,7 +102,7 @@ public sealed class AgentEndpointTests
 
     [Fact]
     [Trait("Fact", "P-088, P-090")]
-    public async Task A_sandbox_has_two_files_that_tell_what_the_task_did()
+    public async Task A_sandbox_has_stdout_and_stderr_that_show_what_the_task_did()
     {
         using var agent = new EndpointHarness(Everything());
         var directory = await DirectoryOfAsync(agent, "web");
@@ -138,7 +139,8 @@ public sealed class AgentEndpointTests
     [InlineData("/files/download?path=" + Runs + "/latest", 400)]
     [InlineData("/files/download?path=" + Runs + "/latest/none", 404)]
     [InlineData("/files/read", 400)]
-    public async Task Nothing_else_can_be_read(string path, int expected)
+    public async Task An_agent_refuses_to_read_a_path_that_is_not_a_file_in_a_sandbox(
+        string path, int expected)
     {
         using var agent = new EndpointHarness(Everything());
 
@@ -149,7 +151,7 @@ public sealed class AgentEndpointTests
 
     [Fact]
     [Trait("Fact", "P-089")]
-    public async Task Each_task_of_a_pod_has_files_of_its_own()
+    public async Task Each_task_of_a_pod_has_its_own_sandbox_files()
     {
         using var agent = new EndpointHarness(Everything());
         var directory = await DirectoryOfAsync(agent, "pod");
@@ -176,7 +178,7 @@ public sealed class AgentEndpointTests
     [InlineData("container_id=none", 200, 0)]
     [InlineData("executor_id=web", 400, 0)]
     [InlineData("container_id=x&framework_id=M-0000", 400, 0)]
-    public async Task Containers_are_picked_by_what_they_belong_to(
+    public async Task The_containers_endpoint_filters_by_its_query_parameters(
         string query, int expected, int count)
     {
         using var agent = new EndpointHarness(Everything());
@@ -192,7 +194,7 @@ public sealed class AgentEndpointTests
 
     [Fact]
     [Trait("Fact", "P-093")]
-    public async Task The_time_of_processors_only_grows_and_follows_from_the_seed()
+    public async Task The_CPU_time_that_an_agent_reports_only_grows_and_depends_on_the_seed()
     {
         var (first, again) = (Everything(), Everything());
         using var agent = new EndpointHarness(first);
@@ -212,7 +214,7 @@ public sealed class AgentEndpointTests
     /// Mesos src/slave/slave.cpp: an agent goes on while the master cannot reach it.
     /// </summary>
     [Fact]
-    public async Task Behind_a_partition_the_agent_knows_more_than_the_master()
+    public async Task A_partitioned_agent_still_reports_its_unreachable_tasks_as_running()
     {
         var cluster = Everything();
         using var agent = new EndpointHarness(cluster);
@@ -248,7 +250,7 @@ public sealed class AgentEndpointTests
     [InlineData("{\"type\":\"GET_STATE\"}", 406,
         "Expecting 'Message-Accept' to be not set for non-streaming responses",
         "Message-Accept", "application/json")]
-    public async Task A_call_that_is_wrong_is_refused_in_an_agents_words(
+    public async Task An_invalid_call_gets_the_error_message_of_a_real_agent(
         string body, int expected, string text, string header = "X", string value = "x")
     {
         using var agent = new EndpointHarness(new());
@@ -267,7 +269,8 @@ public sealed class AgentEndpointTests
     [InlineData("GET_FLAGS", "", "{\"name\":\"work_dir\",\"value\":\"/var/lib/mesos/agent\"}")]
     [InlineData("GET_METRICS", ",\"get_metrics\":{}",
         "{\"name\":\"slave/registered\",\"value\":1.0}")]
-    public async Task Small_calls_are_answered(string type, string rest, string expected)
+    public async Task Simple_agent_API_calls_get_200_and_the_expected_body(
+        string type, string rest, string expected)
     {
         using var agent = new EndpointHarness(new());
 
@@ -278,7 +281,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public async Task Metrics_count_what_the_agent_runs_and_what_ended()
+    public async Task Agent_metrics_count_running_and_ended_tasks()
     {
         using var agent = new EndpointHarness(Everything());
 
@@ -293,7 +296,7 @@ public sealed class AgentEndpointTests
 
     /// <summary>Mesos src/slave/metrics.cpp: an agent's counters belong to its process.</summary>
     [Fact]
-    public async Task A_restarted_agent_counts_from_nought()
+    public async Task A_restarted_agent_resets_its_metrics_counters()
     {
         var cluster = Everything();
         using var agent = new EndpointHarness(cluster);
@@ -308,7 +311,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public async Task Docker_mounts_the_sandbox_that_the_agent_shows()
+    public async Task The_status_of_a_Docker_task_mounts_the_sandbox_path_that_the_agent_reports()
     {
         var story = new TaskStory([]).Launch(task => task with
         {
@@ -331,7 +334,7 @@ public sealed class AgentEndpointTests
     /// src/slave/http.cpp, Http::state.
     /// </summary>
     [Fact]
-    public async Task Revocable_resources_are_told_apart()
+    public async Task Agent_metrics_and_state_report_revocable_resources_separately()
     {
         using var agent = new EndpointHarness(new(TestCluster.Options() with
         {
@@ -357,7 +360,7 @@ public sealed class AgentEndpointTests
     [InlineData("containerizer/fetcher/task_fetches_failed", 0)]
     [InlineData("gc/path_removals_pending", 4)] // a run and its executor, with checkpoints
     [InlineData("resource_provider_manager/subscribed", 0)]
-    public async Task Its_metrics_count_command_executors_and_their_folders(
+    public async Task Agent_metrics_count_command_executors_and_their_folders(
         string name, double expected)
     {
         using var agent = new EndpointHarness(Everything());
@@ -368,7 +371,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public async Task A_fetch_that_fails_is_counted()
+    public async Task Agent_metrics_count_a_failed_URI_fetch()
     {
         Label[] labels =
         [
@@ -389,7 +392,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public void A_container_shows_its_addresses_in_named_networks_only()
+    public void An_agent_reports_the_addresses_of_a_container_in_named_networks_only()
     {
         var status = new ContainerStatus { NetworkInfos = [new(), new() { Name = "overlay" }] };
 
@@ -399,7 +402,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public async Task Tasks_of_a_removed_framework_are_terminated_in_their_last_state()
+    public async Task An_agent_lists_tasks_as_terminated_in_their_last_state_after_a_TEARDOWN()
     {
         var story = new TaskStory([], options: TaskStory.Options() with { AgentPort = 5051 })
             .Launch().Advance(TaskStory.UntilRunning);
@@ -417,7 +420,8 @@ public sealed class AgentEndpointTests
     [Theory]
     [InlineData(3_000_000_000, 5_000_000_000)]
     [InlineData(long.MaxValue, long.MaxValue)]
-    public void A_command_executor_has_two_seconds_more_than_its_task(long grace, long expected)
+    public void The_grace_period_of_a_command_executor_is_that_of_its_task_plus_2_seconds(
+        long grace, long expected)
     {
         var story = new TaskStory([])
             .Launch(task => task with { KillPolicy = new() { GracePeriod = new(grace) } });

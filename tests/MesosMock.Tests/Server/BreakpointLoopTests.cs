@@ -7,7 +7,8 @@ public sealed class BreakpointLoopTests
     [Theory]
     [InlineData("time step 1m", 0)]
     [InlineData("time speed 100", 60)]
-    public async Task The_clock_stands_at_a_hit_and_the_record_replays(string line, int seconds)
+    public async Task The_clock_stops_at_a_breakpoint_and_a_recording_of_that_session_replays(
+        string line, int seconds)
     {
         using var file = new TemporaryFile();
         var time = new FakeTimeProvider();

@@ -11,7 +11,8 @@ public sealed class CallReaderTests
     [InlineData("\"AAAA\"", true)]
     [InlineData("\"not-base-64!\"", true)]
     [InlineData("a uuid without quotes", false)]
-    public void A_refusal_says_whether_the_uuid_is_its_cause(string uuid, bool isAboutUuid)
+    public void The_refusal_of_an_ACKNOWLEDGE_call_says_whether_the_uuid_is_its_cause(
+        string uuid, bool isAboutUuid)
     {
         var body = Encoding.UTF8.GetBytes($$"""
             {"type":"ACKNOWLEDGE","framework_id":{"value":"F"},

@@ -34,7 +34,7 @@ public sealed class CommandLogTests
     };
 
     [Fact]
-    public void A_file_of_zeros_is_refused_at_its_first_bytes()
+    public void A_recording_that_consists_of_zeros_is_refused_at_its_first_bytes()
     {
         using var zeros = new MemoryStream(new byte[1_000_000]);
         using var reader = new MesosMock.Server.Recording.RecordReader(zeros);
@@ -45,7 +45,7 @@ public sealed class CommandLogTests
     }
 
     [Fact]
-    public void The_header_holds_all_that_a_run_was_made_of()
+    public void The_header_of_a_recording_has_all_cluster_options()
     {
         var header = HeaderOf(Full).GetProperty("cluster");
 
@@ -58,7 +58,7 @@ public sealed class CommandLogTests
     }
 
     [Fact]
-    public void The_header_is_for_readers()
+    public void The_header_of_a_recording_is_human_readable()
     {
         var header = HeaderOf(Full).GetProperty("cluster");
 
@@ -70,7 +70,7 @@ public sealed class CommandLogTests
 
     [Theory]
     [MemberData(nameof(TypesWithoutOwnForm))]
-    public void Every_command_and_effect_can_be_written(Type type) =>
+    public void Every_type_of_command_and_effect_can_be_serialized_for_a_recording(Type type) =>
         Assert.NotNull(RecordContext.Default.GetTypeInfo(type));
 
     public static TheoryData<Type> TypesWithoutOwnForm() =>
@@ -91,7 +91,7 @@ public sealed class CommandLogTests
     ];
 
     [Fact]
-    public void What_a_loop_that_waits_has_written_is_in_the_file()
+    public void The_recording_is_flushed_when_the_cluster_loop_is_idle()
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
@@ -115,7 +115,7 @@ public sealed class CommandLogTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_full_disk_ends_the_record_and_nothing_else()
+    public void A_full_disk_stops_the_recording_without_an_exception()
     {
         var log = CommandLog.Create(
             new() { RecordFile = "/dev/full" }, default, NullLogger.Instance);
@@ -128,7 +128,7 @@ public sealed class CommandLogTests
     }
 
     [Fact]
-    public void A_line_without_an_end_is_refused_at_the_limit()
+    public void An_endless_line_in_a_recording_is_refused_at_the_length_limit()
     {
         var bytes = "short\nshort\nshort\nmuch too long"u8.ToArray();
         using var lines = new LineLimitStream(new MemoryStream(bytes), 8);

@@ -9,7 +9,7 @@ public sealed class ControlRouteTests
     private const string NotDescribed = "/console";
 
     [Fact]
-    public async Task Every_route_is_described_and_nothing_else()
+    public async Task The_OpenAPI_document_describes_exactly_the_routes_of_the_control_API()
     {
         var operations = await DescribeAsync();
 
@@ -20,7 +20,7 @@ public sealed class ControlRouteTests
     }
 
     [Fact]
-    public async Task A_check_gives_the_status_of_each_refusal()
+    public async Task Validating_actions_over_the_control_API_returns_the_status_of_each_refusal()
     {
         const string Lines = """{"lines":["time pause","agents kill agent(S99)","time resume"]}""";
         using var endpoints = new EndpointHarness(new TestCluster());
@@ -31,7 +31,7 @@ public sealed class ControlRouteTests
     }
 
     [Fact]
-    public async Task Each_question_of_ctl_has_the_options_of_its_route()
+    public async Task Each_ctl_query_has_the_options_of_its_control_API_route()
     {
         var operations = await DescribeAsync();
 

@@ -11,7 +11,7 @@ public sealed class FileCallsTests
     [Trait("Fact", "O-038")]
     [InlineData(CallType.ListFiles)]
     [InlineData(CallType.ReadFile)]
-    public void Of_a_path_that_is_not_there_nothing_is_said(CallType type)
+    public void LIST_FILES_and_READ_FILE_of_a_missing_path_get_404_with_an_empty_body(CallType type)
     {
         var reply = new FileCalls(new VirtualFiles()).Answer(new()
         {
@@ -29,7 +29,8 @@ public sealed class FileCallsTests
     [InlineData(0, 5, 5)]
     [InlineData(69_999, null, 1)]
     [InlineData(1_000_000, 5, 0)]
-    public void A_part_comes_with_the_size_of_the_whole(int offset, int? length, int count)
+    public void A_partial_READ_FILE_returns_the_size_of_the_whole_file(
+        int offset, int? length, int count)
     {
         using var log = new TemporaryFile(new string('x', 70_000));
         var files = new VirtualFiles();
@@ -52,7 +53,7 @@ public sealed class FileCallsTests
     }
 
     [Fact]
-    public void A_file_lists_as_nothing_and_a_directory_as_its_entries()
+    public void LIST_FILES_returns_nothing_for_a_file_and_the_entries_for_a_directory()
     {
         using var log = new TemporaryFile("log");
         var files = new VirtualFiles();

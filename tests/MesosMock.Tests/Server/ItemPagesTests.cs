@@ -14,11 +14,12 @@ public sealed class ItemPagesTests
     [InlineData(64)]
     [InlineData(65)]
     [InlineData(1000)]
-    public async Task Items_keep_their_order(int count) =>
+    public async Task Items_of_a_response_list_that_is_written_in_pages_keep_their_order(
+        int count) =>
         Assert.Equal(string.Join(',', _items[..count]), await WriteAsync(_items[..count], new()));
 
     [Fact]
-    public async Task Large_items_are_passed_on_before_their_page_is_complete()
+    public async Task Large_items_of_a_response_list_are_sent_before_their_page_is_complete()
     {
         string[] items = [.. _items[..200].Select(item => item.PadLeft(50_000, '1'))];
         var output = new Whole();

@@ -26,7 +26,7 @@ public sealed class JournalJsonTests
     };
 
     [Fact]
-    public void The_client_reads_every_property_of_an_entry()
+    public void The_control_API_client_reads_every_property_of_a_journal_entry()
     {
         var expected = PropertiesOf(Full);
         expected["Time"] = DateTimeOffset.UnixEpoch.AddSeconds(1.5);

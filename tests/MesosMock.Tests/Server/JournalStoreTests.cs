@@ -9,7 +9,7 @@ public sealed class JournalStoreTests
     [InlineData(4, 2, "5 6")]
     [InlineData(7, 10, "")]
     [InlineData(99, 10, "")]
-    public void Only_the_last_entries_are_kept_and_read_in_order(
+    public void The_journal_keeps_only_its_newest_entries_and_returns_them_in_order(
         long after, int limit, string expected)
     {
         using var journal = new JournalStore(5, null, TimeProvider.System);
@@ -25,7 +25,7 @@ public sealed class JournalStoreTests
     }
 
     [Fact]
-    public void Of_an_empty_journal_nothing_is_copied()
+    public void Copying_an_empty_journal_yields_no_entries()
     {
         using var journal = new JournalStore(5, null, TimeProvider.System);
 
@@ -37,7 +37,8 @@ public sealed class JournalStoreTests
     [InlineData("note,call", "number 4", "4")]
     [InlineData(null, "*3*", "3")]
     [InlineData(null, "NUMBER 1", "1")]
-    public void Entries_are_found_by_kind_and_text(string? kinds, string? match, string expected)
+    public void Journal_entries_are_found_by_kind_and_text(
+        string? kinds, string? match, string expected)
     {
         using var journal = new JournalStore(5, null, TimeProvider.System);
         Fill(journal, 4);
@@ -50,7 +51,7 @@ public sealed class JournalStoreTests
     }
 
     [Fact]
-    public void An_entry_that_comes_after_the_end_is_kept_and_not_written()
+    public void An_entry_added_after_the_journal_is_closed_is_not_written_to_its_file()
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
@@ -64,7 +65,7 @@ public sealed class JournalStoreTests
     }
 
     [Fact]
-    public void Every_entry_is_a_line_of_the_file()
+    public void Every_journal_entry_is_one_line_of_the_journal_file()
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
@@ -81,7 +82,7 @@ public sealed class JournalStoreTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_full_disk_is_told_of_once_and_the_journal_goes_on_in_memory()
+    public void A_full_disk_is_reported_once_and_the_journal_continues_in_memory()
     {
         var warnings = new List<string>();
         using (var journal = new JournalStore(
@@ -97,7 +98,7 @@ public sealed class JournalStoreTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_short_journal_meets_the_full_disk_at_its_end()
+    public void A_short_journal_detects_a_full_disk_when_it_is_closed()
     {
         var warnings = new List<string>();
         using (var journal = new JournalStore(10, "/dev/full", TimeProvider.System, warnings.Add))
@@ -109,7 +110,7 @@ public sealed class JournalStoreTests
     }
 
     [Fact]
-    public void A_line_that_a_killed_process_left_without_its_end_spoils_no_other()
+    public void A_partial_line_left_in_the_journal_file_by_a_kill_corrupts_no_other_line()
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
@@ -127,7 +128,7 @@ public sealed class JournalStoreTests
     }
 
     [Fact]
-    public void What_is_written_in_between_ends_with_a_whole_line()
+    public void The_file_of_an_open_journal_ends_with_a_complete_line()
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;

@@ -6,7 +6,7 @@ public sealed class JournalStreamTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     [Fact]
-    public async Task An_entry_ends_the_timer_of_the_keep_alive()
+    public async Task A_new_journal_entry_cancels_the_keep_alive_timer_of_the_journal_stream()
     {
         var time = new WatchedClock();
         using var endpoints = new EndpointHarness(new TestCluster(), time: time);

@@ -21,7 +21,7 @@ public sealed class LargeAnswerTests
 
     [Theory]
     [MemberData(nameof(Answers))]
-    public async Task Written_item_by_item_it_is_the_same(
+    public async Task A_response_written_item_by_item_equals_one_written_at_once(
         CallType asked, WireFormat format, int tasks)
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);
@@ -36,7 +36,7 @@ public sealed class LargeAnswerTests
     [InlineData(WireFormat.Protobuf, 0)]
     [InlineData(WireFormat.Protobuf, 300)]
     [InlineData(WireFormat.Protobuf, 8_000)]
-    public async Task The_first_record_of_a_stream_is_one_record_in_pieces_of_a_megabyte(
+    public async Task The_operator_SUBSCRIBED_event_is_one_record_written_in_megabyte_pieces(
         WireFormat format, int tasks)
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);
@@ -57,7 +57,7 @@ public sealed class LargeAnswerTests
     }
 
     [Fact]
-    public void A_large_snapshot_is_prepared_in_several_turns_and_only_once()
+    public void A_large_cluster_snapshot_is_prepared_over_several_loop_turns_and_only_once()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1000));
         cluster.Subscribe();
@@ -67,7 +67,7 @@ public sealed class LargeAnswerTests
     }
 
     [Fact]
-    public void The_preparation_ends_though_every_agent_changes_between_its_turns()
+    public void Preparing_a_snapshot_finishes_even_if_all_agents_change_between_loop_turns()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1000));
 

@@ -8,7 +8,7 @@ public sealed class LineFileTests
     [Theory]
     [InlineData(typeof(IOException))]
     [InlineData(typeof(ArgumentOutOfRangeException))]
-    public void What_does_not_fit_leaves_no_half_line_and_is_said_once(Type error)
+    public void A_full_disk_leaves_no_partial_line_in_a_file_and_is_reported_once(Type error)
     {
         var warnings = new List<string>();
         using var disk = new SmallDisk(10, (Exception)Activator.CreateInstance(error, "full")!);
@@ -28,7 +28,7 @@ public sealed class LineFileTests
 
     [LinuxFact(Linux.Processes)]
     [System.Runtime.Versioning.UnsupportedOSPlatform("windows")]
-    public void A_new_record_is_private()
+    public void A_new_recording_file_is_accessible_only_to_its_owner()
     {
         using var folder = new TemporaryFolder();
 

@@ -8,7 +8,7 @@ public sealed class LintPageTests
     private const string Begin = "<!-- rules -->\n";
 
     [Fact]
-    public void The_rules_of_the_page_are_written_from_the_catalogue()
+    public void The_rules_in_the_lint_manual_are_generated_from_the_lint_catalogue()
     {
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "LINT.md"))
             .ReplaceLineEndings("\n");

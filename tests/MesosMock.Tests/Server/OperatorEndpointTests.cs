@@ -10,7 +10,7 @@ public sealed class OperatorEndpointTests
 
     [Fact]
     [Trait("Fact", "E-086")]
-    public async Task Resources_are_reserved_and_given_back()
+    public async Task The_v0_endpoints_reserve_and_unreserve_resources()
     {
         var cluster = new TestCluster();
         using var endpoints = new EndpointHarness(cluster);
@@ -27,7 +27,7 @@ public sealed class OperatorEndpointTests
     }
 
     [Fact]
-    public async Task A_framework_is_removed_once()
+    public async Task The_teardown_endpoint_removes_a_framework_and_refuses_a_second_request()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe();
@@ -42,7 +42,7 @@ public sealed class OperatorEndpointTests
 
     [Fact]
     [Trait("Fact", "E-091")]
-    public async Task A_schedule_is_shown_with_sorted_keys()
+    public async Task The_maintenance_schedule_is_returned_with_sorted_JSON_keys()
     {
         const string Schedule =
             """
@@ -64,7 +64,7 @@ public sealed class OperatorEndpointTests
 
     [Fact]
     [Trait("Fact", "E-094")]
-    public async Task A_machine_that_is_not_scheduled_cannot_be_taken_down()
+    public async Task A_machine_outside_the_maintenance_schedule_cannot_be_taken_down()
     {
         using var endpoints = new EndpointHarness(new());
 
@@ -79,7 +79,7 @@ public sealed class OperatorEndpointTests
 
     [Fact]
     [Trait("Fact", "E-096, E-097")]
-    public async Task Quota_is_set_by_force_and_removed_once()
+    public async Task A_quota_above_the_cluster_capacity_needs_force_and_is_removed_only_once()
     {
         using var endpoints = new EndpointHarness(new());
         const string Guarantee =

@@ -26,7 +26,8 @@ public sealed class OperatorFormTests
         "/destroy-volumes",
         "slaveId=M-S0&volumes=[1]",
         $"Error in parsing 'volumes' {InBody}: Not expecting a JSON number for field 'resources'")]
-    public async Task A_form_that_lacks_something_is_400(string path, string form, string text)
+    public async Task A_form_sent_to_an_operator_endpoint_with_a_missing_field_gets_400(
+        string path, string form, string text)
     {
         using var endpoints = new EndpointHarness(new());
 
@@ -46,7 +47,7 @@ public sealed class OperatorFormTests
         "Missing required fields: windows[0].unavailability")]
     [InlineData("/quota", "{", "Failed to parse set quota request JSON '{': "
         + "syntax error at line 1 near: ")]
-    public async Task A_body_that_is_not_what_is_wanted_is_400(
+    public async Task A_malformed_body_sent_to_a_v0_operator_endpoint_gets_400(
         string path, string body, string text)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
@@ -55,7 +56,7 @@ public sealed class OperatorFormTests
     }
 
     [Fact]
-    public async Task Weights_that_are_no_list_are_400()
+    public async Task A_weights_update_that_is_not_a_JSON_array_gets_400()
     {
         using var endpoints = new EndpointHarness(new TestCluster());
 
@@ -68,7 +69,7 @@ public sealed class OperatorFormTests
     [Trait("Fact", "E-095")]
     [InlineData("/quota")]
     [InlineData("/master/quota")]
-    public async Task The_quota_of_no_role_cannot_be_removed(string path)
+    public async Task Removing_a_quota_needs_a_role(string path)
     {
         using var endpoints = new EndpointHarness(new TestCluster());
 

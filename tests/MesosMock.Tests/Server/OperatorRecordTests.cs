@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Server;
 public sealed class OperatorRecordTests
 {
     [Fact]
-    public void An_event_is_encoded_once_for_each_format_however_many_read_it()
+    public void An_operator_event_is_encoded_once_per_format_for_all_subscribers()
     {
         var record = new OperatorRecord(new Event { Type = EventType.Heartbeat });
 

@@ -8,11 +8,11 @@ namespace MesosMock.Tests.Server;
 public sealed class OperatorStreamEndTests
 {
     [Fact]
-    public async Task A_client_that_leaves_is_not_taken_for_a_slow_one() =>
+    public async Task An_operator_stream_client_that_disconnects_is_not_reported_as_slow() =>
         Assert.Equal(StreamEnd.ByClient, await EndInSnapshotAsync(StreamEnd.ByClient));
 
     [Fact]
-    public async Task A_client_that_stays_is_cut() =>
+    public async Task An_operator_stream_that_the_master_ends_mid_snapshot_is_dropped_as_slow() =>
         Assert.Equal(StreamEnd.BehindBound, await EndInSnapshotAsync(StreamEnd.ByMaster));
 
     private static async Task<StreamEnd> EndInSnapshotAsync(StreamEnd end)

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Server;
 public sealed class PendingWaitsTests
 {
     [Fact]
-    public void Entry_that_comes_again_counts_once_and_older_ones_count_from_the_given_one_on()
+    public void A_wait_counts_each_journal_entry_once_from_the_given_sequence_number()
     {
         using var journal = new JournalStore(10, null, TimeProvider.System);
         var book = new PendingWaits(journal);
@@ -27,7 +27,7 @@ public sealed class PendingWaitsTests
     }
 
     [Fact]
-    public void A_number_before_the_first_entry_means_the_first()
+    public void A_wait_from_a_negative_sequence_number_starts_at_the_first_journal_entry()
     {
         using var journal = new JournalStore(10, null, TimeProvider.System);
         var book = new PendingWaits(journal);
@@ -41,7 +41,7 @@ public sealed class PendingWaitsTests
     }
 
     [Fact]
-    public void Nothing_is_taken_for_absent_because_the_journal_forgot_it()
+    public void A_wait_does_not_treat_an_evicted_journal_entry_as_absent()
     {
         using var journal = new JournalStore(2, null, TimeProvider.System);
         var book = new PendingWaits(journal);

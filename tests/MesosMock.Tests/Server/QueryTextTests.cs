@@ -11,7 +11,7 @@ public sealed class QueryTextTests
     [InlineData("a+b=c%20d%2Be", "a b:c d+e")]
     [InlineData("a=%C3%BC", "a:ü")]
     [InlineData("=x", ":x")]
-    public void Pairs_are_read(string text, string pairs)
+    public void A_query_string_is_parsed_into_key_value_pairs(string text, string pairs)
     {
         var read = new Dictionary<string, string>();
 
@@ -23,6 +23,7 @@ public sealed class QueryTextTests
     [InlineData("a=1%", "Malformed % escape in '1%': '%'")]
     [InlineData("%4=1", "Malformed % escape in '%4': '%4'")]
     [InlineData("a=%zz1", "Malformed % escape in '%zz1': '%zz'")]
-    public void A_broken_escape_is_named(string text, string problem) =>
+    public void A_malformed_percent_escape_in_a_query_string_is_named_in_the_error(
+        string text, string problem) =>
         Assert.Equal(problem, QueryText.Read(text, []));
 }

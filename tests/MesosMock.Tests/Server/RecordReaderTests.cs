@@ -22,7 +22,7 @@ public sealed class RecordReaderTests
 
     [Theory]
     [MemberData(nameof(Options))]
-    public void An_option_that_a_record_lacks_has_its_default(string option)
+    public void A_cluster_option_missing_from_a_recording_gets_its_default(string option)
     {
         var cluster = JsonNode.Parse(Released()[0])!["cluster"]!.AsObject(); // every record has it
         var end = option.LastIndexOf('.');
@@ -38,7 +38,7 @@ public sealed class RecordReaderTests
     }
 
     [Fact]
-    public void A_record_without_the_options_that_have_their_defaults_replays_the_same()
+    public void A_recording_replays_the_same_when_options_at_their_defaults_are_removed()
     {
         var lines = Released();
         var header = JsonNode.Parse(lines[0])!; // a released record
@@ -71,7 +71,8 @@ public sealed class RecordReaderTests
     [InlineData("{\"Faults\":[{}]}", "ClusterOptions.Faults[0].Fault is missing")]
     [InlineData("[]", "ClusterOptions is not an object")]
     [InlineData("{", "it is not JSON")]
-    public void A_header_that_is_broken_is_refused_with_the_cause(string cluster, string cause)
+    public void A_recording_with_a_malformed_header_is_refused_with_the_cause(
+        string cluster, string cause)
     {
         var error = Assert.Throws<RecordException>(() => ReadHeader(HeaderOf(cluster)));
 
@@ -82,7 +83,8 @@ public sealed class RecordReaderTests
     [InlineData("{}", "Act.Line is missing")]
     [InlineData("{\"Line\":\"panic\",\"By\":\"x\"}", "this program does not know Act.By")]
     [InlineData("{\"Line\":7}", "Act.Line has a value of a wrong type")]
-    public void A_command_that_is_broken_is_refused_with_the_cause(string parts, string cause)
+    public void A_recording_with_a_malformed_command_is_refused_with_the_cause(
+        string parts, string cause)
     {
         using var file = FileOf($"{HeaderOf("{}")}\n{{{Act}{parts}}}\n");
         using var reader = new RecordReader(file);
@@ -98,7 +100,7 @@ public sealed class RecordReaderTests
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(30)]
-    public void Half_a_last_line_is_skipped_wherever_it_was_cut(int missing)
+    public void A_truncated_last_line_of_a_recording_is_skipped_wherever_it_was_cut(int missing)
     {
         var bytes = Encoding.UTF8.GetBytes(
             $"{HeaderOf("{}")}\n{{{Act}{{\"Line\":\"fault list\"}}}}\n{{{Act}{{\"Line\":\"ü\"}}}}");
@@ -111,7 +113,7 @@ public sealed class RecordReaderTests
     }
 
     [Fact]
-    public void A_replay_that_differs_says_what_happens_now()
+    public void A_replay_that_differs_from_its_recording_reports_what_happens_instead()
     {
         var lines = Released();
         lines[3] = lines[3].Replace("\"digest\":\"", "\"digest\":\"x", StringComparison.Ordinal);

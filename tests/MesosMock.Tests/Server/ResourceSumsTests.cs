@@ -15,7 +15,8 @@ public sealed class ResourceSumsTests
     [InlineData("ports:[5-6, 1-2];ports(a):[3-3]", "ports:\"[1-3, 5-6]\"")]
     [InlineData("devs:{b, a}", "devs:\"{b, a}\"")]
     [InlineData("bandwidth:5", "bandwidth:5.0")]
-    public void Four_kinds_are_always_there(string resources, string expected)
+    public void Resource_totals_in_JSON_always_include_cpus_gpus_mem_and_disk(
+        string resources, string expected)
     {
         var sums = Write(ResourceSetText.Parse(resources).Resources.ToWire(new(null, true)));
 
@@ -38,7 +39,7 @@ public sealed class ResourceSumsTests
 
     [Fact]
     [Trait("Fact", "E-039")]
-    public void What_may_be_taken_back_has_a_name_of_its_own()
+    public void Resource_totals_in_JSON_list_revocable_resources_with_a_name_suffix()
     {
         var sums = Write(
         [

@@ -13,7 +13,7 @@ public sealed class SchedulerStreamTests
     private readonly Pipe _pipe = new(new PipeOptions(pauseWriterThreshold: 0));
 
     [Fact]
-    public async Task More_events_than_one_thread_writes_in_one_go_arrive_in_order()
+    public async Task Scheduler_events_that_exceed_one_write_batch_arrive_in_order()
     {
         const int Count = 1_000;
         using var stream = StreamTo(_pipe.Writer);
@@ -28,7 +28,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public async Task Events_that_come_while_others_are_written_arrive_too()
+    public async Task Scheduler_events_queued_while_the_stream_is_being_written_also_arrive()
     {
         const int Count = 20_000;
         using var stream = StreamTo(_pipe.Writer);
@@ -46,7 +46,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public void Only_one_thread_at_a_time_is_asked_to_write()
+    public void Only_one_thread_at_a_time_writes_to_a_scheduler_stream()
     {
         using var stream = StreamTo(_pipe.Writer);
         stream.Send(Rescind(1));
@@ -60,7 +60,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public async Task An_event_that_waits_for_more_arrives_without_them()
+    public async Task An_event_held_for_batching_is_sent_even_if_no_more_follow()
     {
         using var stream = StreamTo(_pipe.Writer);
         var count = 0;
@@ -79,7 +79,8 @@ public sealed class SchedulerStreamTests
     [Theory]
     [InlineData(EventStream.EventsHeldMax - 1, true)]
     [InlineData(EventStream.EventsHeldMax, false)]
-    public void Only_a_few_events_wait_for_more(int events, bool isHeld)
+    public void A_scheduler_stream_holds_back_only_a_few_events_for_batching(
+        int events, bool isHeld)
     {
         using var stream = StreamTo(_pipe.Writer, new FakeTimeProvider(default));
         for (var i = 0; i < events; i++)
@@ -91,7 +92,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public void The_end_of_a_turn_never_lets_a_scheduler_wait()
+    public void Scheduler_events_are_not_held_back_at_the_end_of_a_loop_turn()
     {
         using var stream = StreamTo(_pipe.Writer, new FakeTimeProvider(default));
         var hub = new StreamHub(NullLogger.Instance);
@@ -134,7 +135,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public async Task A_record_of_many_megabytes_is_one_chunk()
+    public async Task A_scheduler_event_of_many_megabytes_is_sent_as_one_HTTP_chunk()
     {
         using var stream = StreamTo(_pipe.Writer);
         var id = new string('7', 9_000_000);

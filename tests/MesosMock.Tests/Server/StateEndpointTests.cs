@@ -21,7 +21,7 @@ public sealed class StateEndpointTests
     [InlineData("frameworks")]
     [InlineData("tasks")]
     [InlineData("roles")]
-    public async Task A_cluster_with_something_of_everything_looks_like_this(string name)
+    public async Task Endpoints_of_a_fully_populated_cluster_match_their_golden_files(string name)
     {
         using var endpoints = new EndpointHarness(Everything());
 
@@ -33,7 +33,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-032")]
-    public async Task An_empty_cluster_has_empty_lists()
+    public async Task The_state_endpoint_of_an_empty_cluster_has_empty_lists()
     {
         using var endpoints = new EndpointHarness(
             new(TestCluster.Options() with { Agents = [new() { Count = 0 }] }));
@@ -51,7 +51,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-063, E-072")]
-    public async Task Lists_of_nothing_are_short()
+    public async Task The_agents_roles_and_tasks_endpoints_return_bare_empty_lists()
     {
         using var endpoints = new EndpointHarness(
             new(TestCluster.Options() with { Agents = [new() { Count = 0 }] }));
@@ -65,7 +65,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-033, E-034, E-044")]
-    public async Task Agents_are_counted_with_a_fraction_by_what_became_of_them()
+    public async Task Agent_counts_by_state_are_written_as_doubles()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 4));
         cluster.Apply(new Command.BreakAgent(cluster.AgentId(0)));
@@ -87,7 +87,7 @@ public sealed class StateEndpointTests
     [InlineData("/slaves?slave_id=M-S1", "M-S1")]
     [InlineData("/slaves?slave_id=nobody", "")]
     [InlineData("/slaves", "M-S0 M-S1")]
-    public async Task One_agent_is_picked_by_its_id(string path, string ids)
+    public async Task The_agents_endpoint_can_be_filtered_by_agent_id(string path, string ids)
     {
         using var endpoints = new EndpointHarness(new(TestCluster.Options(agents: 2)));
 
@@ -98,7 +98,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-006, E-007")]
-    public async Task The_method_and_an_id_in_the_path_do_not_matter()
+    public async Task The_state_and_agents_endpoints_ignore_the_HTTP_method_and_an_id_in_a_path()
     {
         using var endpoints = new EndpointHarness(new(TestCluster.Options(agents: 2)));
 
@@ -121,7 +121,7 @@ public sealed class StateEndpointTests
     [InlineData("task_id=t7", "t7")]
     [InlineData("task_id=old", "old")]
     [InlineData("framework_id=nobody", "")]
-    public async Task Tasks_are_sorted_and_paged(string query, string ids)
+    public async Task The_tasks_endpoint_sorts_and_pages_its_tasks(string query, string ids)
     {
         using var endpoints = new EndpointHarness(Busy());
 
@@ -137,7 +137,8 @@ public sealed class StateEndpointTests
     [InlineData("limit=-1&offset=1", 0)]
     [InlineData("limit=abc", 100)]
     [InlineData("", 100)]
-    public async Task The_limit_is_read_as_a_master_reads_it(string query, int count)
+    public async Task The_tasks_endpoint_parses_its_limit_parameter_as_Mesos_does(
+        string query, int count)
     {
         using var endpoints = new EndpointHarness(Busy());
 
@@ -148,7 +149,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-107, E-109")]
-    public async Task A_web_page_gets_a_call_of_its_function_with_what_it_reads()
+    public async Task A_JSONP_state_response_has_the_fields_that_the_web_UI_reads()
     {
         using var endpoints = new EndpointHarness(Everything());
 
@@ -168,7 +169,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-055")]
-    public async Task A_task_that_was_just_launched_has_no_status()
+    public async Task The_tasks_endpoint_lists_a_newly_launched_task_without_statuses()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe();
@@ -183,7 +184,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-056")]
-    public async Task A_state_that_comes_again_replaces_the_one_before()
+    public async Task In_the_tasks_endpoint_a_status_with_a_repeated_state_replaces_the_last_one()
     {
         var story = new TaskStory([]).Launch(task => task with
         {
@@ -205,7 +206,8 @@ public sealed class StateEndpointTests
     [InlineData(null)]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Shell_is_shown_if_the_framework_said_it(bool? shell)
+    public async Task Endpoints_show_the_shell_field_of_a_command_only_if_the_framework_set_it(
+        bool? shell)
     {
         // src/common/http.cpp, json(JSON::ObjectWriter*, const CommandInfo&).
         var story = new TaskStory([]).Launch(task => TaskStory.WithExecutor(task) with
@@ -228,7 +230,7 @@ public sealed class StateEndpointTests
 
     [Fact]
     [Trait("Fact", "E-058")]
-    public async Task Of_what_is_over_only_the_newest_is_remembered()
+    public async Task Only_the_newest_completed_tasks_and_frameworks_are_kept()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe("busy");

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Server;
 public sealed class TrafficLogTests
 {
     [Fact]
-    public async Task Nothing_is_kept_before_somebody_looks()
+    public async Task The_traffic_log_keeps_nothing_until_a_viewer_attaches()
     {
         using var endpoints = new EndpointHarness(new TestCluster());
 
@@ -16,7 +16,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public async Task A_refused_call_is_kept_with_its_answer()
+    public async Task The_traffic_log_keeps_a_refused_call_with_its_response()
     {
         using var endpoints = new EndpointHarness(new TestCluster());
         endpoints.Traffic.Watch();
@@ -30,7 +30,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void Old_messages_make_room_by_number()
+    public void The_traffic_log_evicts_old_messages_at_its_count_limit()
     {
         var log = new TrafficLog(new FakeTimeProvider());
         for (var i = 0; i < TrafficLog.RecordsMax + 10; i++)
@@ -45,7 +45,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void Threads_that_write_at_once_lose_none_of_the_last_messages()
+    public void Concurrent_writes_to_the_traffic_log_lose_none_of_the_newest_messages()
     {
         const int Messages = 20 * TrafficLog.RecordsMax;
         var log = new TrafficLog(new FakeTimeProvider());
@@ -59,7 +59,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void Old_messages_make_room_by_bytes()
+    public void The_traffic_log_evicts_old_messages_at_its_byte_limit()
     {
         var log = new TrafficLog(new FakeTimeProvider());
         for (var i = 0; i < 5; i++)
@@ -71,7 +71,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void Of_a_flood_the_first_messages_of_each_second_are_kept_and_all_are_counted()
+    public void A_flooded_traffic_log_counts_all_messages_and_keeps_the_first_each_second()
     {
         const int Flood = 3 * TrafficLog.RecordsMax;
         var time = new FakeTimeProvider();
@@ -90,7 +90,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void While_a_flood_lasts_fewer_are_kept_of_a_second_and_after_it_all()
+    public void The_traffic_log_keeps_fewer_messages_during_a_flood_and_all_after_it()
     {
         const int Flood = TrafficLog.RecordsMax + 1;
         var time = new FakeTimeProvider();
@@ -112,7 +112,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void A_call_in_a_flood_is_only_counted()
+    public void A_flooded_traffic_log_counts_a_call_but_does_not_keep_it()
     {
         var log = new TrafficLog(new FakeTimeProvider());
         log.Watch();
@@ -127,7 +127,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void An_acknowledgement_in_a_flood_is_counted_as_one()
+    public void A_flooded_traffic_log_still_counts_an_ACKNOWLEDGE_as_an_acknowledgement()
     {
         var log = new TrafficLog(new FakeTimeProvider());
         log.Watch();
@@ -140,7 +140,7 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
-    public void A_call_that_is_under_way_when_somebody_begins_to_look_is_kept()
+    public void The_traffic_log_keeps_a_call_that_is_in_flight_when_a_viewer_attaches()
     {
         var log = new TrafficLog(new FakeTimeProvider());
         var context = new DefaultHttpContext();

@@ -25,7 +25,7 @@ public sealed class VirtualFilesTests : IDisposable
 
     [Fact]
     [Trait("Fact", "E-105")]
-    public void A_directory_is_listed_by_path_with_modes_in_letters()
+    public void The_files_API_lists_a_directory_sorted_by_path_with_symbolic_permissions()
     {
         var entries = _files.Browse("/sandbox")!;
 
@@ -44,7 +44,7 @@ public sealed class VirtualFilesTests : IDisposable
     [InlineData("/")]
     [InlineData("")]
     [InlineData("sandbox")]
-    public void What_is_not_below_an_attached_directory_is_not_there(string path)
+    public void The_files_API_finds_no_path_outside_the_attached_directories(string path)
     {
         Assert.False(_files.TryResolve(path, out _));
         Assert.Null(_files.Browse(path));
@@ -52,7 +52,7 @@ public sealed class VirtualFilesTests : IDisposable
 
     [Fact]
     [Trait("Fact", "E-104")]
-    public void A_part_has_no_more_than_sixteen_pages()
+    public void A_read_through_the_files_API_returns_at_most_64_KiB()
     {
         var path = _folder.PathOf("long");
         File.WriteAllBytes(path, new byte[100_000]);

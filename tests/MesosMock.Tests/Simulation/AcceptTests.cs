@@ -12,7 +12,7 @@ public sealed class AcceptTests
 
     [Fact]
     [Trait("Fact", "S-133")]
-    public void An_accept_without_offers_drops_the_task()
+    public void An_ACCEPT_without_offer_ids_gives_its_task_TASK_LOST()
     {
         _framework.Accept([], [TestFramework.LaunchOf(Task("t"))]);
 
@@ -24,7 +24,7 @@ public sealed class AcceptTests
 
     [Fact]
     [Trait("Fact", "S-147")]
-    public void A_bad_task_does_not_hurt_its_neighbour()
+    public void An_invalid_task_does_not_affect_another_task_of_the_same_ACCEPT()
     {
         Accept(TestFramework.LaunchOf(Task("bad") with { Resources = [] }, Task("good")));
         _cluster.Advance(1);
@@ -36,7 +36,7 @@ public sealed class AcceptTests
 
     [Fact]
     [Trait("Fact", "S-148")]
-    public void A_malformed_resource_spoils_all_tasks_of_its_launch_before_others_are_looked_at()
+    public void A_malformed_resource_fails_its_whole_LAUNCH_before_tasks_are_validated()
     {
         var negative = _cluster.Read<Resource>(
             """{"name":"cpus","type":"SCALAR","scalar":{"value":-1}}""");
@@ -56,7 +56,7 @@ public sealed class AcceptTests
 
     [Fact]
     [Trait("Fact", "S-158")]
-    public void A_custom_executor_gets_its_framework_filled_in_and_needs_no_resources()
+    public void A_custom_executor_may_omit_its_framework_id_and_its_resources()
     {
         var executor = TaskStory.CustomExecutor with { Resources = [] };
 

@@ -11,7 +11,7 @@ public sealed class AcknowledgeTests
 
     [Fact]
     [Trait("Fact", "S-177")]
-    public void Wrong_uuid_does_not_complete_a_task_that_ended()
+    public void An_acknowledgement_with_a_wrong_uuid_does_not_complete_a_terminal_task()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Framework.Acknowledges = false;
@@ -24,7 +24,7 @@ public sealed class AcknowledgeTests
     }
 
     [Fact]
-    public void Update_of_a_task_that_the_master_forgot_is_passed_on()
+    public void The_master_forwards_a_resent_update_of_a_task_that_it_has_already_removed()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Framework.Acknowledges = false;
@@ -66,7 +66,7 @@ public sealed class AcknowledgeTests
 
     [Fact]
     [Trait("Fact", "S-177")]
-    public void Wrong_uuid_does_not_stop_the_resends()
+    public void An_acknowledgement_with_a_wrong_uuid_does_not_stop_update_retries()
     {
         var story = new TaskStory([], acknowledges: false)
             .Launch().Advance(TaskStory.UntilStarting);
@@ -116,7 +116,7 @@ public sealed class AcknowledgeTests
     }
 
     [Fact]
-    public void Without_acknowledgements_all_updates_come_and_nothing_stays_behind()
+    public void With_acknowledgements_off_all_updates_arrive_and_none_stays_pending()
     {
         var story = new TaskStory(
             [],

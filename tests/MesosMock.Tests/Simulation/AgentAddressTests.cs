@@ -10,7 +10,7 @@ public sealed class AgentAddressTests
     /// </summary>
     [Fact]
     [Trait("Fact", "P-079, P-080")]
-    public void Offers_process_ids_and_statuses_show_the_address_of_the_agent()
+    public void Offers_libprocess_PIDs_and_task_statuses_show_the_address_of_the_agent()
     {
         var cluster = new TestCluster(Options(
             [new() { Hostname = "db.example", Ip = "192.168.1.7", Port = 6000 }]));
@@ -43,7 +43,7 @@ public sealed class AgentAddressTests
     [InlineData("1.2.3.4", 6000, "5.6.7.8", null, "5.6.7.8:6000 5.6.7.8:6001")]
     [InlineData(null, null, "5.6.7.8", 80, "5.6.7.8:80 5.6.7.8:81")]
     [InlineData(null, null, null, 80, "10.0.0.1:80 10.0.0.2:80")]
-    public void What_agents_tell_others_hides_what_they_listen_on(
+    public void The_advertised_address_of_an_agent_overrides_the_bound_one(
         string? ip, int? port, string? advertiseIp, int? advertisePort, string shown)
     {
         var cluster = new TestCluster(Options(
@@ -63,7 +63,7 @@ public sealed class AgentAddressTests
 
     [Fact]
     [Trait("Fact", "P-081")]
-    public void An_agent_that_listens_on_all_addresses_tells_one()
+    public void An_agent_bound_to_all_addresses_advertises_a_single_one()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2) with
         {
@@ -81,7 +81,7 @@ public sealed class AgentAddressTests
     }
 
     [Fact]
-    public void No_two_agents_have_one_address()
+    public void Agents_with_the_same_IP_address_get_different_ports()
     {
         var cluster = new TestCluster(Options(
             [new() { Count = 2, Ip = "1.2.3.4" }, new() { Ip = "1.2.3.4" }]));
@@ -92,7 +92,7 @@ public sealed class AgentAddressTests
     }
 
     [Fact]
-    public void An_agent_with_a_new_id_has_the_address_of_the_former()
+    public void An_agent_that_returns_with_a_new_id_keeps_its_address()
     {
         var cluster = new TestCluster(Options([new() { Ip = "1.2.3.4", Port = 6000 }]));
 
@@ -103,7 +103,7 @@ public sealed class AgentAddressTests
     }
 
     [Fact]
-    public void Agents_that_listen_do_so_while_their_process_runs()
+    public void An_agent_with_a_real_port_listens_only_while_its_simulated_process_runs()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1) with { AgentPort = 5050 });
 
@@ -126,7 +126,7 @@ public sealed class AgentAddressTests
     /// <summary>The replay of a recorded run has fewer simulator turns than the original
     /// run.</summary>
     [Fact]
-    public void When_effects_are_taken_does_not_change_their_order()
+    public void Effects_of_agent_restarts_come_in_the_same_order_for_any_clock_step_size()
     {
         Assert.Equal(Run(steps: 1), Run(steps: 100));
 
@@ -150,7 +150,7 @@ public sealed class AgentAddressTests
     }
 
     [Fact]
-    public void More_agents_than_can_listen_are_refused()
+    public void Adding_agents_beyond_1000_is_refused_if_agents_listen_on_real_ports()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2) with { AgentPort = 5051 });
 

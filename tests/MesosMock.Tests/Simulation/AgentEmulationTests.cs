@@ -10,7 +10,7 @@ public sealed class AgentEmulationTests
         DurationDistribution.Constant(TimeSpan.FromSeconds(5));
 
     [Fact]
-    public void Without_ratios_nothing_happens_to_agents()
+    public void Without_agent_failure_ratios_all_agents_stay_connected()
     {
         var (cluster, framework) = Start(new());
 
@@ -21,7 +21,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_killed_agent_never_comes_back()
+    public void An_agent_killed_by_a_failure_ratio_never_comes_back()
     {
         var (cluster, framework) = Start(new() { RatioAgentKilled = 1 });
 
@@ -35,7 +35,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_partitioned_agent_is_noticed_late_and_returns()
+    public void An_agent_partitioned_by_a_failure_ratio_is_detected_late_and_returns()
     {
         var (cluster, _) = Start(new()
         {
@@ -54,7 +54,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_restarted_agent_is_back_before_anybody_gives_it_up()
+    public void An_agent_restarted_by_a_failure_ratio_returns_before_it_is_unreachable()
     {
         var (cluster, framework) = Start(
             new() { RatioAgentRestarted = 1, DelayAgentReturn = FiveSeconds });
@@ -68,7 +68,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_host_comes_back_as_another_agent()
+    public void The_failure_ratio_for_new_ids_brings_each_host_back_with_a_new_agent_id()
     {
         var (cluster, _) = Start(
             new() { RatioAgentNewId = 1, DelayAgentReturn = FiveSeconds });
@@ -88,7 +88,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_gone_agent_is_gone()
+    public void A_gone_ratio_of_1_marks_every_agent_gone()
     {
         var (cluster, _) = Start(new() { RatioAgentGone = 1 });
 
@@ -100,7 +100,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void Each_agent_draws_by_itself_and_the_shares_come_out()
+    public void Agents_fail_independently_and_in_shares_that_match_the_failure_ratios()
     {
         var options = TestCluster.Options(agents: 1000) with
         {
@@ -116,7 +116,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void A_ratio_that_is_set_later_counts_from_then_on()
+    public void An_agent_failure_ratio_set_at_run_time_takes_effect_from_then_on()
     {
         var (cluster, _) = Start(new());
         cluster.Advance(1000);
@@ -130,7 +130,7 @@ public sealed class AgentEmulationTests
     }
 
     [Fact]
-    public void Agents_register_one_after_the_other()
+    public void With_a_random_registration_delay_agents_register_at_different_times()
     {
         var (cluster, framework) = Start(new()
         {

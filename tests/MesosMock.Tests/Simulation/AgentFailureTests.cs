@@ -11,7 +11,7 @@ public sealed class AgentFailureTests
     [Trait("Fact", "S-188")]
     [InlineData(true, TaskState.Unreachable)]
     [InlineData(false, TaskState.Lost)]
-    public void Task_of_an_unreachable_agent_is_told_of_and_then_the_agent_failed(
+    public void An_unreachable_agent_causes_a_task_update_and_then_a_FAILURE_event(
         bool isAware, TaskState state)
     {
         var story = new TaskStory(isAware ? [TaskStory.Aware] : [])
@@ -37,7 +37,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void Task_of_an_agent_that_returns_is_as_healthy_as_its_agent_knows()
+    public void A_task_of_a_returning_agent_keeps_its_health_and_check_status()
     {
         var story = new TaskStory([]).Launch(task => task with
         {
@@ -61,7 +61,7 @@ public sealed class AgentFailureTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void To_the_master_an_agent_that_returns_from_being_unreachable_is_a_new_one(
+    public void An_agent_back_from_unreachable_gets_a_new_registration_time(
         bool isShort)
     {
         // src/master/master.cpp, Master::__reregisterSlave and ___reregisterSlave.
@@ -81,7 +81,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void A_returning_agent_brings_what_the_master_never_heard_of_its_tasks()
+    public void A_returning_agent_brings_task_statuses_that_the_master_never_got()
     {
         // src/slave/slave.cpp, Executor::updateTaskState.
         var story = new TaskStory([TaskStory.Aware], acknowledges: false)
@@ -99,7 +99,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void Ended_task_that_is_unacknowledged_is_filed_with_its_end()
+    public void An_unacknowledged_ended_task_on_a_lost_agent_keeps_its_terminal_state()
     {
         var story = new TaskStory([TaskStory.Aware]).Launch().Advance(TaskStory.UntilRunning);
         story.Framework.Acknowledges = false;
@@ -120,7 +120,7 @@ public sealed class AgentFailureTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Agent_that_is_lost_with_a_lost_task_keeps_its_books(bool isFound)
+    public void Losing_an_agent_with_a_lost_task_keeps_resource_accounting_correct(bool isFound)
     {
         var story = new TaskStory([TaskStory.Aware], options: Finite() with
         {
@@ -146,7 +146,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void Lost_task_that_is_found_sends_what_was_not_acknowledged()
+    public void A_lost_task_that_recovers_resends_its_unacknowledged_update()
     {
         var story = new TaskStory([], acknowledges: false, options: Finite() with
         {
@@ -166,7 +166,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void Framework_that_is_removed_meanwhile_leaves_nothing_on_a_returning_agent()
+    public void A_returning_agent_keeps_no_tasks_of_a_framework_removed_while_it_was_away()
     {
         var story = new TaskStory([TaskStory.Aware], options: Finite() with
         {

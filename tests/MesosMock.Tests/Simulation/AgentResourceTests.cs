@@ -24,7 +24,7 @@ public sealed class AgentResourceTests
     // src/common/values.cpp, parse; src/master/allocator/mesos/hierarchical.cpp, toOffer.
     [Fact]
     [Trait("Fact", "P-146")]
-    public void Resources_keep_the_agents_order_and_offers_put_amounts_last()
+    public void Resources_keep_their_configured_order_but_offers_list_scalars_last()
     {
         var cluster = Cluster("zones:{c,a,b};ports:[31005-31010, 31000-31004];mem:1024;cpus:4");
         var framework = cluster.Subscribe();
@@ -68,7 +68,7 @@ public sealed class AgentResourceTests
     }
 
     [Fact]
-    public void Of_two_who_want_one_port_the_second_hears_that_his_offer_is_gone()
+    public void With_infinite_capacity_a_launch_on_a_taken_port_gets_TASK_LOST()
     {
         var cluster = Cluster("cpus:4;mem:4096;ports:[31000-31002]");
         var (first, second) = (cluster.Subscribe("a"), cluster.Subscribe("b"));
@@ -120,7 +120,8 @@ public sealed class AgentResourceTests
     [Trait("Fact", "P-148")]
     [InlineData(CapacityMode.Infinite)]
     [InlineData(CapacityMode.Finite)]
-    public void Disks_of_json_are_offered_one_by_one(CapacityMode capacity)
+    public void Agent_disks_configured_in_JSON_are_offered_as_separate_resources(
+        CapacityMode capacity)
     {
         var cluster = Cluster(Disks, capacity);
 
@@ -221,7 +222,8 @@ public sealed class AgentResourceTests
     [Theory]
     [InlineData("5-1", "ports:[5-1]", "begin > end")]
     [InlineData("1-5 3-9", "ports:[1-5, 3-9]", "overlapping ranges")]
-    public void Ranges_are_printed_as_they_were_sent(string sent, string printed, string why)
+    public void The_error_for_invalid_port_ranges_prints_them_as_they_were_sent(
+        string sent, string printed, string why)
     {
         var cluster = Cluster("cpus:4;mem:4096;ports:[1-9]");
         var framework = cluster.Subscribe();
@@ -235,7 +237,7 @@ public sealed class AgentResourceTests
     }
 
     [Fact]
-    public void Ranges_that_are_too_many_are_printed_as_they_were_sent()
+    public void The_error_for_ports_beyond_the_offer_prints_the_ranges_as_they_were_sent()
     {
         var cluster = Cluster("cpus:4;mem:4096;ports:[3-9]");
         var framework = cluster.Subscribe();
@@ -264,7 +266,8 @@ public sealed class AgentResourceTests
     [InlineData(
         "\"disk\":{\"source\":{\"type\":\"MOUNT\"}}",
         "MOUNT disk root directory is not specified 'disk[MOUNT]:1'")]
-    public void What_no_agent_takes_from_its_flag_is_refused(string part, string expected)
+    public void Resources_that_a_real_agent_rejects_in_its_flag_are_refused(
+        string part, string expected)
     {
         var (_, error) = ResourceSetText.Read(
             $$"""[{"name":"disk","type":"SCALAR","scalar":{"value":1},{{part}}}]""");

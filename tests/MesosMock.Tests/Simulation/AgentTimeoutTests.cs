@@ -33,7 +33,8 @@ public sealed class AgentTimeoutTests
 
     [Theory]
     [MemberData(nameof(Stops))]
-    public void Each_stop_meets_each_timeout(string action, bool livesBelow, bool livesAbove)
+    public void Each_kind_of_agent_outage_obeys_each_timeout(
+        string action, bool livesBelow, bool livesAbove)
     {
         AssertUnreachableAfter(action, "15s", 75, Pings);
         AssertUnreachableAfter(action, "2s", 10, Pings);
@@ -51,7 +52,7 @@ public sealed class AgentTimeoutTests
     [InlineData(Partition, 59, TaskState.Running)]
     [InlineData(Partition, 61, TaskState.Failed)]
     [InlineData(Reboot, 59, TaskState.Failed)]
-    public void A_simulated_pull_keeps_its_registration_timeout(
+    public void The_executor_registration_timeout_of_a_slow_pull_survives_an_agent_outage(
         string action, int pullSeconds, TaskState expected)
     {
         var rule =
@@ -67,7 +68,7 @@ public sealed class AgentTimeoutTests
     }
 
     [Fact]
-    public void A_second_stop_restarts_no_timeout()
+    public void A_second_agent_outage_restarts_no_timeout()
     {
         var (cluster, framework) = Launch("15s");
         cluster.Act(Restart);
@@ -97,7 +98,7 @@ public sealed class AgentTimeoutTests
     }
 
     [Fact]
-    public void One_long_step_gives_the_same_as_many_short_ones()
+    public void One_long_clock_advance_gives_the_same_result_as_many_short_ones()
     {
         Assert.Equal(Play(steps: 100), Play(steps: 1));
 

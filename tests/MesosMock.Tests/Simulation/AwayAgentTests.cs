@@ -35,7 +35,8 @@ public sealed class AwayAgentTests
 
     [Theory]
     [MemberData(nameof(Lines))]
-    public void A_second_trouble_leaves_a_sound_cluster_or_is_refused(string line)
+    public void A_second_fault_on_a_failed_agent_is_refused_or_keeps_the_state_consistent(
+        string line)
     {
         foreach (var first in FirstTroubles)
         {

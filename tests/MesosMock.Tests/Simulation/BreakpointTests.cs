@@ -27,7 +27,7 @@ public sealed class BreakpointTests
     private TaskState LastState => _framework.Updates.Last().State;
 
     [Fact]
-    public void A_step_delivers_one_message_and_stands_at_the_next()
+    public void Stepping_at_a_breakpoint_delivers_one_message_and_stops_at_the_next()
     {
         _cluster.Act("break event(UPDATE, state=FAILED)");
         _cluster.Act("tasks force task(web-1) FAILED");
@@ -42,7 +42,7 @@ public sealed class BreakpointTests
     }
 
     [Fact]
-    public void Going_on_ends_at_the_next_hit_among_the_waiting_messages()
+    public void Resuming_stops_at_the_next_waiting_message_that_hits_a_breakpoint()
     {
         _cluster.Act("break call(KILL, task=web-*)");
         _framework.Kill("db");
@@ -65,7 +65,7 @@ public sealed class BreakpointTests
     [InlineData("panic")]
     [InlineData("break clear")]
     [InlineData("break clear 1")]
-    public void Its_end_delivers_everything_and_resumes_time(string line)
+    public void Removing_a_breakpoint_delivers_all_messages_and_resumes_time(string line)
     {
         _cluster.Act("break call(KILL)");
         _framework.Kill("other");
@@ -79,7 +79,7 @@ public sealed class BreakpointTests
     }
 
     [Fact]
-    public void A_count_stops_once_at_the_moment_when_it_becomes_true()
+    public void A_breakpoint_on_a_task_count_stops_once_when_its_condition_becomes_true()
     {
         _cluster.Act("break count(task(state=RUNNING)) == 2");
         _framework.Launch(_framework.Offers.Last(), "web-2");
@@ -100,7 +100,7 @@ public sealed class BreakpointTests
     [InlineData("call(ACCEPT) >= 2", false)]
     [InlineData("call(SUBSCRIBE, framework=second)", true)]
     [InlineData("copies(task(*)) > 5", false)]
-    public void It_stops_only_at_what_it_names(string expression, bool stops)
+    public void A_breakpoint_stops_only_at_messages_that_match_it(string expression, bool stops)
     {
         _cluster.Act(ActionRequest.ToLine(["break", expression]));
 
@@ -113,7 +113,8 @@ public sealed class BreakpointTests
     [Theory]
     [InlineData("", TaskState.Failed)]
     [InlineData("--for-good", TaskState.Running)]
-    public void A_dropped_update_comes_again_unless_it_is_for_good(string option, TaskState known)
+    public void An_update_dropped_at_a_breakpoint_is_resent_unless_dropped_permanently(
+        string option, TaskState known)
     {
         _cluster.Act("break event(UPDATE) and count(framework(*)) == 1");
         _cluster.Act("tasks force task(web-1) FAILED");
@@ -127,7 +128,7 @@ public sealed class BreakpointTests
     }
 
     [Fact]
-    public void A_remote_console_sees_the_hit()
+    public void A_remote_console_sees_a_breakpoint_hit()
     {
         _cluster.Act("break call(KILL)");
         _framework.Kill("web-1");
@@ -152,7 +153,7 @@ public sealed class BreakpointTests
     [InlineData("break call(KIL)", "did you mean")]
     [InlineData("break step", "no message waits")]
     [InlineData("break clear 7", "there is no breakpoint 7")]
-    public void What_cannot_work_is_refused(string line, string reason)
+    public void An_invalid_breakpoint_action_is_refused_with_the_reason(string line, string reason)
     {
         var reply = _cluster.Apply(new Command.Act(line));
 

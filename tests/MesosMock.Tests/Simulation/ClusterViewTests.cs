@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class ClusterViewTests
 {
     [Fact]
-    public void A_command_hands_the_view_out()
+    public void The_View_command_returns_the_cluster_view()
     {
         var cluster = new TestCluster();
 
@@ -20,7 +20,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void A_view_shows_what_is_used_offered_and_free()
+    public void A_cluster_snapshot_shows_used_offered_and_free_resources()
     {
         var cluster = new TestCluster(TestCluster.Options(
             agents: 2, resources: "cpus:4;mem:100", capacity: CapacityMode.Finite));
@@ -46,7 +46,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void A_fault_is_for_the_tasks_that_follow_its_own_and_says_when_they_were_launched()
+    public void A_cluster_snapshot_links_a_fault_to_replacement_tasks_and_has_launch_times()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe("demo");
@@ -75,7 +75,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void A_state_that_is_told_again_was_reached_when_it_was_told_first()
+    public void A_repeated_task_state_keeps_the_time_when_it_was_first_reached()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe("demo");
@@ -103,7 +103,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void A_view_never_changes_after_it_was_taken()
+    public void A_cluster_snapshot_never_changes_after_it_was_taken()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 3));
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -126,7 +126,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void One_change_makes_a_bounded_number_of_views_anew()
+    public void One_change_rebuilds_a_bounded_number_of_objects_in_the_cluster_snapshot()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 50));
         var frameworks = Enumerable.Range(0, 4)
@@ -162,7 +162,8 @@ public sealed class ClusterViewTests
     [InlineData("deactivate", 1)]
     [InlineData("break", 1)]
     [InlineData("drain", 1)]
-    public void A_change_shows_in_the_next_view(string change, int changedAgents)
+    public void A_change_of_the_cluster_shows_in_the_next_cluster_snapshot(
+        string change, int changedAgents)
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2));
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -194,7 +195,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void Departed_agents_stay_in_sight()
+    public void Unreachable_gone_and_unregistered_agents_stay_in_the_cluster_snapshot()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 4));
         cluster.Apply(new Command.LoseAgent(cluster.AgentId(0), "gone away"));
@@ -216,7 +217,7 @@ public sealed class ClusterViewTests
     }
 
     [Fact]
-    public void The_tasks_of_an_agent_that_is_unreachable_are_found_by_it()
+    public void Unreachable_tasks_can_be_looked_up_by_their_agent()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2));
         var framework = cluster.Subscribe(

@@ -13,7 +13,7 @@ public sealed class CommandExecutorTests
     [InlineData(0.6, false, TaskState.Dropped)]
     [InlineData(1.1, false, TaskState.Starting)]
     [InlineData(0.6, true, TaskState.Starting)]
-    public void An_id_is_in_use_for_a_second_after_the_end_of_its_task(
+    public void The_id_of_a_command_task_cannot_be_reused_for_a_second_after_the_task_ends(
         double pause, bool overHttp, TaskState first)
     {
         var story = Start(overHttp).Advance(IdUse + pause);
@@ -31,7 +31,7 @@ public sealed class CommandExecutorTests
     [InlineData("1.5s", false, TaskState.Finished)]
     [InlineData("4s", true, TaskState.Finished)]
     [InlineData("70s", true, TaskState.Failed)]
-    public void A_result_is_lost_if_the_executor_exits_before_its_agent_is_back(
+    public void A_finished_task_fails_if_its_executor_exits_before_the_agent_has_restarted(
         string down, bool overHttp, TaskState end)
     {
         var story = Start(overHttp).Advance(IdUse - 1);
@@ -47,7 +47,7 @@ public sealed class CommandExecutorTests
 
     [Fact]
     [Trait("Fact", "P-132")]
-    public void A_result_is_kept_if_a_killed_agent_is_healed_in_time()
+    public void A_task_still_gets_TASK_FINISHED_if_its_killed_agent_is_healed_in_time()
     {
         var story = Start(overHttp: true).Advance(IdUse - 1);
 
@@ -61,7 +61,7 @@ public sealed class CommandExecutorTests
     [Trait("Fact", "S-169")]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_grace_period_of_a_KILL_or_a_drain_does_not_reach_it(bool isDrain)
+    public void A_driver_based_command_executor_ignores_a_KILL_or_drain_grace_period(bool isDrain)
     {
         var story = Start(overHttp: false).Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
@@ -83,7 +83,7 @@ public sealed class CommandExecutorTests
     }
 
     [Fact]
-    public void It_aborts_without_a_command()
+    public void The_command_executor_aborts_without_a_command()
     {
         var story = new TaskStory([]).Launch(task => task with { Command = new() });
 
@@ -95,7 +95,7 @@ public sealed class CommandExecutorTests
 
     [Fact]
     [Trait("Fact", "P-119")]
-    public void It_reports_nothing_if_its_container_cannot_be_launched()
+    public void The_command_executor_reports_nothing_if_its_container_fails_to_launch()
     {
         var options = TaskStory.Options() with { AllowTaskDirectives = true };
         Label[] labels =

@@ -11,7 +11,7 @@ public sealed class ContainerTests
     // src/slave/slave.cpp, Slave::_statusUpdate.
     [Fact]
     [Trait("Fact", "P-104")]
-    public void Container_on_the_hosts_network_has_the_agents_address_and_a_process()
+    public void A_container_on_the_host_network_reports_the_agent_IP_and_an_executor_pid()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
 
@@ -25,7 +25,7 @@ public sealed class ContainerTests
     // src/slave/slave.cpp, Slave::statusUpdate: the container is unknown.
     [Fact]
     [Trait("Fact", "P-105")]
-    public void Task_that_never_reached_an_executor_has_no_container()
+    public void A_task_that_never_reached_an_executor_has_no_container_status()
     {
         var story = new TaskStory([]).Launch();
 
@@ -38,7 +38,7 @@ public sealed class ContainerTests
     // src/slave/containerizer/mesos/isolators/network/cni/cni.cpp, status.
     [Fact]
     [Trait("Fact", "P-106")]
-    public void Named_networks_come_back_with_addresses_of_the_container()
+    public void Task_statuses_report_named_networks_with_the_addresses_of_the_container()
     {
         var wanted = new NetworkInfo
         {
@@ -68,7 +68,7 @@ public sealed class ContainerTests
     }
 
     [Fact]
-    public void Network_without_a_name_is_the_hosts()
+    public void A_network_without_a_name_is_the_host_network()
     {
         var story = new TaskStory([])
             .Launch(task => task with
@@ -92,7 +92,7 @@ public sealed class ContainerTests
     [Trait("Fact", "P-108")]
     [Trait("Fact", "P-109")]
     [Trait("Fact", "P-110")]
-    public void Docker_task_tells_once_what_docker_inspect_prints()
+    public void A_Docker_task_reports_the_docker_inspect_output_once()
     {
         var story = Docker(new()
         {
@@ -144,7 +144,7 @@ public sealed class ContainerTests
 
     // src/docker/executor.cpp, launchTask: the first NetworkInfo only.
     [Fact]
-    public void Docker_task_gets_its_network_back_with_an_address()
+    public void A_Docker_task_on_a_user_network_reports_that_network_with_an_address()
     {
         var story = Docker(
             new() { Image = "nginx", Network = ContainerInfoDockerInfoNetwork.User },
@@ -165,7 +165,8 @@ public sealed class ContainerTests
     [Trait("Fact", "P-113")]
     [InlineData(true, "Container exited with status 143")]
     [InlineData(false, "Command terminated with signal Terminated")]
-    public void Killed_task_ends_in_the_words_of_its_executor(bool isDocker, string message)
+    public void TASK_KILLED_has_the_status_message_of_the_command_or_Docker_executor(
+        bool isDocker, string message)
     {
         var story = isDocker ? Docker(new() { Image = "nginx" }) : new TaskStory([]).Launch();
         story.Advance(TaskStory.UntilRunning);
@@ -205,7 +206,7 @@ public sealed class ContainerTests
     // src/docker/executor.cpp, launchCheck; src/slave/containerizer/docker.cpp, ____destroy.
     [Fact]
     [Trait("Fact", "P-126")]
-    public void Check_of_a_docker_task_crashes_its_executor()
+    public void A_Docker_task_with_a_CheckInfo_crashes_its_executor()
     {
         var story = new TaskStory([])
             .Launch(task => task with
@@ -226,7 +227,7 @@ public sealed class ContainerTests
     }
 
     [Fact]
-    public void What_operators_see_of_a_docker_task_has_no_data()
+    public void Operators_see_Docker_task_statuses_without_their_data()
     {
         var story = Docker(new() { Image = "nginx" }).Advance(TaskStory.UntilRunning);
 
@@ -242,7 +243,7 @@ public sealed class ContainerTests
     // src/launcher/default_executor.cpp, _launchGroup, createTaskStatus and waited.
     [Fact]
     [Trait("Fact", "P-130")]
-    public void Containers_of_a_group_are_nested_in_their_executors()
+    public void Containers_of_a_task_group_are_nested_in_the_container_of_their_executor()
     {
         var story = new TaskStory([]);
         Launch(story, "a", "b");

@@ -10,7 +10,7 @@ public class DisconnectionTests
 
     [Fact]
     [Trait("Fact", "S-102")]
-    public void Teardown_tells_operators_of_every_task_and_then_of_the_framework()
+    public void Teardown_sends_operator_events_for_each_task_and_then_the_framework()
     {
         var framework = _cluster.Subscribe();
         var offer = framework.Offers.First();
@@ -39,7 +39,7 @@ public class DisconnectionTests
         TestCluster.InfoOf("demo") with { FailoverTimeout = 60 };
 
     [Fact]
-    public void Coming_and_going_for_ever_leaves_no_timers_behind()
+    public void Repeated_resubscription_of_a_framework_leaks_no_timers()
     {
         var info = Patient() with { FailoverTimeout = 1e9 };
         var framework = _cluster.Subscribe(info);

@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class DrainTests
 {
     [Fact]
-    public void Drain_shortens_the_grace()
+    public void Draining_an_agent_can_shorten_the_kill_grace_period_of_its_tasks()
     {
         var story = new TaskStory([], options: TaskStory.OverHttp())
             .Launch().Advance(TaskStory.UntilRunning);
@@ -21,7 +21,7 @@ public sealed class DrainTests
     }
 
     [Fact]
-    public void Drain_ends_when_the_last_framework_is_removed()
+    public void An_agent_drain_completes_when_the_last_framework_on_it_is_removed()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
@@ -33,7 +33,7 @@ public sealed class DrainTests
     }
 
     [Fact]
-    public void Agent_that_is_away_does_not_know_that_it_is_draining()
+    public void A_disconnected_agent_does_not_know_that_it_is_draining()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromSeconds(1);
@@ -48,7 +48,7 @@ public sealed class DrainTests
     }
 
     [Fact]
-    public void Draining_again_begins_anew_and_may_shorten_the_grace()
+    public void A_second_drain_starts_over_and_may_shorten_the_grace_period()
     {
         var story = new TaskStory([], options: TaskStory.OverHttp()).Launch(task => task with
         {

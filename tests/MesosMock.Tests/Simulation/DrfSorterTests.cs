@@ -7,7 +7,7 @@ public sealed class DrfSorterTests
         ResourceSetText.Parse("cpus:1").Resources.Quantities;
 
     [Fact]
-    public void Roles_are_forgotten_once_nobody_has_or_uses_them()
+    public void The_sorter_forgets_roles_without_frameworks_or_allocations()
     {
         var framework = new TestCluster().Subscribe("n", ["a/b", "a/c"]).Record;
         var ledger = new DrfSorter();

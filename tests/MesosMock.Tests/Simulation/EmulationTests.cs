@@ -40,7 +40,7 @@ public class EmulationTests
 
     [Theory]
     [MemberData(nameof(Ends))]
-    public void Each_end_has_its_source_its_reason_and_its_words(
+    public void Each_task_outcome_has_its_source_reason_and_message(
         string end,
         TaskState state,
         TaskStatusSource source,
@@ -72,7 +72,7 @@ public class EmulationTests
     [InlineData("gone")]
     [InlineData("gone_by_operator")]
     [InlineData("unreachable")]
-    public void Following_capabilities_turns_what_a_framework_cannot_know_into_lost(string end)
+    public void When_capabilities_are_honoured_unsupported_task_states_become_TASK_LOST(string end)
     {
         var follow = RatioOf(end) with { FollowCapabilities = true };
 
@@ -83,7 +83,7 @@ public class EmulationTests
     }
 
     [Fact]
-    public void A_lost_task_may_recover_and_draw_its_end_anew()
+    public void A_task_lost_by_a_failure_ratio_may_recover_and_get_a_new_random_outcome()
     {
         var cluster = ClusterOf(RatioOf("lost") with { RatioTaskLostRecovered = 1 });
         var framework = cluster.Subscribe();
@@ -111,7 +111,7 @@ public class EmulationTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void The_staging_update_of_the_forerunner_can_be_switched_off(bool isSent)
+    public void The_TASK_STAGING_update_of_the_original_tool_can_be_switched_off(bool isSent)
     {
         var states = RunOne(RatioOf("finished") with { SendTaskStaging = isSent })
             .Updates.ToArray();
@@ -123,7 +123,7 @@ public class EmulationTests
     }
 
     [Fact]
-    public void A_slider_moves_tasks_that_already_run()
+    public void A_change_of_the_task_outcome_ratios_affects_tasks_that_already_run()
     {
         var cluster = ClusterOf(RatioOf("finished"));
         var framework = cluster.Subscribe();
@@ -138,7 +138,7 @@ public class EmulationTests
     }
 
     [Fact]
-    public void Chance_follows_the_task_and_not_the_order_of_arrival()
+    public void Random_task_outcomes_depend_on_the_task_id_and_not_on_the_launch_order()
     {
         var ids = Enumerable.Range(0, 200).Select(number => $"t-{number}").ToArray();
 
@@ -146,7 +146,7 @@ public class EmulationTests
     }
 
     [Fact]
-    public void Shares_of_many_tasks_come_out_near_the_ratios()
+    public void The_outcomes_of_many_tasks_are_close_to_the_configured_ratios()
     {
         const int tasks = 20_000;
         var ends = EndsOf([.. Enumerable.Range(0, tasks).Select(number => $"t-{number}")]).Values

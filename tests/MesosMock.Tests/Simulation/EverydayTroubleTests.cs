@@ -13,7 +13,8 @@ public sealed class EverydayTroubleTests
     [Theory]
     [InlineData(TaskRule + "ready_after = '40s'", "")]
     [InlineData("", "ready_after=40s")]
-    public void A_check_fails_until_the_task_is_ready(string rule, string label)
+    public void The_CheckInfo_check_of_a_task_fails_until_its_configured_ready_time(
+        string rule, string label)
     {
         var story = Launch(rule, label);
 
@@ -24,7 +25,7 @@ public sealed class EverydayTroubleTests
     [Theory]
     [InlineData("ready_after = '40s'")]
     [InlineData("exit_status = 3")]
-    public void A_rule_that_says_nothing_of_the_end_leaves_it_to_the_next(string key)
+    public void A_task_rule_without_an_outcome_defers_to_the_next_rule(string key)
     {
         var story = Launch($"{TaskRule}{key}\n{TaskRule}run_for = '24h'");
 
@@ -36,7 +37,8 @@ public sealed class EverydayTroubleTests
     [InlineData("tasks unready all", "undo")]
     [InlineData("tasks unready all", "panic")]
     [InlineData("tasks unready all --for 5s", "tasks ready all")]
-    public void An_action_fails_a_check_for_a_while(params string[] lines)
+    public void An_action_makes_the_CheckInfo_check_of_a_task_fail_for_a_while(
+        params string[] lines)
     {
         var story = Launch().Advance(120);
 
@@ -49,7 +51,8 @@ public sealed class EverydayTroubleTests
     [InlineData(TaskRule + "exit_status = 3", "", "tasks crash-loop all")]
     [InlineData("", "exit_status=3", "tasks force all FAILED")]
     [InlineData("", "", "tasks crash all --exit-status 3")]
-    public void A_task_fails_with_its_exit_status(string rule, string label, string line)
+    public void A_task_fails_with_the_exit_status_that_a_rule_label_or_action_sets(
+        string rule, string label, string line)
     {
         var story = Launch(rule, label).Advance(120);
 
@@ -63,7 +66,8 @@ public sealed class EverydayTroubleTests
     [InlineData(ExecutorRule + "register_after = '60s'", "", TaskState.Starting)]
     [InlineData("", "staging=3m", TaskState.Failed)]
     [InlineData("", "executor_register_after=3m", TaskState.Failed)]
-    public void A_slow_pull_meets_the_registration_timeout(string rule, string label, TaskState end)
+    public void A_slow_image_pull_is_subject_to_the_executor_registration_timeout(
+        string rule, string label, TaskState end)
     {
         var story = Launch(rule, label);
 
@@ -72,7 +76,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void One_line_lets_a_slow_pull_time_out()
+    public void The_tasks_stick_action_can_make_a_slow_image_pull_time_out()
     {
         var story = Launch(label: "staging=1s");
 
@@ -83,7 +87,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void A_window_is_announced_loses_the_tasks_and_ends_with_a_new_agent()
+    public void Maintenance_is_announced_loses_the_tasks_and_ends_with_a_new_agent()
     {
         var story = Launch().Advance(120);
         var agents = story.Cluster.Simulator.AgentTable;
@@ -97,7 +101,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void A_new_schedule_calls_a_window_off()
+    public void A_new_schedule_cancels_a_maintenance_window()
     {
         var story = Launch();
         story.Cluster.Act(Window);
@@ -111,7 +115,8 @@ public sealed class EverydayTroubleTests
     [InlineData("undo")]
     [InlineData("panic")]
     [InlineData("master failover --gap 15s", "agents heal agent:S0")]
-    public void A_repair_calls_a_window_off(params string[] lines)
+    public void Healing_or_undoing_a_maintenance_action_cancels_its_pending_window(
+        params string[] lines)
     {
         var story = Launch();
         story.Cluster.Act(Window);
@@ -126,7 +131,7 @@ public sealed class EverydayTroubleTests
     [Theory]
     [InlineData("undo")]
     [InlineData("panic")]
-    public void A_repair_brings_a_machine_up(string line)
+    public void Undo_or_panic_brings_up_a_machine_that_a_maintenance_action_took_down(string line)
     {
         var story = Launch();
         var agents = story.Cluster.Simulator.AgentTable;
@@ -139,7 +144,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void Panic_keeps_a_window_that_an_operator_has_moved()
+    public void The_panic_action_keeps_a_maintenance_window_that_an_operator_has_moved()
     {
         var story = Launch();
         var plan = story.Cluster.Simulator.Maintenance;
@@ -153,7 +158,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void No_machine_goes_down_without_a_leader()
+    public void No_machine_goes_down_for_maintenance_while_no_master_leads()
     {
         var story = Launch();
         story.Cluster.Act(Window);
@@ -168,7 +173,8 @@ public sealed class EverydayTroubleTests
     [InlineData("master failover --gap 5s", "gone")]
     [InlineData("master failover --gap 5s", "drain")]
     [InlineData("fault add master.no-leader --for 5s", "deactivate")]
-    public void A_call_of_an_operator_waits_for_a_leader(string outage, string verb)
+    public void An_action_that_stands_for_an_operator_call_waits_for_a_leading_master(
+        string outage, string verb)
     {
         var story = Launch();
         story.Cluster.Act(outage);
@@ -180,7 +186,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void A_call_that_waits_can_be_undone()
+    public void An_operator_call_that_waits_for_a_leader_can_be_undone()
     {
         var story = Launch();
         story.Cluster.Act("master failover --gap 5s");
@@ -192,7 +198,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void The_story_of_a_window_waits_for_it()
+    public void The_verdict_on_a_maintenance_action_waits_for_the_maintenance_window()
     {
         var run = new HandRun();
 
@@ -204,7 +210,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void The_story_of_a_failover_waits_for_the_next_master()
+    public void The_verdict_on_a_master_failover_waits_until_the_next_master_leads()
     {
         var story = new HandRun().Act("master failover --gap 20s", 10);
 

@@ -37,7 +37,7 @@ public sealed class ExecutorLifeTests
 
     [Fact]
     [Trait("Fact", "P-127")]
-    public void Framework_that_acknowledges_hears_of_the_tasks_before_their_executor()
+    public void An_acknowledging_framework_gets_task_updates_before_the_executor_exit()
     {
         // src/launcher/default_executor.cpp, received (ACKNOWLEDGED) and _shutdown
         var story = Group([TaskStory.Killing], "a", "b").Advance(TaskStory.UntilRunning);
@@ -54,7 +54,7 @@ public sealed class ExecutorLifeTests
 
     [Fact]
     [Trait("Fact", "P-133")]
-    public void Group_given_to_a_default_executor_that_has_just_exited_fails_with_it()
+    public void A_task_group_sent_to_a_default_executor_that_has_just_exited_fails()
     {
         // src/launcher/default_executor.cpp: nothing is left that could take the group.
         var story = Group([], "a").Advance(201.01);
@@ -121,7 +121,7 @@ public sealed class ExecutorLifeTests
 
     [Fact]
     [Trait("Fact", "P-134")]
-    public void Rest_of_a_group_is_killed_without_the_grace_that_it_asks_for()
+    public void The_rest_of_a_killed_task_group_is_killed_after_the_default_grace_period()
     {
         var story = Group([], "a", "b").Advance(TaskStory.UntilRunning);
         Task(story, "b").ExitAfterKill = TimeSpan.FromHours(1);
@@ -136,7 +136,7 @@ public sealed class ExecutorLifeTests
 
     [Fact]
     [Trait("Fact", "P-141")]
-    public void Default_executor_ignores_another_kill()
+    public void The_default_executor_ignores_a_second_KILL_of_the_same_task()
     {
         // src/launcher/default_executor.cpp, killTask; the command executor may hurry.
         var story = Group([], "a").Advance(TaskStory.UntilRunning);
@@ -156,7 +156,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Group_is_dropped_as_a_whole_or_not_at_all()
+    public void The_TASK_DROPPED_ratio_drops_a_task_group_as_a_whole_or_not_at_all()
     {
         // src/slave/slave.cpp, Slave::__run
         var options = TaskStory.Options();
@@ -228,7 +228,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Rule_lets_an_executor_stay_that_is_named_after_its_task()
+    public void An_executor_rule_can_keep_alive_an_executor_that_is_named_after_its_task()
     {
         var story = Launch("thermos-t", Idling(ExecutorRuleOptions.Never));
 
@@ -242,7 +242,8 @@ public sealed class ExecutorLifeTests
     [InlineData(true, 0)]
     [InlineData(false, 256)]
     [Trait("Fact", "P-138")]
-    public void Executor_that_ends_by_a_rule_takes_its_tasks_along(bool isOrderly, int status)
+    public void An_executor_that_is_configured_to_exit_or_crash_also_ends_its_tasks(
+        bool isOrderly, int status)
     {
         var after = DurationDistribution.Constant(TimeSpan.FromSeconds(150));
         var story = Launch("e", new ExecutorRuleOptions
@@ -264,7 +265,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Tasks_wait_for_an_executor_that_takes_its_time_to_register()
+    public void Tasks_wait_for_an_executor_that_is_slow_to_register()
     {
         var story = Launch("e", Registering(40)).Advance(39);
         Assert.Empty(story.Framework.Updates);
@@ -293,7 +294,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Labels_of_the_executor_and_its_first_task_decide_last()
+    public void Mesos_labels_of_an_executor_and_its_first_task_override_executor_rules()
     {
         var story = Story(Idling(ExecutorRuleOptions.Never));
         story.Launch(task => WithExecutor(task, "e", LabelsOf("idle_timeout", "2s")) with
@@ -310,7 +311,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Label_that_makes_no_sense_is_told_of()
+    public void An_invalid_mesosmock_label_for_an_executor_is_ignored_with_a_warning()
     {
         var story = Story();
 

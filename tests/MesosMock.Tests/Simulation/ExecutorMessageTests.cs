@@ -11,7 +11,7 @@ public sealed class ExecutorMessageTests
 
     [Fact]
     [Trait("Fact", "P-139")]
-    public void Executor_sends_a_message_back_if_a_rule_says_so()
+    public void An_executor_echoes_a_framework_message_if_an_executor_rule_says_so()
     {
         var story = Story(Echo).Launch(TaskStory.WithExecutor).Advance(TaskStory.UntilStarting);
 
@@ -25,7 +25,7 @@ public sealed class ExecutorMessageTests
 
     [Fact]
     [Trait("Fact", "P-139")]
-    public void Without_a_rule_and_in_executors_of_Mesos_a_message_is_taken_and_ignored()
+    public void Built_in_executors_and_those_without_a_rule_ignore_framework_messages()
     {
         var custom = Story().Launch(TaskStory.WithExecutor).Advance(TaskStory.UntilStarting);
         var command = Story(Echo).Launch().Advance(TaskStory.UntilStarting);
@@ -37,7 +37,7 @@ public sealed class ExecutorMessageTests
     }
 
     [Fact]
-    public void Executor_that_has_not_registered_gets_no_message()
+    public void An_executor_that_has_not_registered_gets_no_framework_message()
     {
         // src/slave/slave.cpp, Slave::schedulerMessage
         var story = Story(Echo with
@@ -55,7 +55,7 @@ public sealed class ExecutorMessageTests
 
     [Fact]
     [Trait("Fact", "P-139")]
-    public void Message_to_a_framework_that_is_away_is_lost()
+    public void An_executor_message_to_a_disconnected_framework_is_lost()
     {
         // src/master/master.cpp, Master::executorMessage
         var story = Story().Launch(TaskStory.WithExecutor);
@@ -72,7 +72,7 @@ public sealed class ExecutorMessageTests
     }
 
     [Fact]
-    public void Action_lets_an_executor_send_a_message()
+    public void The_tasks_message_action_makes_an_executor_send_a_framework_message()
     {
         var story = Story().Launch(TaskStory.WithExecutor).Advance(TaskStory.UntilRunning);
 
@@ -84,7 +84,7 @@ public sealed class ExecutorMessageTests
     }
 
     [Fact]
-    public void Action_is_refused_where_no_message_would_arrive()
+    public void The_tasks_message_action_is_refused_if_no_message_would_arrive()
     {
         var command = Story().Launch().Advance(TaskStory.UntilRunning);
         Assert.Equal(

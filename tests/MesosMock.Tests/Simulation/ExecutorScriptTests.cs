@@ -15,7 +15,7 @@ public sealed class ExecutorScriptTests
         """;
 
     [Fact]
-    public void Without_a_rule_it_sends_no_message()
+    public void Without_an_executor_rule_the_final_update_of_an_executor_has_no_message()
     {
         var story = new TaskStory([]).Launch(TaskStory.WithExecutor).Advance(202);
 
@@ -24,7 +24,7 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
-    public void A_rule_sets_its_states_and_the_fields_of_its_updates()
+    public void An_executor_rule_sets_the_states_and_update_fields_that_an_executor_sends()
     {
         var story = StoryOf(Rule).Launch(TaskStory.WithExecutor).Advance(202);
 
@@ -37,7 +37,7 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
-    public void A_rule_sends_a_message_before_a_state()
+    public void An_executor_rule_can_send_a_MESSAGE_event_before_a_given_status_update()
     {
         var story = StoryOf(Rule + "\nsend_message = { FINISHED = 'bye' }");
 
@@ -52,7 +52,8 @@ public sealed class ExecutorScriptTests
     [Theory]
     [InlineData("omit=data", false)]
     [InlineData("", true)]
-    public void A_sparse_update_lacks_data_if_that_is_named(string omit, bool hasData)
+    public void The_sparse_update_fault_omits_the_data_field_only_if_told_to(
+        string omit, bool hasData)
     {
         var story = StoryOf(Rule);
         story.Cluster.Act($"fault add update.sparse {omit}");
@@ -63,7 +64,7 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
-    public void A_rule_leaves_the_command_executor_alone()
+    public void An_executor_rule_does_not_change_the_updates_of_the_command_executor()
     {
         var story = StoryOf(Rule).Launch().Advance(202);
 
@@ -72,7 +73,7 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
-    public void A_label_of_the_first_task_sets_a_message()
+    public void A_label_of_the_first_task_sets_the_status_message_that_its_executor_sends()
     {
         Label label = new() { Key = "mesosmock.executor_message.finished", Value = "mine" };
         Labels labels = new() { Items = [label] };
@@ -86,7 +87,7 @@ public sealed class ExecutorScriptTests
     }
 
     [Fact]
-    public void An_agent_waits_for_a_registration_as_long_as_its_key_says()
+    public void An_agent_waits_for_the_configured_executor_registration_timeout()
     {
         var cluster = Load("""
             [[agents]]
@@ -110,7 +111,8 @@ public sealed class ExecutorScriptTests
     [Theory]
     [InlineData("data = { FINISHED = '?' }", "Base64")]
     [InlineData("message = { LOST = 'x' }", "is not a state that an executor reports")]
-    public void A_mistake_in_a_rule_is_told(string line, string expected) => Assert.Contains(
+    public void An_invalid_executor_rule_is_reported(
+        string line, string expected) => Assert.Contains(
         expected, Assert.Single(Load($"[[executor_rule]]\nmatch = 'all'\n{line}").Problems));
 
     private static LoadedConfiguration Load(string text)

@@ -11,7 +11,7 @@ public sealed class ExecutorTests
     [Trait("Fact", "S-217")]
     [Trait("Fact", "P-127")]
     [Trait("Fact", "P-138")]
-    public void Executor_that_dies_takes_its_tasks_along_and_is_reported()
+    public void An_executor_that_dies_ends_its_tasks_and_is_reported()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -36,7 +36,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Default_executor_that_dies_is_reported_once_with_its_own_status()
+    public void A_default_executor_that_dies_causes_one_FAILURE_with_its_exit_status()
     {
         var story = Group("a", "b").Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -69,7 +69,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Killed_task_takes_its_group_along()
+    public void Killing_a_task_ends_its_whole_group()
     {
         var story = Group("a", "b").Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -81,7 +81,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Group_that_is_killed_at_once_never_reaches_its_executor()
+    public void A_task_group_killed_right_after_its_launch_never_reaches_its_executor()
     {
         var story = Group("a", "b");
 
@@ -95,7 +95,7 @@ public sealed class ExecutorTests
 
     [Fact]
     [Trait("Fact", "S-215")]
-    public void Next_offer_names_the_executor_that_lives_there()
+    public void The_next_offer_lists_the_executor_running_on_the_agent()
     {
         var story = Custom();
         story.Clear();
@@ -122,7 +122,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Executors_of_an_agent_that_returns_are_charged_again()
+    public void Resources_of_executors_count_as_used_again_when_their_agent_returns()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Lose();
@@ -136,7 +136,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Group_with_one_id_twice_is_refused_as_a_whole()
+    public void A_task_group_with_a_duplicate_task_id_is_refused_as_a_whole()
     {
         var story = Group("a", "b", "a");
 
@@ -148,7 +148,7 @@ public sealed class ExecutorTests
     }
 
     [Fact]
-    public void Group_whose_tasks_came_differently_far_is_killed_as_a_whole()
+    public void A_group_with_tasks_in_different_states_is_killed_as_a_whole()
     {
         var story = Group("a", "b").Advance(TaskStory.UntilStarting);
         var late = story.Framework.Record.Tasks.Find(new("b"))!; // launched

@@ -10,7 +10,7 @@ public sealed class FilterTimersTests
     private readonly TestCluster _cluster = new(TestCluster.Options(2));
 
     [Fact]
-    public void Reviving_for_ever_leaves_no_timers_behind()
+    public void Repeated_REVIVE_calls_leak_no_timers()
     {
         var framework = _cluster.Subscribe();
         var before = _cluster.Simulator.Timers.Count;
@@ -25,7 +25,7 @@ public sealed class FilterTimersTests
     }
 
     [Fact]
-    public void Agent_that_comes_and_goes_leaves_no_timers_behind()
+    public void An_agent_that_repeatedly_leaves_and_returns_leaks_no_timers()
     {
         var framework = _cluster.Subscribe();
         var before = _cluster.Simulator.Timers.Count;
@@ -59,7 +59,7 @@ public sealed class FilterTimersTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Nothing_is_kept_of_answered_inverse_offers_of_who_left(bool isFramework)
+    public void Inverse_offer_filters_are_removed_with_their_framework_or_agent(bool isFramework)
     {
         var framework = _cluster.Subscribe();
         _cluster.Announce(_cluster.Simulator.AgentTable[0], new() { Start = new(5) });
@@ -83,7 +83,7 @@ public sealed class FilterTimersTests
     }
 
     [Fact]
-    public void Other_filters_of_the_same_call_end_in_time_all_the_same()
+    public void Losing_an_agent_lets_other_offer_filters_of_one_DECLINE_expire_on_time()
     {
         var framework = _cluster.Subscribe();
         framework.Call(new Call

@@ -10,7 +10,8 @@ public sealed class ForcedStateTests
     [InlineData(false, "LOST", "unreachable")]
     [InlineData(true, "UNREACHABLE", "unreachable")]
     [InlineData(true, "GONE_BY_OPERATOR", "completed")]
-    public void A_loss_is_filed_where_a_master_has_it(bool isAware, string state, string place)
+    public void A_task_forced_to_a_lost_state_is_unreachable_or_completed_as_in_Mesos(
+        bool isAware, string state, string place)
     {
         var story = Story(isAware).Launch().Advance(TaskStory.UntilRunning);
 
@@ -24,7 +25,7 @@ public sealed class ForcedStateTests
     }
 
     [Fact]
-    public void A_drawn_loss_of_one_who_knows_partitions_is_its_end()
+    public void TASK_LOST_from_a_failure_ratio_is_terminal_for_a_partition_aware_framework()
     {
         var story = Story(isAware: true).Launch().Advance(TaskStory.UntilRunning);
         story.Cluster.Simulator.Ratios = story.Cluster.Simulator.Ratios with { RatioTaskLost = 1 };
@@ -39,7 +40,7 @@ public sealed class ForcedStateTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void One_made_unreachable_returns_with_its_agent_and_lives_on(bool hasExecutor)
+    public void A_task_forced_unreachable_runs_again_when_its_agent_reregisters(bool hasExecutor)
     {
         var story = Story(isAware: true)
             .Launch(hasExecutor ? TaskStory.WithExecutor : null).Advance(TaskStory.UntilRunning);
@@ -59,7 +60,7 @@ public sealed class ForcedStateTests
     }
 
     [Fact]
-    public void One_whose_executor_is_gone_does_not_return()
+    public void A_task_forced_unreachable_does_not_return_if_its_executor_is_gone()
     {
         var story = Story(isAware: true)
             .Launch(TaskStory.WithExecutor).Advance(TaskStory.UntilRunning);
@@ -76,7 +77,7 @@ public sealed class ForcedStateTests
     }
 
     [Fact]
-    public void Without_a_checkpoint_it_dies_with_its_agent()
+    public void Without_checkpointing_a_task_forced_unreachable_dies_with_its_agent()
     {
         var story = Story(isAware: true, checkpoint: false)
             .Launch().Advance(TaskStory.UntilRunning);

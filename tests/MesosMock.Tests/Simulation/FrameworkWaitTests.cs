@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class FrameworkWaitTests
 {
     [Fact]
-    public void An_acknowledgement_on_its_way_is_no_news()
+    public void A_briefly_pending_acknowledgement_is_not_listed_as_overdue()
     {
         var story = new TaskStory([], acknowledges: false).Launch().Advance(1);
 
@@ -19,7 +19,7 @@ public sealed class FrameworkWaitTests
     }
 
     [Fact]
-    public void Only_the_longest_waits_are_listed_and_all_are_counted()
+    public void Only_the_oldest_pending_acknowledgements_are_listed_but_all_are_counted()
     {
         const int tasks = FrameworkWait.ListedMax + 50;
         var cluster = new TestCluster(TestCluster.Options(resources: "cpus:5000;mem:5000"));
@@ -46,7 +46,7 @@ public sealed class FrameworkWaitTests
     }
 
     [Fact]
-    public void Who_needs_no_acknowledgement_waits_for_none()
+    public void No_acknowledgement_is_listed_as_pending_if_none_are_required()
     {
         var story = new TaskStory(
             [],

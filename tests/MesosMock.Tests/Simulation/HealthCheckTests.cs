@@ -13,7 +13,7 @@ public sealed class HealthCheckTests
     [InlineData(true)]
     [Trait("Fact", "P-121")]
     [Trait("Fact", "P-123")]
-    public void Task_whose_checks_fail_too_often_in_a_row_is_killed(bool knowsKilling)
+    public void A_task_whose_health_checks_fail_too_often_in_a_row_is_killed(bool knowsKilling)
     {
         FrameworkInfoCapabilityType[] capabilities = knowsKilling ? [TaskStory.Killing] : [];
         var story = Launch(new() { ConsecutiveFailures = 2 }, capabilities).Advance(120);
@@ -41,7 +41,7 @@ public sealed class HealthCheckTests
     [Fact]
     [Trait("Fact", "P-122")]
     [Trait("Fact", "P-124")]
-    public void Failures_before_the_first_success_do_not_count_within_the_grace_period()
+    public void Health_check_failures_in_the_grace_period_do_not_count_before_a_success()
     {
         var story = Launch(new() { DelaySeconds = 0, GracePeriodSeconds = 25 }, label: "sick");
 
@@ -56,7 +56,7 @@ public sealed class HealthCheckTests
 
     [Fact]
     [Trait("Fact", "P-121")]
-    public void Success_in_between_makes_the_count_begin_anew()
+    public void A_successful_health_check_resets_the_failure_count()
     {
         // Two health checks fail in each unhealthy period of 20 s, and three in a row would kill
         // the task.
@@ -72,7 +72,7 @@ public sealed class HealthCheckTests
 
     [Fact]
     [Trait("Fact", "P-135")]
-    public void Sick_task_of_a_pod_takes_its_group_along_and_all_end_unhealthy()
+    public void An_unhealthy_task_of_a_pod_ends_its_whole_group_as_unhealthy()
     {
         var story = new TaskStory([], options: TaskStory.Options());
         var offer = story.Framework.Offers.First();

@@ -20,7 +20,7 @@ public sealed class HeldMessageTests
     private ViewList<HeldMessageView> Held => _cluster.Cluster.View.HeldMessages;
 
     [Fact]
-    public void A_held_event_can_be_read_and_sent_on_as_it_is()
+    public void An_event_that_the_user_holds_back_can_be_read_and_released_unchanged()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
         Launch("t-1");
@@ -39,7 +39,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void The_cluster_waits_for_an_acknowledgement_from_when_the_update_arrives()
+    public void The_wait_for_the_acknowledgement_of_a_held_update_starts_at_its_release()
     {
         _framework.Acknowledges = false;
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
@@ -54,7 +54,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void A_message_that_is_too_long_is_refused()
+    public void An_edit_that_makes_a_held_message_too_long_is_refused()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
         Launch("t-1");
@@ -66,7 +66,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void A_changed_event_arrives_in_its_place()
+    public void An_edited_event_is_delivered_in_place_of_the_held_one()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
         Launch("t-1");
@@ -91,7 +91,8 @@ public sealed class HeldMessageTests
     [InlineData("""{"type":"UPDATE",}""", "line 1, column 18: ")]
     [InlineData("""{"type":"UPDATE" """, "line 1, column ")]
     [InlineData("UPDATE", "line 1, column 1: ")]
-    public void What_is_no_message_is_refused_with_its_place(string json, string reason)
+    public void An_invalid_edit_of_a_held_message_is_refused_with_its_position(
+        string json, string reason)
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
         Launch("t-1");
@@ -104,7 +105,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void A_held_call_is_answered_at_once_and_carried_out_when_it_is_sent_on()
+    public void A_held_call_is_answered_at_once_and_applied_when_it_is_released()
     {
         Launch("t-1");
         _cluster.Act("messages hold framework:demo --type KILL");
@@ -123,7 +124,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void What_the_master_refuses_when_it_arrives_is_told()
+    public void Releasing_a_held_call_reports_a_refusal_by_the_master()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE_FRAMEWORK");
         _framework.Call(new Call
@@ -143,7 +144,7 @@ public sealed class HeldMessageTests
     [InlineData("undo")]
     [InlineData("frameworks heal framework:demo")]
     [InlineData("panic")]
-    public void Healing_sends_on_what_is_held_in_its_order(string line)
+    public void Healing_releases_held_messages_in_order(string line)
     {
         _cluster.Act("messages hold framework:demo --type UPDATE");
         Launch("t-1");
@@ -163,7 +164,7 @@ public sealed class HeldMessageTests
     [InlineData("frameworks disconnect framework:demo")]
     [InlineData("frameworks remove framework:demo")]
     [InlineData("master failover")]
-    public void What_is_held_is_lost_with_the_connection(string line)
+    public void Held_messages_are_lost_when_the_framework_disconnects(string line)
     {
         _cluster.Act("messages hold framework:demo --type UPDATE");
         Launch("t-1");
@@ -178,7 +179,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void Another_subscription_loses_what_was_held_for_the_one_before()
+    public void A_new_subscription_drops_the_messages_held_for_the_previous_one()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE");
         Launch("t-1");
@@ -192,7 +193,7 @@ public sealed class HeldMessageTests
     [Theory]
     [InlineData("messages drop 1", true)]
     [InlineData("messages drop 1 --for-good", false)]
-    public void An_update_that_was_dropped_comes_again_unless_it_is_lost_for_good(
+    public void A_held_update_that_is_dropped_is_resent_unless_it_is_dropped_permanently(
         string line, bool comes)
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
@@ -208,7 +209,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void While_an_update_is_held_its_agent_cannot_bring_it_another_way()
+    public void While_an_update_is_held_back_its_retries_do_not_reach_the_framework()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE --max 1");
         Launch("t-1");
@@ -220,7 +221,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void Only_messages_about_the_task_that_is_meant_are_held()
+    public void A_message_hold_for_selected_tasks_holds_only_messages_about_those_tasks()
     {
         _cluster.Act("messages hold framework:demo --task web-*");
         Launch("db-1");
@@ -231,7 +232,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public void More_than_can_be_held_passes()
+    public void Messages_beyond_the_hold_limit_pass_through()
     {
         _cluster.Act("messages hold framework:demo --type SUPPRESS");
         for (var i = 0; i < HeldMessageView.CountMax + 2; i++)
@@ -245,7 +246,7 @@ public sealed class HeldMessageTests
     }
 
     [Fact]
-    public async Task The_control_api_and_consoles_elsewhere_have_the_messages()
+    public async Task The_control_API_and_remote_consoles_show_the_held_messages()
     {
         _cluster.Act("messages hold framework:demo --type UPDATE,KILL");
         Launch("t-1");

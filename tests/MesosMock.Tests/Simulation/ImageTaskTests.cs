@@ -13,7 +13,7 @@ public sealed class ImageTaskTests
     };
 
     [Fact]
-    public void A_command_runs_with_the_arguments_of_Docker_and_without_mounts()
+    public void With_images_ignored_a_task_runs_locally_with_its_arguments_and_no_mounts()
     {
         var cluster = Launch(new() { Shell = false, Value = "echo", Arguments = ["a"] }).Cluster;
 
@@ -24,7 +24,7 @@ public sealed class ImageTaskTests
     }
 
     [Fact]
-    public void A_task_that_relies_on_the_entrypoint_is_simulated()
+    public void A_task_that_needs_the_entrypoint_of_its_image_is_simulated_and_not_run()
     {
         var cluster = Launch(new() { Shell = false }).Cluster;
 
@@ -35,7 +35,7 @@ public sealed class ImageTaskTests
     [Theory]
     [InlineData(false, "simulated", "Starting Running Finished")]
     [InlineData(true, "refused", "Failed")]
-    public void Without_the_flag_a_task_is_simulated_or_refused_and_the_user_is_told(
+    public void Unless_images_are_ignored_a_real_task_with_one_is_simulated_or_refused(
         bool isRefused, string word, string states)
     {
         var story = Launch(new() { Value = "true" }, ignoresImages: false, isRefused).Advance(1000);

@@ -10,7 +10,7 @@ public sealed class KillTests
     [Trait("Fact", "S-169")]
     [InlineData(null, 3)]
     [InlineData(10.0, 10)]
-    public void Process_that_ignores_the_signal_is_killed_after_its_grace(
+    public void A_task_that_ignores_SIGTERM_is_killed_after_its_grace_period(
         double? given, double grace)
     {
         var story = new TaskStory([TaskStory.Killing], options: TaskStory.OverHttp())
@@ -79,7 +79,7 @@ public sealed class KillTests
     }
 
     [Fact]
-    public void Kill_of_a_task_that_ended_unacknowledged_says_nothing_new()
+    public void Killing_an_ended_but_unacknowledged_task_sends_no_new_update()
     {
         var story = new TaskStory([], acknowledges: false).Launch().Advance(250);
         story.Clear();
@@ -91,7 +91,7 @@ public sealed class KillTests
     }
 
     [Fact]
-    public void Task_fails_when_its_time_is_up()
+    public void A_task_fails_when_its_max_completion_time_is_over()
     {
         var story = new TaskStory([TaskStory.Killing]).Launch(task => task with
         {
@@ -107,7 +107,7 @@ public sealed class KillTests
     }
 
     [Fact]
-    public void Healthy_task_says_so_once()
+    public void A_healthy_task_reports_its_health_once()
     {
         var story = new TaskStory([]).Launch(task => task with
         {
@@ -124,7 +124,7 @@ public sealed class KillTests
 
     [Fact]
     [Trait("Fact", "P-125")]
-    public void Checked_task_always_carries_a_check_status()
+    public void Every_update_of_a_task_with_a_CheckInfo_carries_a_check_status()
     {
         var story = new TaskStory([]).Launch(task => task with
         {

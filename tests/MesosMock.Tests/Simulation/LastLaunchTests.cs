@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class LastLaunchTests
 {
     [Fact]
-    public void Tasks_in_a_row_share_equal_resources_and_keep_different_ones()
+    public void Consecutive_tasks_reuse_one_resource_object_only_if_resources_are_equal()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 3));
         var framework = cluster.Subscribe(TestCluster.InfoOf("demo"));
@@ -21,7 +21,7 @@ public sealed class LastLaunchTests
     }
 
     [Fact]
-    public void Shared_resources_are_written_for_the_role_that_is_asked_for()
+    public void A_resource_object_reused_by_tasks_is_serialized_with_the_requested_role()
     {
         var sent = TestFramework.ResourcesOf("cpus:1");
         var view = new ResourcesView(ResourceSet.FromWire(sent)) { IsShared = true };

@@ -11,7 +11,7 @@ public sealed class LostTaskTests
     [Theory]
     [InlineData(5)]
     [InlineData(50)]
-    public void An_agent_that_was_away_meanwhile_counts_it_again(double away)
+    public void A_recovered_task_holds_its_resources_again_after_an_agent_outage(double away)
     {
         var story = Story(CapacityMode.Finite).Launch(All).Advance(UntilLost);
 
@@ -26,7 +26,7 @@ public sealed class LostTaskTests
     }
 
     [Fact]
-    public void Its_checks_go_on_when_it_is_back()
+    public void Health_checks_of_a_lost_task_resume_when_it_recovers()
     {
         var story = Story(CapacityMode.Infinite).Launch(task => task with
         {
@@ -53,7 +53,7 @@ public sealed class LostTaskTests
     }
 
     [Fact]
-    public void A_task_that_comes_and_goes_for_ever_has_the_statuses_that_its_agent_knows()
+    public void A_task_lost_and_recovered_repeatedly_has_the_statuses_its_agent_knows()
     {
         var story = Story(CapacityMode.Infinite).Launch().Advance(UntilLost);
 

@@ -9,13 +9,13 @@ public sealed class MasterCallsTests
 
     [Fact]
     [Trait("Fact", "O-030")]
-    public void A_master_that_answers_is_healthy() => AssertAnswer(
+    public void GET_HEALTH_reports_a_healthy_master() => AssertAnswer(
         """{"type":"GET_HEALTH"}""",
         """{"type":"GET_HEALTH","get_health":{"healthy":true}}""");
 
     [Fact]
     [Trait("Fact", "O-032")]
-    public void The_version_is_the_configured_one() => AssertAnswer(
+    public void GET_VERSION_returns_the_configured_Mesos_version() => AssertAnswer(
         """{"type":"GET_VERSION"}""",
         """{"type":"GET_VERSION","get_version":{"version_info":{"version":"1.11.0","""
         + "\"build_date\":\"2024-03-01 10:00:00\",\"build_time\":1709287200.0,"
@@ -23,7 +23,7 @@ public sealed class MasterCallsTests
 
     [Fact]
     [Trait("Fact", "O-031")]
-    public void Flags_are_pairs_of_texts_sorted_by_name()
+    public void GET_FLAGS_returns_string_pairs_sorted_by_name()
     {
         var flags = Ask("""{"type":"GET_FLAGS"}""").GetProperty("get_flags").GetProperty("flags")
             .EnumerateArray()
@@ -63,13 +63,14 @@ public sealed class MasterCallsTests
     [InlineData("REMOVE_QUOTA", "remove_quota")]
     [InlineData("TEARDOWN", "teardown")]
     [InlineData("MARK_AGENT_GONE", "mark_agent_gone")]
-    public void A_call_without_its_body_is_refused(string type, string body) => Assert.Equal(
+    public void An_operator_call_without_its_body_is_refused(
+        string type, string body) => Assert.Equal(
         (400, $"Failed to validate master::Call: Expecting '{body}' to be present"),
         _cluster.Ask($$"""{"type":"{{type}}"}"""));
 
     [Fact]
     [Trait("Fact", "O-034")]
-    public void Metrics_are_sorted_by_name_and_doubles()
+    public void GET_METRICS_returns_doubles_sorted_by_name()
     {
         _cluster.Subscribe();
 
@@ -87,7 +88,7 @@ public sealed class MasterCallsTests
     [Fact]
     [Trait("Fact", "O-035")]
     [Trait("Fact", "O-036")]
-    public void The_logging_level_falls_back_after_its_time()
+    public void SET_LOGGING_LEVEL_is_reverted_after_its_duration()
     {
         var first = LoggingLevel();
         var reply = _cluster.Ask(

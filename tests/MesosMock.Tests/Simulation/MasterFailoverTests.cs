@@ -15,7 +15,7 @@ public sealed class MasterFailoverTests
     [Trait("Fact", "O-144")]
     [Trait("Fact", "P-061")]
     [Trait("Fact", "P-065")]
-    public void Agents_are_listed_apart_until_they_bring_their_tasks()
+    public void After_a_failover_agents_are_listed_as_recovered_until_they_reregister()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         _story.Cluster.Act("master failover");
@@ -39,7 +39,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void A_framework_that_is_back_before_its_agents_is_heard_of_once()
+    public void A_framework_back_before_its_agents_after_a_master_failover_is_added_once()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         var info = _story.Framework.Record.Info;
@@ -61,7 +61,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public async Task A_new_master_was_told_no_times()
+    public async Task A_new_master_does_not_know_earlier_registration_times()
     {
         // src/master/master.cpp, Master::__reregisterSlave; src/master/framework.cpp, constructor
         // for RECOVERED.
@@ -80,7 +80,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void A_task_that_never_reached_its_agent_leaves_nothing_behind()
+    public void A_master_failover_frees_resources_of_a_task_that_never_reached_its_agent()
     {
         _story.Cluster.Act("agents partition agent:S0");
         _story.Launch();
@@ -93,7 +93,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void An_agent_whose_host_has_another_one_stays_away()
+    public void An_agent_replaced_under_a_new_id_stays_away_after_a_failover()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         _story.Cluster.Act("agents new-id agent:S0 --down 2s");
@@ -108,7 +108,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void What_was_forced_upon_the_old_master_is_found_by_the_next()
+    public void A_new_master_finds_a_task_that_was_forced_unreachable_on_the_old_one()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         _story.Cluster.Act("tasks force task:t UNREACHABLE");

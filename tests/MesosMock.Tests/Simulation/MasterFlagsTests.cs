@@ -33,7 +33,8 @@ public sealed class MasterFlagsTests
     [InlineData("publish_per_framework_metrics", "false", "false")]
     [InlineData("zk", "'zk://me:secret@a:1,[::1]:2/x/y/'", "zk://me:***@a:1,[::1]:2/x/y")]
     [InlineData("zk_session_timeout", "'30secs'", "30secs")]
-    public void A_key_shows_among_the_flags(string key, string value, string shown) =>
+    public void A_configuration_key_shows_in_the_master_flags(
+        string key, string value, string shown) =>
         Assert.Equal(shown, MasterFlags.Of(Start($"{key} = {value}").Simulator.Options)[key]);
 
     [Theory]
@@ -50,7 +51,8 @@ public sealed class MasterFlagsTests
     [InlineData("zk = 'zk://secret@a:1/x'", "has no user:password")]
     [InlineData("zk = 'zk://a:1,me:secret/x'", "server 2 is not a host")]
     [InlineData("zk = 'zk://a:1/x//y'", "has a path that ZooKeeper does not take")]
-    public void A_wrong_value_is_refused_without_showing_a_password(string line, string words)
+    public void An_invalid_master_setting_is_refused_without_showing_a_password(
+        string line, string words)
     {
         var problem = Assert.Single(Load(line).Problems);
 
@@ -59,7 +61,7 @@ public sealed class MasterFlagsTests
     }
 
     [Fact]
-    public void The_URL_of_ZooKeeper_may_stand_in_a_file()
+    public void The_ZooKeeper_URL_can_be_read_from_a_file()
     {
         var loaded = WithFile("\uFEFFzk://me:secret@a:1/x\r\n\r\n", "zk", Load);
 
@@ -90,7 +92,7 @@ public sealed class MasterFlagsTests
     [Theory]
     [InlineData("", 4)]
     [InlineData("weights = ['a=3']", 6)]
-    public void Weights_divide_the_agents(string line, int offers)
+    public void Role_weights_decide_how_agents_are_shared(string line, int offers)
     {
         var cluster = Start(
             $"{line}{Finite}agent_count = 8\n[emulation.agent]\ndelay_agent_registration = 1");
@@ -105,7 +107,8 @@ public sealed class MasterFlagsTests
     [Theory]
     [InlineData("", 1)]
     [InlineData("fair_sharing_excluded_resource_names = 'licences'", 2)]
-    public void An_excluded_resource_does_not_count_for_a_share(string line, int offers)
+    public void A_resource_excluded_from_fair_sharing_does_not_count_towards_a_DRF_share(
+        string line, int offers)
     {
         var cluster = Start(
             $"{line}{Finite}[[agents]]\nresources = 'cpus:1;licences:1'\n"
@@ -128,7 +131,7 @@ public sealed class MasterFlagsTests
     [InlineData(Finite, false, 2, 3)]
     [InlineData("allocator_agent_recovery_factor = 0.6" + Finite, true, 2, 3)]
     [InlineData("allocator_recovery_timeout = '20secs'" + Finite, true, 2, 3)]
-    public void With_a_quota_a_new_leader_waits_for_most_agents(
+    public void With_a_quota_a_new_leader_makes_no_offers_until_most_agents_are_back(
         string lines, bool hasQuota, int missing, int offers)
     {
         var cluster = Start($"{lines}\n[[agents]]\ncount = 5");
@@ -160,7 +163,8 @@ public sealed class MasterFlagsTests
     [InlineData("max_agent_ping_timeouts = 2", "agents kill all", 30)]
     [InlineData(
         "agent_reregister_timeout = '20mins'", "master failover --gap 0s --agents-back 1h", 1200)]
-    public void An_agent_is_unreachable_after_the_timeout(string line, string action, int seconds)
+    public void An_agent_becomes_unreachable_after_the_timeout_set_in_the_master_flags(
+        string line, string action, int seconds)
     {
         var cluster = Start(line);
         cluster.Act(action);
@@ -173,7 +177,7 @@ public sealed class MasterFlagsTests
     }
 
     [Fact]
-    public void So_many_completed_frameworks_and_tasks_are_remembered()
+    public void Completed_frameworks_and_tasks_are_kept_up_to_the_configured_limit()
     {
         var cluster = Start("max_completed_frameworks = 1\nmax_completed_tasks_per_framework = 1");
 
@@ -190,7 +194,7 @@ public sealed class MasterFlagsTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    public void So_many_unreachable_tasks_are_remembered(int count)
+    public void Unreachable_tasks_are_kept_up_to_the_configured_limit(int count)
     {
         var cluster = Start($"max_unreachable_tasks_per_framework = {count}");
         var framework = LaunchTwo(cluster, "demo");
@@ -203,7 +207,7 @@ public sealed class MasterFlagsTests
     }
 
     [Fact]
-    public void One_stream_too_many_of_operators_ends_the_oldest()
+    public void An_operator_stream_over_the_limit_closes_the_oldest()
     {
         var cluster = Start("max_operator_event_stream_subscribers = 1");
 
@@ -228,7 +232,8 @@ public sealed class MasterFlagsTests
     [Theory]
     [InlineData(200, false)]
     [InlineData(120, true)]
-    public void A_regular_expression_may_be_as_large_as_the_flag_says(int size, bool isRefused)
+    public void A_master_flag_sets_the_size_limit_for_regexes_in_offer_constraints(
+        int size, bool isRefused)
     {
         var cluster = Start($"offer_constraints_re2_max_program_size = {size}");
         var constraints = cluster.Read<OfferConstraints>("""

@@ -11,7 +11,8 @@ public sealed class MasterRecordTests
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 0)]
-    public void Only_tasks_in_TASK_UNREACHABLE_count_as_unreachable(bool isAware, int expected)
+    public void The_unreachable_task_metrics_count_only_tasks_in_TASK_UNREACHABLE(
+        bool isAware, int expected)
     {
         var story = new TaskStory(isAware ? [TaskStory.Aware] : [])
             .Launch().Advance(TaskStory.UntilRunning);
@@ -24,7 +25,7 @@ public sealed class MasterRecordTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Tasks_of_an_agent_that_is_gone_do_not_count_as_unreachable(bool isLostFirst)
+    public void The_unreachable_task_metrics_exclude_the_tasks_of_a_gone_agent(bool isLostFirst)
     {
         var story = new TaskStory(isLostFirst ? [TaskStory.Aware] : [])
             .Launch().Advance(TaskStory.UntilRunning);
@@ -39,7 +40,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void Resources_of_a_task_are_shown_as_they_were_sent()
+    public void The_master_reports_the_resources_of_a_task_as_the_framework_sent_them()
     {
         var story = new TaskStory([]).Launch(task => task with
         {
@@ -54,7 +55,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void An_operation_is_shown_with_the_role_of_its_offer()
+    public void GET_OPERATIONS_shows_an_operation_with_the_allocation_role_of_its_offer()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -66,7 +67,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void An_empty_allocation_is_not_filled_in_for_a_reservation()
+    public void A_RESERVE_with_an_empty_allocation_info_is_refused_as_unallocated()
     {
         var framework = new TestCluster().Subscribe("demo", ["dev"]);
 
@@ -79,7 +80,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void An_empty_allocation_is_not_filled_in_for_a_task()
+    public void A_task_with_an_empty_allocation_info_is_refused_as_unallocated()
     {
         var story = new TaskStory([]).Launch(
             task => task with { Resources = [Scalar("cpus", 1) with { AllocationInfo = new() }] });
@@ -93,7 +94,8 @@ public sealed class MasterRecordTests
     [Theory]
     [InlineData(-1, false)]
     [InlineData(-0.5, true)]
-    public void A_negative_memory_limit_is_a_huge_one(double limit, bool isRefused)
+    public void A_negative_memory_limit_of_a_task_wraps_around_to_a_huge_one(
+        double limit, bool isRefused)
     {
         var story = new TaskStory([])
             .Launch(task => task with { Limits = [new("mem", new(limit))] });
@@ -116,7 +118,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void A_recovered_agent_is_shown_with_checkpoint()
+    public void GET_AGENTS_shows_a_recovered_agent_with_checkpoint_set_to_true()
     {
         var story = new TaskStory([]);
 
@@ -128,7 +130,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void A_recovered_framework_has_no_times()
+    public void GET_FRAMEWORKS_shows_a_recovered_framework_without_registration_times()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilStarting);
 
@@ -159,7 +161,7 @@ public sealed class MasterRecordTests
     [Theory]
     [InlineData(false, "is not in DRAINING mode and cannot be brought down")]
     [InlineData(true, "is not part of a maintenance schedule")]
-    public void A_machine_of_an_earlier_schedule_is_known_until_a_failover(
+    public void The_master_remembers_a_machine_of_a_past_maintenance_until_a_failover(
         bool failsOver, string expected)
     {
         var cluster = new TestCluster();

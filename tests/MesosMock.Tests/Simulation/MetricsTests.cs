@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class MetricsTests
 {
     [Fact]
-    public void Summary_tells_frameworks_and_ends()
+    public void The_cluster_summary_counts_frameworks_and_task_outcomes()
     {
         var story = new TaskStory([])
             .Launch().Advance(210).Launch().Advance(TaskStory.UntilRunning);
@@ -39,7 +39,7 @@ public sealed class MetricsTests
     }
 
     [Fact]
-    public void Launch_that_is_refused_counts_in_the_summary_and_not_as_a_task()
+    public void The_cluster_summary_counts_a_refused_task_as_refused_and_not_as_launched()
     {
         var story = new TaskStory([]).Launch(task => task with { Resources = [] });
 
@@ -49,7 +49,7 @@ public sealed class MetricsTests
     }
 
     [Fact]
-    public void Task_that_came_back_does_not_count_as_lost()
+    public void The_cluster_summary_does_not_count_a_task_that_came_back_as_lost()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Lose();
@@ -76,7 +76,7 @@ public sealed class MetricsTests
     }
 
     [Fact]
-    public void Acknowledgements_are_timed_from_the_first_sending()
+    public void Acknowledgement_latency_is_measured_from_the_first_delivery_of_an_update()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
 

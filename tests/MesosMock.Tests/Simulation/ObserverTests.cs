@@ -8,7 +8,7 @@ public sealed class ObserverTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void A_random_run_has_the_same_digest_with_and_without_observers(int seed)
+    public void A_fuzz_run_gives_the_same_result_with_and_without_linter_and_journal(int seed)
     {
         CuriousClient? client = null;
 
@@ -26,7 +26,7 @@ public sealed class ObserverTests
     }
 
     [Fact]
-    public void No_notification_returns_a_value()
+    public void No_notification_method_of_the_cluster_observers_returns_a_value()
     {
         var notifications = typeof(Observers).GetMethods()
             .Where(method => method.Name.StartsWith("On", StringComparison.Ordinal));

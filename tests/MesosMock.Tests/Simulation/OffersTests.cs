@@ -8,7 +8,7 @@ public class OffersTests
     [Fact]
     [Trait("Fact", "S-106")]
     [Trait("Fact", "S-107")]
-    public void A_run_makes_one_event_with_one_offer_for_each_agent_and_role()
+    public void An_allocation_sends_one_event_with_one_offer_per_agent_and_role()
     {
         var cluster = new TestCluster(TestCluster.Options(2));
         var framework = cluster.Subscribe("a", ["x", "y"]);
@@ -29,7 +29,7 @@ public class OffersTests
     [Trait("Fact", "S-108")]
     [Trait("Fact", "S-109")]
     [Trait("Fact", "S-110")]
-    public void A_framework_without_capabilities_is_offered_in_the_old_form()
+    public void A_framework_without_capabilities_gets_offers_in_the_old_resource_format()
     {
         var cluster = new TestCluster(TestCluster.Options(resources: "cpus:4"));
 
@@ -46,7 +46,7 @@ public class OffersTests
     [Fact]
     [Trait("Fact", "S-108")]
     [Trait("Fact", "S-109")]
-    public void Capabilities_bring_allocations_and_take_the_role_of_unreserved_resources()
+    public void With_reservation_refinement_offers_have_allocation_info_and_no_star_role()
     {
         var cluster = new TestCluster(TestCluster.Options(resources: "cpus:4"));
         var framework = cluster.Subscribe(
@@ -63,7 +63,7 @@ public class OffersTests
     [Trait("Fact", "S-113")]
     [InlineData(true)]
     [InlineData(false)]
-    public void Revocable_resources_are_for_those_who_know_them(bool isAware)
+    public void Revocable_resources_are_offered_only_with_the_capability(bool isAware)
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe(
@@ -86,7 +86,7 @@ public class OffersTests
     [InlineData(0.2, 1)]
     [InlineData(30.0, 30)]
     [InlineData(1e9, 31_536_000)]
-    public void Declined_resources_stay_away_for_refuse_seconds(double? seconds, int expected)
+    public void Declined_resources_are_filtered_for_refuse_seconds(double? seconds, int expected)
     {
         var cluster = new TestCluster(TestCluster.Options() with
         {
@@ -105,7 +105,7 @@ public class OffersTests
     [Trait("Fact", "S-117")]
     [InlineData(CapacityMode.Finite, 2)]
     [InlineData(CapacityMode.Infinite, 1)]
-    public void More_than_was_refused_comes_through_the_filter(CapacityMode capacity, int offers)
+    public void A_decline_filter_does_not_block_a_larger_offer(CapacityMode capacity, int offers)
     {
         var cluster = new TestCluster(TestCluster.Options(capacity: capacity));
         var framework = cluster.Subscribe();
@@ -123,7 +123,7 @@ public class OffersTests
 
     [Fact]
     [Trait("Fact", "S-117")]
-    public void Less_than_was_refused_is_kept_back()
+    public void A_decline_filter_also_blocks_a_smaller_offer()
     {
         var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
         var refuser = cluster.Subscribe("refuser");
@@ -143,7 +143,7 @@ public class OffersTests
 
     [Fact]
     [Trait("Fact", "O-096")]
-    public void Those_who_are_there_are_asked_to_leave_and_told_until_when()
+    public void Maintenance_sends_an_inverse_offer_with_the_unavailability()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe();
@@ -157,7 +157,7 @@ public class OffersTests
     }
 
     [Fact]
-    public void Suppress_keeps_what_was_refused()
+    public void SUPPRESS_keeps_decline_filters()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe();
@@ -170,7 +170,7 @@ public class OffersTests
 
     [Fact]
     [Trait("Fact", "S-112")]
-    public void Agents_of_another_region_are_offered_to_those_who_know_regions()
+    public void Agents_of_another_region_are_offered_only_to_region_aware_frameworks()
     {
         var cluster = new TestCluster(TestCluster.Options() with
         {

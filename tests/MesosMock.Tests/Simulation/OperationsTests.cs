@@ -32,7 +32,7 @@ public class OperationsTests
 
     [Fact]
     [Trait("Fact", "S-152")]
-    public void A_task_may_use_what_the_same_call_reserved()
+    public void A_task_may_use_resources_reserved_in_the_same_call()
     {
         const string cpus =
             """
@@ -52,7 +52,7 @@ public class OperationsTests
 
     [Fact]
     [Trait("Fact", "S-155")]
-    public void A_done_operation_is_repeated_until_acknowledged()
+    public void The_status_of_a_finished_operation_is_resent_until_acknowledged()
     {
         _framework.Accept(Offer, Reserve(Disk, "op"));
 
@@ -68,7 +68,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void A_wrong_uuid_does_not_end_an_operation()
+    public void An_acknowledgement_with_a_wrong_uuid_does_not_stop_operation_retries()
     {
         _framework.Accept(Offer, Reserve(Disk, "op"));
         var status = _framework.OperationUpdates.Single();
@@ -130,7 +130,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void A_bad_list_of_offers_fails_operations_that_ask_for_feedback()
+    public void An_ACCEPT_with_invalid_offers_gives_OPERATION_ERROR_to_operations_with_ids()
     {
         _framework.Accept(
             [], [Reserve(Disk, "op"), Reserve(Disk), new OfferOperation { Id = new("what") }]);
@@ -144,7 +144,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void What_the_agent_did_is_told_after_what_the_master_refused()
+    public void Operation_errors_of_the_master_come_before_updates_of_the_agent()
     {
         const string plain = """{"name":"cpus","type":"SCALAR","scalar":{"value":1}}""";
 
@@ -156,7 +156,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void What_was_reserved_and_unreserved_is_refused_like_the_rest()
+    public void The_offer_filter_applies_to_resources_reserved_and_unreserved_in_one_call()
     {
         _framework.Accept(
             Offer, Reserve(Disk), Of(_cluster, "UNRESERVE", "unreserve", "resources", Disk));
@@ -169,7 +169,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void What_a_volume_lost_is_not_for_the_same_call_but_offered_at_once()
+    public void Disk_freed_by_a_shrink_is_offered_at_once_but_unusable_in_that_call()
     {
         _framework.Accept(
             Offer, Reserve(Disk), Of(_cluster, "CREATE", "create", "volumes", Volume));
@@ -188,7 +188,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void What_a_volume_lost_joins_what_the_offer_held_of_the_same()
+    public void Disk_freed_by_a_shrink_merges_with_the_same_disk_in_the_offer()
     {
         _framework.Accept(
             Offer,

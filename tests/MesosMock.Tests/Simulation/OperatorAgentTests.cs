@@ -9,7 +9,7 @@ public sealed class OperatorAgentTests
 
     [Fact]
     [Trait("Fact", "O-107")]
-    public void A_grace_period_is_an_object()
+    public void DRAIN_AGENT_refuses_a_max_grace_period_that_is_a_JSON_string()
     {
         var isRead = MesosMock.Protocol.WireCodec.TryRead<MesosMock.Protocol.V1.Master.Call>(
             """
@@ -30,7 +30,7 @@ public sealed class OperatorAgentTests
     [Fact]
     [Trait("Fact", "O-110")]
     [Trait("Fact", "O-113")]
-    public void A_drain_kills_within_its_grace_period()
+    public void DRAIN_AGENT_kills_tasks_within_its_max_grace_period()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
 
@@ -59,7 +59,7 @@ public sealed class OperatorAgentTests
     [Trait("Fact", "O-122")]
     [InlineData(true, TaskState.GoneByOperator, TaskStatusReason.AgentRemovedByOperator)]
     [InlineData(false, TaskState.Lost, TaskStatusReason.AgentRemoved)]
-    public void An_agent_marked_gone_takes_its_tasks_along(
+    public void Marking_an_agent_gone_ends_its_tasks(
         bool isAware, TaskState state, TaskStatusReason reason)
     {
         var story = new TaskStory(isAware ? [TaskStory.Aware] : []);

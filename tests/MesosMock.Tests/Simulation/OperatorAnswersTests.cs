@@ -27,7 +27,8 @@ public sealed class OperatorAnswersTests
         "\"get_tasks\":{\"tasks\":[],\"unreachable_tasks\":[],\"completed_tasks\":[]}")]
     [InlineData("GET_EXECUTORS", "\"get_executors\":{\"executors\":[]}")]
     [InlineData("GET_OPERATIONS", "\"get_operations\":{}")]
-    public void An_empty_cluster_shows_its_empty_lists(string type, string expected)
+    public void The_operator_API_returns_empty_lists_for_an_empty_cluster(
+        string type, string expected)
     {
         var empty = new TestCluster(TestCluster.Options(agents: 0));
 
@@ -40,7 +41,7 @@ public sealed class OperatorAnswersTests
     [Trait("Fact", "O-028")]
     [Trait("Fact", "O-049")]
     [Trait("Fact", "O-050")]
-    public void An_agent_is_shown_with_all_that_it_is_and_has()
+    public void GET_AGENTS_lists_an_agent_with_all_its_fields_and_resources()
     {
         _cluster.Subscribe("demo", ["dev"]);
 
@@ -74,7 +75,7 @@ public sealed class OperatorAnswersTests
     [Fact]
     [Trait("Fact", "O-051")]
     [Trait("Fact", "O-052")]
-    public void A_disconnected_agent_is_listed_and_an_unreachable_one_is_not()
+    public void GET_AGENTS_lists_a_disconnected_agent_but_not_an_unreachable_one()
     {
         _cluster.Apply(new Command.BreakAgent(_cluster.AgentId(0)));
         _cluster.Apply(new Command.LoseAgent(_cluster.AgentId(1), "gone away"));
@@ -87,7 +88,7 @@ public sealed class OperatorAnswersTests
     }
 
     [Fact]
-    public void A_draining_agent_says_so_until_it_is_reactivated()
+    public void GET_AGENTS_shows_the_drain_of_an_agent_until_it_is_reactivated()
     {
         var framework = _cluster.Subscribe();
         framework.Launch(framework.Offers.First(), "t");
@@ -115,7 +116,7 @@ public sealed class OperatorAnswersTests
     [Trait("Fact", "O-054")]
     [Trait("Fact", "O-055")]
     [Trait("Fact", "O-056")]
-    public void A_framework_is_shown_with_its_times_and_offers()
+    public void GET_FRAMEWORKS_shows_a_framework_with_its_timestamps_and_offers()
     {
         var framework = _cluster.Subscribe("demo", ["dev"]);
         _cluster.Subscribe("gone").Send(SchedulerCall.Teardown);
@@ -143,7 +144,7 @@ public sealed class OperatorAnswersTests
     [Trait("Fact", "O-058")]
     [Trait("Fact", "O-059")]
     [Trait("Fact", "O-060")]
-    public void A_task_keeps_one_status_a_state_until_its_end_is_acknowledged()
+    public void GET_TASKS_shows_a_task_with_one_status_per_state_until_it_is_completed()
     {
         var framework = _cluster.Subscribe("demo", ["dev"]);
         framework.Launch(framework.Offers.First(), "t");
@@ -170,7 +171,7 @@ public sealed class OperatorAnswersTests
 
     [Fact]
     [Trait("Fact", "O-064")]
-    public void Protobuf_leaves_out_the_tasks_of_completed_frameworks()
+    public void GET_TASKS_in_protobuf_omits_the_tasks_of_completed_frameworks()
     {
         var framework = _cluster.Subscribe();
         framework.Launch(framework.Offers.First(), "t");
@@ -186,7 +187,7 @@ public sealed class OperatorAnswersTests
     [Fact]
     [Trait("Fact", "O-061")]
     [Trait("Fact", "O-062")]
-    public void Roles_are_sorted_and_have_all_above_them()
+    public void GET_ROLES_is_sorted_and_includes_parent_roles()
     {
         Assert.Equal(
             (200, "{\"type\":\"GET_ROLES\",\"get_roles\":{}}"),
@@ -209,7 +210,7 @@ public sealed class OperatorAnswersTests
 
     [Fact]
     [Trait("Fact", "O-063")]
-    public void The_master_tells_who_it_is_and_since_when()
+    public void GET_MASTER_returns_the_master_info_and_its_times()
     {
         var answer = Get("GET_MASTER");
 
@@ -222,7 +223,7 @@ public sealed class OperatorAnswersTests
     }
 
     [Fact]
-    public void A_reservation_is_shown_in_both_forms()
+    public void The_operator_API_shows_a_reservation_in_the_old_and_the_refined_format()
     {
         var framework = _cluster.Subscribe("demo", ["dev"]);
         framework.Accept(framework.Offers.First(), new OfferOperation
@@ -249,7 +250,7 @@ public sealed class OperatorAnswersTests
     }
 
     [Fact]
-    public void Every_answer_reads_back_in_both_formats()
+    public void Every_operator_API_response_survives_a_JSON_and_a_protobuf_round_trip()
     {
         var framework = _cluster.Subscribe("demo", ["dev"]);
         framework.Launch(framework.Offers.First(), "t");

@@ -10,7 +10,7 @@ public sealed class OperatorEventsTests
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2));
 
     [Fact]
-    public void A_stream_begins_with_the_state_and_goes_on_from_there()
+    public void An_operator_stream_begins_with_a_snapshot_followed_by_the_later_events()
     {
         var framework = _cluster.Subscribe("demo", ["dev"]);
         framework.Launch(framework.Offers.First(), "before");
@@ -25,7 +25,7 @@ public sealed class OperatorEventsTests
     [Fact]
     [Trait("Fact", "O-132")]
     [Trait("Fact", "O-133")]
-    public void One_stream_too_many_ends_the_oldest_after_it_began()
+    public void An_operator_stream_over_the_limit_starts_and_then_closes_the_oldest()
     {
         var cluster = new TestCluster(TestCluster.Options() with { OperatorStreamsMax = 2 });
         foreach (var id in (string[])["a", "b", "c"])
@@ -46,7 +46,7 @@ public sealed class OperatorEventsTests
     [Trait("Fact", "O-135")]
     [Trait("Fact", "O-136")]
     [Trait("Fact", "O-137")]
-    public void A_task_is_added_and_updated_once_a_state()
+    public void Operators_get_one_TASK_ADDED_per_task_and_one_TASK_UPDATED_per_state()
     {
         _cluster.Watch();
         var framework = _cluster.Subscribe("demo", ["dev"]);
@@ -84,7 +84,7 @@ public sealed class OperatorEventsTests
     [Fact]
     [Trait("Fact", "O-138")]
     [Trait("Fact", "O-139")]
-    public void An_agent_is_added_when_it_returns_from_being_unreachable_and_only_then()
+    public void A_returning_agent_causes_AGENT_ADDED_only_if_it_was_unreachable()
     {
         _cluster.Watch();
         _cluster.Apply(new Command.BreakAgent(_cluster.AgentId(0)));
@@ -107,7 +107,7 @@ public sealed class OperatorEventsTests
     [Fact]
     [Trait("Fact", "O-120")]
     [Trait("Fact", "O-145")]
-    public void Operators_own_doings_are_not_told_but_for_an_agent_that_leaves()
+    public void Operator_calls_on_agents_send_no_event_but_an_unregistration_does()
     {
         _cluster.Watch();
         var id = _cluster.AgentId(0);
@@ -129,7 +129,7 @@ public sealed class OperatorEventsTests
     [Trait("Fact", "O-141")]
     [Trait("Fact", "O-142")]
     [Trait("Fact", "O-143")]
-    public void A_framework_is_told_of_when_it_comes_comes_back_and_is_removed()
+    public void Operators_get_events_when_a_framework_subscribes_returns_or_is_removed()
     {
         _cluster.Watch();
         var info = TestCluster.InfoOf("demo", ["dev"]) with { FailoverTimeout = 60 };
@@ -162,7 +162,7 @@ public sealed class OperatorEventsTests
     }
 
     [Fact]
-    public void A_framework_of_a_former_master_is_added_before_it_is_connected()
+    public void A_framework_of_a_former_master_causes_FRAMEWORK_ADDED_before_it_connects()
     {
         // src/master/master.cpp, Master::_subscribe, recoverFramework and sendFrameworkUpdates.
         _cluster.Watch();

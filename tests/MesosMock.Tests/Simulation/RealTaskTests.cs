@@ -32,7 +32,7 @@ public sealed class RealTaskTests
     private int Starts => _cluster.Effects.OfType<Effect.StartProcess>().Count();
 
     [Fact]
-    public void A_command_runs_until_its_process_ends()
+    public void A_real_command_task_stays_running_until_its_process_ends()
     {
         RunCommand();
         _cluster.Advance(seconds: 3600);
@@ -45,7 +45,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_cut_off_agent_runs_on_and_reports_when_it_is_back()
+    public void A_partitioned_agent_keeps_its_real_task_and_reports_its_end_on_return()
     {
         RunCommand();
         _cluster.Act("agents partition all --detect 1h --return-after 60s");
@@ -59,7 +59,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_killed_agent_has_lost_its_processes_when_it_is_healed()
+    public void Real_task_processes_of_a_killed_agent_are_dead_when_the_agent_is_healed()
     {
         RunCommand();
 
@@ -71,7 +71,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_task_that_only_the_master_has_lost_keeps_its_process()
+    public void A_real_task_that_is_forced_unreachable_keeps_its_process()
     {
         RunCommand();
         _cluster.Act("tasks force all UNREACHABLE");
@@ -85,7 +85,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_ratio_breaks_a_real_task()
+    public void A_task_failure_ratio_also_fails_a_real_task_and_kills_its_process()
     {
         RunCommand();
         _cluster.Act("ratio set task_failed=1");
@@ -97,7 +97,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_grace_period_is_real_time_at_any_speed()
+    public void The_kill_grace_period_of_a_real_task_is_wall_clock_time_at_any_clock_speed()
     {
         RunCommand();
         _cluster.Act("time speed 10");
@@ -112,7 +112,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_kill_during_the_fetch_stops_the_start()
+    public void A_KILL_while_a_real_task_fetches_its_URIs_aborts_the_launch()
     {
         Start();
         Launch("t");
@@ -124,7 +124,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void One_process_too_many_fails_to_launch()
+    public void A_real_task_over_the_process_limit_fails_to_launch()
     {
         Start(new() { ProcessesMax = 1 });
 
@@ -137,7 +137,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_reload_narrows_the_real_tasks()
+    public void A_configuration_reload_can_restrict_which_tasks_run_as_real_processes()
     {
         Start();
 
@@ -152,7 +152,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_reload_does_not_turn_real_tasks_on()
+    public void A_configuration_reload_cannot_turn_on_running_tasks_as_real_processes()
     {
         Start(runsTasks: false);
 
@@ -178,7 +178,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void An_executor_that_does_not_subscribe_is_killed()
+    public void A_real_executor_that_does_not_subscribe_in_time_is_killed()
     {
         StartExecutor();
 
@@ -189,7 +189,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void An_executor_that_exits_takes_its_tasks_along()
+    public void A_real_executor_that_exits_also_ends_its_tasks()
     {
         RunExecutor();
 
@@ -200,7 +200,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_repeated_update_is_acknowledged_again_and_reported_once()
+    public void An_update_that_an_executor_repeats_is_acknowledged_twice_but_sent_on_once()
     {
         RunExecutor();
         var update = StatusOf(TaskState.Finished);
@@ -213,7 +213,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void After_a_restart_an_executor_brings_its_updates_and_gets_the_kill_that_waited()
+    public void After_an_agent_restart_an_executor_resends_updates_and_gets_a_pending_KILL()
     {
         RunExecutor();
         _cluster.Act("agents restart all --down 5s");
@@ -229,7 +229,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void An_executor_that_misses_the_restart_is_killed()
+    public void An_executor_that_does_not_reregister_after_an_agent_restart_is_killed()
     {
         RunExecutor();
 
@@ -242,7 +242,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_restart_drops_the_task_of_an_executor_that_is_still_starting()
+    public void An_agent_restart_drops_the_task_of_an_executor_that_is_still_starting()
     {
         StartExecutor();
         _cluster.Act("agents restart all --down 5s");
@@ -255,7 +255,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_pod_runs_only_when_all_its_tasks_are_launched()
+    public void Real_tasks_of_a_pod_get_TASK_RUNNING_only_when_all_of_them_have_started()
     {
         LaunchGroup(ExecutorInfoType.Default);
         Apply(new Command.ProcessEnded(1, 0));
@@ -268,7 +268,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_lost_exit_status_is_not_called_a_signal()
+    public void An_unknown_exit_status_of_a_real_task_is_not_reported_as_a_signal()
     {
         RunCommand();
 
@@ -278,7 +278,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_launch_that_a_broken_stream_has_lost_is_dropped()
+    public void A_task_launched_while_its_executor_is_disconnected_gets_TASK_DROPPED()
     {
         RunExecutor();
         _cluster.Act("tasks disconnect all");
@@ -293,7 +293,8 @@ public sealed class RealTaskTests
     [Theory]
     [InlineData(TaskState.Killed, 0)]
     [InlineData(TaskState.Finished, 1)]
-    public void A_task_that_an_action_ends_is_killed_and_ends_once(TaskState answer, int workDone)
+    public void A_real_task_forced_to_fail_is_killed_and_gets_only_one_terminal_update(
+        TaskState answer, int workDone)
     {
         RunExecutor();
         var recorder = new TimelineRecorder(_cluster.Now, keepsFinished: true);
@@ -325,7 +326,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_check_that_hangs_is_killed_with_its_task()
+    public void A_hanging_check_process_of_a_real_task_is_killed_when_the_task_ends()
     {
         Start();
         var check = new CheckInfo
@@ -347,7 +348,7 @@ public sealed class RealTaskTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_fetch_that_stalls_ends_at_the_registration_timeout(bool hasExecutor)
+    public void A_stalled_URI_fetch_ends_at_the_executor_registration_timeout(bool hasExecutor)
     {
         Start();
         Launch("t", hasExecutor ? WithExecutor : null);
@@ -373,7 +374,8 @@ public sealed class RealTaskTests
     [Theory]
     [InlineData(0, "Running Failed")]
     [InlineData(1, "Running Failed Finished")]
-    public void A_second_end_is_dropped_if_it_follows_the_first_at_once(int seconds, string states)
+    public void A_second_terminal_update_of_an_executor_right_after_the_first_is_dropped(
+        int seconds, string states)
     {
         RunExecutor();
         Send(StatusOf(TaskState.Failed));
@@ -385,7 +387,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_custom_executor_gets_a_group_in_one_event()
+    public void A_custom_executor_gets_a_task_group_in_one_LAUNCH_GROUP_event()
     {
         LaunchGroup();
 
@@ -408,7 +410,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_story_follows_a_pause_through_the_health_check_to_the_end_of_the_task()
+    public void A_real_task_killed_as_unhealthy_is_traced_to_the_action_that_paused_it()
     {
         Start();
         var health = new HealthCheck
@@ -431,7 +433,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_story_follows_a_kill_through_the_executor()
+    public void TASK_KILLED_from_a_real_executor_is_traced_to_the_kill_action()
     {
         RunExecutor();
 
@@ -442,7 +444,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void The_undo_of_a_pause_names_a_task_with_a_comma_in_its_id()
+    public void Undo_resumes_a_paused_real_task_even_if_its_id_has_a_comma()
     {
         Start();
         Launch("a,b");

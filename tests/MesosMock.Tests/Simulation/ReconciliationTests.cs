@@ -34,7 +34,7 @@ public sealed class ReconciliationTests
     [Fact]
     [Trait("Fact", "S-204")]
     [Trait("Fact", "S-205")]
-    public void Unreachable_task_is_known_by_its_agent_only()
+    public void Reconciliation_reports_TASK_UNREACHABLE_only_if_the_call_names_the_agent()
     {
         var story = new TaskStory([TaskStory.Aware]).Launch().Advance(TaskStory.UntilRunning);
         story.Lose();

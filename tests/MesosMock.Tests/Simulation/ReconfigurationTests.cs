@@ -8,7 +8,7 @@ public sealed class ReconfigurationTests
     private readonly TestCluster _cluster = new();
 
     [Fact]
-    public void What_the_configuration_changes_is_in_force_and_the_rest_stays_as_set_by_hand()
+    public void A_config_reload_applies_changed_settings_and_keeps_other_manual_ones()
     {
         _cluster.Act("ratio set failed=0.5 lost=0.25");
 
@@ -20,7 +20,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Ratios_that_do_not_fit_together_any_more_are_as_configured()
+    public void A_config_reload_resets_manual_failure_ratios_that_conflict_with_the_file()
     {
         _cluster.Act("ratio set failed=0.75");
 
@@ -32,7 +32,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void What_was_saved_by_hand_is_no_news_for_what_is_temporary()
+    public void Reloading_a_saved_failure_ratio_does_not_end_a_temporary_override()
     {
         _cluster.Act("ratio set failed=0.25");
         _cluster.Act("ratio set failed=0.75 for 60s");
@@ -45,7 +45,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void A_reset_goes_back_to_the_configuration_as_it_is_now()
+    public void Resetting_the_failure_ratios_restores_those_of_the_reloaded_configuration()
     {
         ReconfigureTasks(tasks => tasks with { RatioTaskFailed = 0.25 });
         _cluster.Act("ratio set failed=0.5");
@@ -56,7 +56,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Delays_are_those_of_the_next_state()
+    public void A_task_delay_changed_by_a_config_reload_applies_to_the_next_state_change()
     {
         var framework = _cluster.Subscribe();
         framework.Acknowledges = true;
@@ -75,7 +75,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Agents_draw_once_there_is_something_to_draw()
+    public void Agent_failure_ratios_added_by_a_config_reload_take_effect()
     {
         Reconfigure(options => options with
         {
@@ -88,7 +88,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Resources_begin_to_vanish()
+    public void A_resource_loss_ratio_added_by_a_reload_takes_effect()
     {
         var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
         var options = LiveOptions.Of(cluster.Simulator.Options) with
@@ -105,7 +105,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Rules_for_faults_come_and_go_and_those_that_stay_are_left_alone()
+    public void A_reload_adds_and_removes_fault_rules_and_keeps_unchanged_ones()
     {
         var stays = new FaultOptions
         {
@@ -136,7 +136,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void A_rule_that_was_healed_by_hand_is_not_armed_again_by_another_change()
+    public void A_config_reload_does_not_rearm_an_unchanged_fault_that_was_healed_by_hand()
     {
         FaultOptions[] faults = [new() { Fault = "update.duplicate" }];
         Reconfigure(options => options with { Faults = faults });
@@ -152,7 +152,7 @@ public sealed class ReconfigurationTests
     }
 
     [Fact]
-    public void Rules_for_tasks_hold_for_those_launched_from_then_on()
+    public void Reloaded_task_rules_apply_to_tasks_launched_afterwards()
     {
         var framework = _cluster.Subscribe();
         framework.Acknowledges = true;

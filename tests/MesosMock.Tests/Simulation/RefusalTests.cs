@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class RefusalTests
 {
     [Fact]
-    public void A_refused_call_is_told_with_its_status_and_reason()
+    public void The_journal_records_a_refused_call_with_its_status_and_reason()
     {
         var journal = new KeptJournal();
         var cluster = new TestCluster(journal: journal);

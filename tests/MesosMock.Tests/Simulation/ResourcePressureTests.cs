@@ -9,7 +9,7 @@ public sealed class ResourcePressureTests
         DurationDistribution.Constant(TimeSpan.FromHours(1));
 
     [Fact]
-    public void A_share_of_what_is_free_vanishes_and_comes_back()
+    public void The_resource_loss_ratio_removes_a_share_of_free_resources_for_a_while()
     {
         var (cluster, framework) = Start(CapacityMode.Finite, new()
         {
@@ -27,7 +27,7 @@ public sealed class ResourcePressureTests
     }
 
     [Fact]
-    public void What_a_task_uses_does_not_vanish()
+    public void The_resource_loss_ratio_never_removes_resources_that_a_task_uses()
     {
         var (cluster, framework) = Start(CapacityMode.Finite, new() { RatioLost = 1 });
         framework.Launch(framework.Offers.First(), "t", "cpus:3;mem:64");
@@ -38,7 +38,7 @@ public sealed class ResourcePressureTests
     }
 
     [Fact]
-    public void With_infinite_capacity_nothing_vanishes_and_nobody_competes()
+    public void Infinite_capacity_disables_resource_loss_and_competing_frameworks()
     {
         var (cluster, framework) = Start(
             CapacityMode.Infinite, new() { RatioLost = 1, Competitors = 3 });
@@ -50,7 +50,7 @@ public sealed class ResourcePressureTests
     }
 
     [Fact]
-    public void Competitors_hold_what_they_want_and_no_more()
+    public void Simulated_competing_frameworks_hold_only_their_configured_resources()
     {
         var (cluster, framework) = Start(
             CapacityMode.Finite,
@@ -68,7 +68,7 @@ public sealed class ResourcePressureTests
     }
 
     [Fact]
-    public void Competitors_launch_again_when_their_tasks_end()
+    public void Simulated_competing_frameworks_launch_again_when_their_tasks_end()
     {
         var (cluster, _) = Start(
             CapacityMode.Finite,
@@ -85,7 +85,7 @@ public sealed class ResourcePressureTests
     }
 
     [Fact]
-    public void Competitors_whose_tasks_fail_at_once_let_time_go_on()
+    public void Competing_frameworks_whose_tasks_fail_at_once_do_not_stall_the_clock()
     {
         var (cluster, _) = Start(CapacityMode.Finite, new() { Competitors = 1 });
         cluster.Act("agents black-hole all --for 1h");

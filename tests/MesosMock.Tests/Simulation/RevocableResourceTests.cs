@@ -12,7 +12,7 @@ public sealed class RevocableResourceTests
     [Trait("Fact", "P-160")]
     [InlineData(CapacityMode.Infinite)]
     [InlineData(CapacityMode.Finite)]
-    public void Revocable_resources_are_offered_to_those_who_know_them(CapacityMode capacity)
+    public void Revocable_resources_are_offered_only_with_the_capability(CapacityMode capacity)
     {
         var cluster = Cluster(capacity);
         var plain = cluster.Subscribe("plain");
@@ -26,7 +26,7 @@ public sealed class RevocableResourceTests
 
     [Fact]
     [Trait("Fact", "P-161")]
-    public void A_task_uses_either_kind_of_one_name()
+    public void A_task_cannot_mix_revocable_and_non_revocable_cpus()
     {
         var framework = Aware(Cluster());
         var offer = framework.Offers.Single();
@@ -50,7 +50,7 @@ public sealed class RevocableResourceTests
     [InlineData(CapacityMode.Infinite, false, TaskState.Lost)]
     [InlineData(CapacityMode.Finite, false, TaskState.Lost)]
     [InlineData(CapacityMode.Finite, true, TaskState.Gone)]
-    public void Another_estimate_rescinds_offers_and_preempts_tasks(
+    public void A_new_revocable_estimate_rescinds_offers_and_preempts_tasks(
         CapacityMode capacity, bool isAware, TaskState expected)
     {
         var cluster = Cluster(capacity);
@@ -92,7 +92,7 @@ public sealed class RevocableResourceTests
 
     // src/slave/flags.cpp, default_role; src/common/resources.cpp, fromSimpleString.
     [Fact]
-    public void Resources_without_a_role_are_reserved_for_the_default_one()
+    public void Agent_resources_without_a_role_are_reserved_for_the_default_role()
     {
         var cluster = new TestCluster(TestCluster.Options() with
         {
@@ -108,7 +108,8 @@ public sealed class RevocableResourceTests
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
-    public void Agents_with_gpus_are_kept_for_those_who_know_them(bool isFiltered, int offers)
+    public void GPU_agents_are_offered_only_to_frameworks_with_the_GPU_capability(
+        bool isFiltered, int offers)
     {
         var cluster = new TestCluster(
             TestCluster.Options(resources: "cpus:4;mem:64;gpus:1") with

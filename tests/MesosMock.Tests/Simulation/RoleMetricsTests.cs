@@ -15,11 +15,12 @@ public sealed class RoleMetricsTests
         agents: 2, resources: "cpus:4;mem:4096", capacity: CapacityMode.Finite));
 
     [Fact]
-    public void Without_roles_there_are_neither_shares_nor_quotas() => Assert.DoesNotContain(
-        Snapshot().Keys, name => name.Contains("/roles/", StringComparison.Ordinal));
+    public void Without_roles_there_are_no_metrics_for_role_shares_or_quotas() =>
+        Assert.DoesNotContain(
+            Snapshot().Keys, name => name.Contains("/roles/", StringComparison.Ordinal));
 
     [Fact]
-    public void A_reservation_in_use_is_consumed_once()
+    public void Role_metrics_count_a_reservation_that_a_task_uses_as_consumed_only_once()
     {
         Operate(
             "RESERVE_RESOURCES",

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class RoleSettingsTests
 {
     [Fact]
-    public void A_role_with_a_weight_or_a_quota_is_listed()
+    public void The_roles_of_the_master_include_one_that_has_only_a_weight_or_a_quota()
     {
         var cluster = new TestCluster();
         var before = new ClusterView(cluster.Simulator);

@@ -19,7 +19,7 @@ public sealed partial class SameSeedTests
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void A_fault_has_the_same_victims(string id)
+    public void With_the_same_seed_a_fault_hits_the_same_targets(string id)
     {
         // Without a period, an active fault has a single opportunity.
         var period = FaultCatalogue.Find(id)?.Create?.Invoke() is IActiveFault ? "--every 4s" : "";
@@ -31,7 +31,7 @@ public sealed partial class SameSeedTests
 
     [Theory]
     [MemberData(nameof(Actions))]
-    public void An_action_has_the_same_victims(string name)
+    public void With_the_same_seed_an_action_hits_the_same_targets(string name)
     {
         var required = ActionCatalogue.Infos.Single(info => info.Name == name).Parameters
             .Where(one => one.IsRequired)
@@ -49,7 +49,7 @@ public sealed partial class SameSeedTests
     }
 
     [Fact]
-    public void Agents_are_offered_in_the_same_order()
+    public void With_the_same_seed_agents_are_offered_in_the_same_order()
     {
         IEnumerable<AgentId> OrderAfter(int visitors)
         {
@@ -68,7 +68,7 @@ public sealed partial class SameSeedTests
     }
 
     [Fact]
-    public void Repeated_actions_draw_anew()
+    public void A_repeated_action_picks_its_random_targets_anew()
     {
         var cluster = new TestCluster(TestCluster.Options(Agents));
 

@@ -26,7 +26,7 @@ public sealed class SecondTroubleTests
     }
 
     [Fact]
-    public void A_rule_that_drops_a_sidecar_drops_its_pod()
+    public void A_task_rule_that_drops_a_sidecar_drops_its_whole_pod()
     {
         var story = PodWith(new() { Match = "task(side)", End = [new("DROPPED", 1)] });
 
@@ -48,7 +48,7 @@ public sealed class SecondTroubleTests
     }
 
     [Fact]
-    public void A_fault_refuses_a_pod_with_used_ids()
+    public void The_duplicate_id_fault_refuses_a_whole_pod_that_reuses_task_ids()
     {
         var story = LaunchPod(new([])).Advance(210);
         story.Cluster.Act("fault add launch.duplicate-id");
@@ -59,7 +59,7 @@ public sealed class SecondTroubleTests
     }
 
     [Fact]
-    public void A_fault_withholds_offers_under_a_quota()
+    public void The_offer_drought_fault_also_withholds_offers_when_a_quota_is_set()
     {
         var story = new TaskStory([], options: TaskStory.Options(CapacityMode.Finite));
         var reply = story.Cluster.Operate("""
@@ -80,7 +80,7 @@ public sealed class SecondTroubleTests
     [InlineData("agents partition agent:S0 --detect 0s", Reboot)]
     [InlineData("agents partition agent:S0 --detect 1m", Reboot)]
     [InlineData(Reboot, "agents heal agent:S0")]
-    public void A_host_that_boots_keeps_its_id_and_no_task(string first, string second)
+    public void A_rebooted_agent_keeps_its_id_but_loses_its_tasks(string first, string second)
     {
         var story = new TaskStory([TaskStory.Aware]).Launch().Advance(TaskStory.UntilRunning);
 
@@ -96,7 +96,7 @@ public sealed class SecondTroubleTests
     [InlineData("new-id", "heal", "agent S0 has come back under a new id")]
     [InlineData("new-id", "new-id", "agent S0 has come back under a new id")]
     [InlineData("drain", "restart", "agent S0 is unreachable")]
-    public void A_refusal_for_a_lost_agent_has_the_true_reason(
+    public void An_action_on_a_lost_agent_is_refused_with_the_actual_reason(
         string first, string second, string reason)
     {
         var story = new TaskStory([]);

@@ -40,7 +40,7 @@ public sealed class SharedVolumeTests
 
     [Fact]
     [Trait("Fact", "S-113")]
-    public void Shared_resources_are_kept_from_those_who_do_not_know_them()
+    public void Shared_resources_are_offered_only_with_the_capability()
     {
         var cluster = Cluster();
         var owner = Subscribe(cluster, FrameworkInfoCapabilityType.SharedResources);
@@ -53,7 +53,7 @@ public sealed class SharedVolumeTests
     }
 
     [Fact]
-    public void One_copy_serves_all_tasks_of_a_launch_but_not_of_a_group()
+    public void One_copy_of_a_shared_volume_serves_a_whole_LAUNCH_but_not_a_task_group()
     {
         foreach (var isGroup in new[] { false, true })
         {

@@ -13,7 +13,7 @@ public sealed class ShortageTests
     [InlineData("heal")]
     [InlineData("resources shortage 0")]
     [InlineData(null)]
-    public void It_takes_offers_and_freed_resources_until_it_ends(string? end)
+    public void A_resource_shortage_withholds_offered_and_freed_resources_until_it_ends(string? end)
     {
         var (cluster, framework) = Start();
         framework.Launch(framework.Offers.First(), "t", "cpus:0.1;mem:32");
@@ -37,7 +37,8 @@ public sealed class ShortageTests
     [InlineData("agents add", 2)]
     [InlineData("agents partition all --return-after 5s", 1)]
     [InlineData("resources shortage 50%", 2)]
-    public void The_rest_of_each_agent_is_offered(string line, double cpus)
+    public void During_a_partial_resource_shortage_the_rest_of_each_agent_is_offered(
+        string line, double cpus)
     {
         var (cluster, _) = Start();
 
@@ -51,7 +52,8 @@ public sealed class ShortageTests
     [Theory]
     [InlineData(0.5, "cpus:2;gpus:1;ports:[1-9]", "cpus:1;gpus:1;ports:[1-9]")]
     [InlineData(1, "cpus:2;cpus(web):1;ports:[1-9]", "cpus(web):1")]
-    public void It_spares_reservations_and_splits_no_gpu(double share, string total, string left)
+    public void A_resource_shortage_spares_reservations_and_splits_no_GPU(
+        double share, string total, string left)
     {
         var resources = ResourceSetText.Parse(total).Resources;
 
@@ -68,7 +70,8 @@ public sealed class ShortageTests
     [InlineData(CapacityMode.Finite, "resources shortage 0", "no resource shortage")]
     [InlineData(CapacityMode.Finite, "ratio set agent_interval=0s", "not allowed")]
     [InlineData(CapacityMode.Finite, "ratio set competitors=1.5", "not allowed")]
-    public void A_refusal_says_what_to_change(CapacityMode capacity, string line, string reason)
+    public void A_refused_resource_action_says_what_to_change(
+        CapacityMode capacity, string line, string reason)
     {
         var reply = Start(capacity).Cluster.Apply(new Command.Act(line));
 
@@ -77,7 +80,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void Competitors_come_change_their_size_and_leave()
+    public void Simulated_competing_frameworks_can_be_added_resized_and_removed()
     {
         var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
 
@@ -95,7 +98,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void A_new_interval_counts_from_now()
+    public void A_new_interval_for_agent_or_resource_failures_counts_from_when_it_is_set()
     {
         var (cluster, _) = Start();
         cluster.Act("ratio set resources_lost=0.5 agent_gone=1");
@@ -108,7 +111,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void All_resources_are_back_after_any_mix_with_other_failures()
+    public void All_resources_return_after_any_mix_of_shortages_and_other_failures()
     {
         string[] lines =
         [
@@ -140,7 +143,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void A_correct_framework_is_not_blamed_for_its_wait()
+    public void A_correct_framework_is_not_blamed_for_waiting_during_a_shortage()
     {
         var run = StartRun(Bug.None);
         Assert.Contains("shortage has yet to end", run.Act("resources shortage for 5m", 30).End);
@@ -154,7 +157,8 @@ public sealed class ShortageTests
     [InlineData("resources shortage", "fault list")]
     [InlineData("resources shortage for 1h", "heal")]
     [InlineData("resources shortage for 1h", "resources shortage 0")]
-    public Task A_broken_framework_fails_afterwards_and_in_the_export(string begin, string end)
+    public Task A_broken_framework_fails_after_a_shortage_and_in_the_exported_scenario(
+        string begin, string end)
     {
         var run = StartRun(Bug.IgnoresFailed);
         run.Act(begin, 5);
@@ -169,7 +173,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void An_export_does_not_wait_for_a_shortage_that_was_ended()
+    public void An_exported_scenario_does_not_wait_for_a_resource_shortage_that_was_ended()
     {
         var run = StartRun(Bug.None);
         run.Act("resources shortage", 5);

@@ -8,7 +8,7 @@ public sealed class ShutdownTests
 {
     [Fact]
     [Trait("Fact", "P-140")]
-    public void Shutdown_kills_the_tasks_as_a_kill_does_and_the_executor_after_its_grace()
+    public void SHUTDOWN_kills_the_tasks_like_KILL_and_the_executor_after_its_grace_period()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -25,7 +25,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Idle_executor_drops_a_launch_until_its_grace_is_over()
+    public void After_SHUTDOWN_an_idle_executor_drops_launches_during_its_grace_period()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         Shutdown(story, "e");
@@ -42,7 +42,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Executor_that_does_not_go_is_shot_after_its_grace()
+    public void An_executor_that_ignores_SHUTDOWN_is_killed_after_its_grace_period()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
@@ -68,7 +68,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Process_that_ignores_the_shutdown_is_killed_after_three_seconds()
+    public void A_task_that_ignores_the_SHUTDOWN_of_its_executor_is_killed_after_3_seconds()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);
@@ -110,7 +110,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Task_that_the_executor_was_never_given_fails_with_it()
+    public void SHUTDOWN_of_an_executor_fails_a_task_that_was_not_yet_delivered_to_it()
     {
         var story = Custom();
 
@@ -126,7 +126,7 @@ public sealed class ShutdownTests
 
     [Fact]
     [Trait("Fact", "P-128")]
-    public void Command_task_is_killed_with_its_own_grace()
+    public void SHUTDOWN_kills_a_command_task_with_the_grace_period_of_its_kill_policy()
     {
         var story = new TaskStory([TaskStory.Killing]).Launch(task => task with
         {
@@ -144,7 +144,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Removed_framework_leaves_no_timer_of_a_shutdown()
+    public void A_framework_removed_during_an_executor_SHUTDOWN_leaks_no_timer()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);

@@ -32,7 +32,8 @@ public sealed class StandInAgentTests
     [Theory]
     [InlineData("b", "cpus:1;gpus:1", "domain")]
     [InlineData("a", "cpus:1", "resources")]
-    public void Other_flags_need_a_new_id(string zone, string resources, string changed)
+    public void An_agent_restarted_with_a_changed_domain_or_resources_needs_a_new_id(
+        string zone, string resources, string changed)
     {
         var first = new AgentGroupOptions { Region = "r", Zone = "a", Resources = "cpus:1;gpus:1" };
         var second = first with { Zone = zone, Resources = resources };
@@ -61,7 +62,7 @@ public sealed class StandInAgentTests
     }
 
     [Fact]
-    public void Another_port_needs_a_new_id()
+    public void An_agent_restarted_on_another_port_needs_a_new_id()
     {
         Start(Address, new());
         _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));
@@ -72,7 +73,7 @@ public sealed class StandInAgentTests
     }
 
     [Fact]
-    public void Agents_that_have_ended_do_not_count_against_the_limit()
+    public void Agent_processes_that_have_shut_down_do_not_count_against_the_agent_limit()
     {
         for (var port = 6000; port < 7100; port++)
         {

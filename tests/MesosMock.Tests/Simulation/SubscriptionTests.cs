@@ -8,7 +8,7 @@ public class SubscriptionTests
 
     [Fact]
     [Trait("Fact", "S-073")]
-    public void Subscribed_describes_the_heartbeat_and_the_master()
+    public void The_SUBSCRIBED_event_has_the_heartbeat_interval_and_the_master_info()
     {
         var framework = _cluster.Subscribe();
 
@@ -30,7 +30,7 @@ public class SubscriptionTests
     [InlineData("localhost", 16777343, "127.0.0.1")]
     [InlineData("10.1.2.3", 50462986, "10.1.2.3")]
     [InlineData("a.b.example.com", 0, null)]
-    public void A_master_on_all_addresses_advertises_its_hostname(
+    public void A_master_bound_to_all_addresses_advertises_its_hostname(
         string hostname, int packed, string? ip)
     {
         var cluster = new TestCluster(
@@ -54,7 +54,7 @@ public class SubscriptionTests
 
     [Fact]
     [Trait("Fact", "S-081")]
-    public void A_suppressed_role_has_to_be_one_of_the_roles()
+    public void SUBSCRIBE_is_refused_if_it_suppresses_a_role_that_the_framework_lacks()
     {
         var framework = _cluster.Subscribe(TestCluster.InfoOf("n", ["a"]), ["x"]);
 
@@ -64,7 +64,7 @@ public class SubscriptionTests
 
     [Fact]
     [Trait("Fact", "S-083")]
-    public void Constraints_are_for_subscribed_roles_only()
+    public void SUBSCRIBE_is_refused_if_it_has_offer_constraints_for_an_unsubscribed_role()
     {
         var constraints = _cluster.Read<OfferConstraints>(
             """{"role_constraints":{"x":{"groups":[{"attribute_constraints":[]}]}}}""");
@@ -79,7 +79,7 @@ public class SubscriptionTests
 
     [Fact]
     [Trait("Fact", "S-088")]
-    public void User_and_checkpoint_stay_as_they_were_first()
+    public void Resubscribing_does_not_change_user_and_checkpoint()
     {
         var framework = _cluster.Subscribe();
 

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Simulation;
 public sealed class TaskPlanTests
 {
     [Fact]
-    public void The_first_rule_that_matches_decides()
+    public void The_first_matching_task_rule_decides_the_outcome_of_a_task()
     {
         var (cluster, framework) = Start(
             new TaskRuleOptions { Match = "task(web-*)", End = [new("FAILED", 1)] },
@@ -20,7 +20,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_task_without_a_rule_follows_the_ratios()
+    public void A_task_that_matches_no_task_rule_follows_the_global_outcome_ratios()
     {
         var (cluster, framework) = Start(
             new TaskRuleOptions { Match = "task(web-*)", End = [new("FAILED", 1)] });
@@ -31,7 +31,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_rule_without_shares_leaves_the_end_to_the_ratios()
+    public void A_task_rule_without_outcomes_leaves_the_outcome_to_the_global_ratios()
     {
         var (cluster, framework) = Start(new TaskRuleOptions
         {
@@ -46,7 +46,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void Shares_come_out_and_the_rest_finishes()
+    public void A_task_rule_fails_its_configured_share_of_tasks_and_the_rest_finish()
     {
         var (cluster, framework) = Start(
             new TaskRuleOptions { Match = "task(*)", End = [new("FAILED", 0.3)] });
@@ -64,7 +64,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_rule_says_how_long_a_task_runs_and_why_it_ends()
+    public void A_task_rule_sets_how_long_a_task_runs_and_the_reason_of_its_end()
     {
         var (cluster, framework) = Start(new TaskRuleOptions
         {
@@ -90,7 +90,7 @@ public sealed class TaskPlanTests
     [InlineData("LOST", TaskState.Lost)]
     [InlineData("UNREACHABLE", TaskState.Unreachable)]
     [InlineData("GONE_BY_OPERATOR", TaskState.GoneByOperator)]
-    public void Every_end_can_be_named(string end, TaskState expected)
+    public void A_task_rule_can_set_every_task_outcome(string end, TaskState expected)
     {
         var (cluster, framework) = Start(
             new TaskRuleOptions { Match = "task(*)", End = [new(end, 1)] });
@@ -101,7 +101,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void Labels_steer_a_task_where_they_are_allowed()
+    public void If_enabled_the_mesosmock_labels_of_a_task_set_its_run_time_and_outcome()
     {
         var (cluster, framework) = Start(allowed: true);
 
@@ -123,7 +123,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void Labels_are_not_heard_by_default()
+    public void The_mesosmock_labels_of_a_task_are_ignored_by_default()
     {
         var (cluster, framework) = Start();
 
@@ -134,7 +134,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_label_that_makes_no_sense_is_told_of()
+    public void An_invalid_mesosmock_label_of_a_task_is_ignored_with_a_warning()
     {
         var (cluster, framework) = Start(allowed: true);
 
@@ -146,7 +146,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_label_makes_the_health_turn_over()
+    public void A_label_makes_the_health_of_a_task_flap()
     {
         var (cluster, framework) = Start(allowed: true);
 
@@ -164,7 +164,7 @@ public sealed class TaskPlanTests
     }
 
     [Fact]
-    public void A_label_keeps_a_killed_task_alive_to_the_end_of_its_grace()
+    public void A_task_label_keeps_a_killed_task_alive_until_its_grace_period_ends()
     {
         var (cluster, framework) = Start(allowed: true);
         Launch(

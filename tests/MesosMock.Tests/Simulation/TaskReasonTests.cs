@@ -13,7 +13,7 @@ public sealed class TaskReasonTests
     [Trait("Fact", "P-115")]
     [InlineData("cpus:1;mem:64", "96MB", 96)]
     [InlineData("cpus:1;mem:992", "1GB", 1024)]
-    public void Memory_limit_is_told_by_the_agent_with_what_was_used(
+    public void The_agent_reports_an_exceeded_memory_limit_with_the_usage(
         string resources, string size, double megabytes)
     {
         var story = new TaskStory([])
@@ -38,7 +38,7 @@ public sealed class TaskReasonTests
     // src/docker/executor.cpp, _reaped.
     [Fact]
     [Trait("Fact", "P-116")]
-    public void Docker_task_above_its_memory_only_ends_with_137()
+    public void A_Docker_task_over_its_memory_limit_reports_only_exit_status_137()
     {
         var story = new TaskStory([])
             .Launch(task => task with
@@ -63,7 +63,7 @@ public sealed class TaskReasonTests
     // include/mesos/v1/mesos.proto, LinuxInfo; src/launcher/default_executor.cpp, waited.
     [Fact]
     [Trait("Fact", "P-117")]
-    public void Memory_limit_of_a_group_ends_the_whole_executor()
+    public void Exceeding_the_shared_memory_limit_of_a_task_group_ends_the_whole_executor()
     {
         var story = Group(shares: true);
 
@@ -80,7 +80,7 @@ public sealed class TaskReasonTests
 
     [Fact]
     [Trait("Fact", "P-117")]
-    public void Memory_limit_of_a_task_with_limits_of_its_own_ends_it_alone()
+    public void In_a_task_group_with_separate_cgroups_a_memory_limit_hits_only_one_task()
     {
         var story = Group(shares: false);
 
@@ -99,7 +99,7 @@ public sealed class TaskReasonTests
     // src/slave/containerizer/mesos/isolators/posix/disk.cpp; …/isolators/network/ports.cpp.
     [Fact]
     [Trait("Fact", "P-118")]
-    public void Disk_and_ports_are_limits_too()
+    public void Disk_and_port_violations_are_reported_as_container_limitations()
     {
         var disk = Ended("FAILED", "REASON_CONTAINER_LIMITATION_DISK", "cpus:1;mem:64;disk:128");
         var ports = Ended("FAILED", "REASON_CONTAINER_LIMITATION", "cpus:1;mem:64");
@@ -128,7 +128,7 @@ public sealed class TaskReasonTests
         "Command terminated with signal Terminated")]
     [InlineData("FINISHED", "RECONCILIATION", TaskStatusSource.Master,
         "Reconciliation: Latest task state")]
-    public void A_reason_has_its_sender_and_its_words(
+    public void Each_forced_task_status_reason_comes_with_its_source_and_message(
         string state, string reason, TaskStatusSource source, string message)
     {
         var end = Ended(state, $"REASON_{reason}");
@@ -144,7 +144,7 @@ public sealed class TaskReasonTests
     /// <summary>A state and a reason may be combined in ways that Mesos never uses; nothing may
     /// break.</summary>
     [Fact]
-    public void Every_reason_goes_with_every_state()
+    public void A_task_can_be_forced_to_any_state_with_any_status_reason()
     {
         foreach (var state in Enum.GetValues<TaskState>())
         {
@@ -170,7 +170,7 @@ public sealed class TaskReasonTests
     }
 
     [Fact]
-    public void A_message_of_ones_own_stays()
+    public void A_custom_message_of_a_forced_task_state_replaces_that_of_its_reason()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
 

@@ -13,7 +13,8 @@ public sealed class DebuggingTests
     [InlineData($"time stop;{Fail}")]
     [InlineData($"{Break};{Fail};break step")]
     [InlineData("time stop;frameworks disconnect all")]
-    public void A_framework_in_a_debugger_ends_green(string lines)
+    public void A_framework_held_in_a_debugger_while_time_is_stopped_is_judged_recovered(
+        string lines)
     {
         var run = new HandRun();
         run.Runner.IsInDebugger = true;
@@ -28,7 +29,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void A_framework_that_runs_on_through_a_long_stop_ends_green()
+    public void A_framework_that_runs_on_during_a_long_breakpoint_stop_is_judged_recovered()
     {
         var run = new HandRun();
         run.Act(Break, 0);
@@ -41,7 +42,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void A_framework_that_never_acknowledges_is_found_afterwards()
+    public void The_linter_reports_a_missing_acknowledgement_once_a_breakpoint_is_cleared()
     {
         var run = new HandRun();
         run.Runner.IsInDebugger = true;
@@ -55,7 +56,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void A_limit_goes_on_where_it_stood()
+    public void A_linter_time_limit_does_not_run_while_time_is_stopped()
     {
         var story = new LintStory("", new());
         story.Do("F subscribes; F acknowledges nothing; F launches web-1; 7s pass");
@@ -68,7 +69,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void An_export_has_the_failure_and_nothing_of_the_breakpoint()
+    public void An_exported_scenario_has_the_injected_failure_but_no_breakpoint_actions()
     {
         var run = new HandRun();
         string[] lines = [Break, Fail, "break step", "time resume", "time stop", "undo"];
@@ -81,7 +82,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void A_drop_has_a_story_and_the_export_says_that_it_lacks_the_drop()
+    public void Dropping_a_held_message_gets_a_story_and_a_scenario_export_notes_the_gap()
     {
         var run = new HandRun();
         run.Act(Break, 0);

@@ -32,7 +32,7 @@ public sealed class ExportedBugTests
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@70", "twice")]
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@15;undo@10", "twice")]
     [InlineData(Bug.StaysOnItsAgent, "agents kill agent({agent})@30", "still missing")]
-    public async Task An_export_fails_with_the_bug_and_passes_without_it(
+    public async Task An_exported_scenario_fails_a_buggy_framework_and_passes_a_correct_one(
         Bug bug, string lines, string seen)
     {
         var run = new HandRun(bug);
@@ -50,7 +50,7 @@ public sealed class ExportedBugTests
     /// shows. They come one at a time, so they are not meant for the deep bugs.</summary>
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Whatever_a_story_shows_to_be_wrong_becomes_a_test_that_fails()
+    public async Task Every_failed_recovery_is_exported_as_a_scenario_that_fails_too()
     {
         var found = new List<string>();
         foreach (var bug in Enum.GetValues<Bug>()
@@ -69,7 +69,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
-    public async Task A_correct_framework_survives_all_trials_and_their_export()
+    public async Task A_correct_framework_passes_all_injected_failures_and_their_scenario_export()
     {
         var run = new HandRun();
 
@@ -80,7 +80,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
-    public async Task A_short_double_is_kept_although_a_later_action_makes_a_harmless_one()
+    public async Task An_export_catches_a_brief_duplicate_task_despite_a_later_harmless_one()
     {
         var run = new HandRun(Bug.ReplacesWhatIsUnanswered);
         run.Act("master failover --gap 2s --agents-back uniform(10s,30s)", 70);
@@ -90,7 +90,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
-    public async Task A_bug_that_needs_no_action_is_exported_too()
+    public async Task A_framework_bug_that_shows_without_any_action_is_exported_as_a_scenario()
     {
         var run = new HandRun(new(Bug.NeverAcknowledges), seconds: 90);
 

@@ -10,7 +10,8 @@ public sealed class QuickStartTests
     [Theory]
     [InlineData(25, false)]
     [InlineData(8, true)]
-    public void A_story_knows_the_services_before_its_first_loss(int seconds, bool mayGrow)
+    public void The_replica_count_of_a_framework_is_remembered_from_before_its_first_loss(
+        int seconds, bool mayGrow)
     {
         var run = new HandRun(new FrameworkTraits(Bug.IgnoresDropped), seconds: seconds);
         var watch = run.Cluster.Simulator.Observers.Scheduler;
@@ -27,7 +28,7 @@ public sealed class QuickStartTests
     [InlineData(Bug.None, 7, "Pass")]
     [InlineData(Bug.IgnoresDropped, 0, "Fail")]
     [InlineData(Bug.IgnoresDropped, 7, "Fail")]
-    public async Task A_known_number_saves_the_learning_time_and_keeps_the_verdict(
+    public async Task A_known_replica_count_skips_the_learning_time_and_keeps_the_verdict(
         Bug bug, int ramp, string expected)
     {
         var traits = new FrameworkTraits(bug) { Ramp = ramp };
@@ -45,7 +46,8 @@ public sealed class QuickStartTests
     [InlineData(Bug.None, "web")]
     [InlineData(Bug.IgnoresDropped, null)]
     [InlineData(Bug.IgnoresDropped, "web")]
-    public async Task A_wrong_number_gives_no_wrong_verdict(Bug bug, string? taskName)
+    public async Task A_wrong_remembered_replica_count_gives_no_wrong_scenario_verdict(
+        Bug bug, string? taskName)
     {
         var right = bug == Bug.None ? Verdict.Pass : Verdict.Fail;
         var doubts = 0;
@@ -66,7 +68,7 @@ public sealed class QuickStartTests
     }
 
     [Fact]
-    public void A_test_of_the_start_is_not_shortened() =>
+    public void A_known_replica_count_does_not_shorten_a_scenario_that_tests_startup() =>
         Assert.Null(QuickStart.For(Read("{ expect = 'steady' }"), new(Count: 3, MayGrow: false)));
 
     private static Scenario Read(string steps) => Assert.IsType<Scenario>(

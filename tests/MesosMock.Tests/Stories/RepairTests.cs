@@ -12,7 +12,8 @@ public sealed class RepairTests
     [InlineData("heal", "heal all", Bug.None, true)]
     [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
     [InlineData("heal", "heal all", Bug.KeepsReplacedTasks, false)]
-    public void What_follows_decides_that_story(string line, string words, Bug bug, bool recovers)
+    public void Events_after_a_partition_is_healed_decide_the_verdict_on_that_partition(
+        string line, string words, Bug bug, bool recovers)
     {
         var story = Assert.Single(Play(bug, $"{Cut}@200;{line}@130").Stories);
 
@@ -26,12 +27,12 @@ public sealed class RepairTests
     [InlineData($"{Cut}@20;undo@30;tasks force task(work-0.1) FINISHED@20")]
     [InlineData($"fault add update.duplicate@20;{Cut}@20;heal@30")]
     [InlineData($"{Cut}@20;fault add kill.slow@20;heal@30")]
-    public Task A_copy_that_stays_fails_the_export(string lines) =>
+    public Task A_duplicate_task_that_keeps_running_fails_the_exported_scenario(string lines) =>
         ExportedBugTests.AssertTellsApartAsync(
             Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
 
     [Fact]
-    public void The_undo_of_the_console_is_told_without_its_option()
+    public void A_failure_story_shows_an_undo_command_without_its_if_last_option()
     {
         var run = Play(Bug.None, $"{Cut}@20");
         var undo = $"undo {run.Stories[0].Sequence}";
@@ -42,7 +43,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void The_limit_begins_anew()
+    public void An_undo_restarts_the_recovery_timeout()
     {
         var lines = "agents deactivate agent(S2)@20;tasks force task({task}) FAILED@100";
         var run = Play(Bug.IgnoresFailed, lines);
@@ -55,7 +56,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_heal_that_ends_no_story_has_its_own() =>
+    public void A_heal_action_with_no_failure_to_end_gets_a_story_of_its_own() =>
         Assert.Equal("heal all", Assert.Single(Play(Bug.None, "heal@1").Stories).Title);
 
     /// <param name="bug">The framework's bug.</param>

@@ -20,21 +20,22 @@ public sealed class ServiceRatioTests
     [InlineData("ratio set task_failed=0.3@95", 0)]
     [InlineData("ratio set failed=0.1 lost=0.1 dropped=0.1 --every 1m@30", 3)]
     [InlineData("ratio set gone=0.1 gone_by_operator=0.1 unreachable=0.1 --every 1m@30", 3)]
-    public void It_ends_its_share_in_each_round_while_it_lasts(string lines, int count) =>
+    public void A_periodic_failure_ratio_ends_its_share_of_tasks_each_round_while_it_lasts(
+        string lines, int count) =>
         Assert.Equal(count, VictimsOf(lines).Length);
 
     [Fact]
-    public void The_same_seed_ends_the_same_tasks_whenever_it_is_set() =>
+    public void With_one_seed_a_failure_ratio_ends_the_same_tasks_no_matter_when_it_is_set() =>
         Assert.Equal(VictimsOf($"{Set}@95"), VictimsOf($"fault list@40;{Set}@95"));
 
     [Theory]
     [InlineData("ratio set task_failed=0.3 --every 0s")]
     [InlineData("ratio set agent_killed=0.3 --every 10s")]
-    public void A_useless_interval_is_refused(string line) =>
+    public void A_periodic_failure_ratio_with_a_useless_interval_is_refused(string line) =>
         Assert.Equal(400, new HandRun().Cluster.Apply(new Command.Act(line)).Status);
 
     [Fact]
-    public void A_correct_framework_is_not_blamed_and_recovers_after_the_undo()
+    public void A_correct_framework_passes_a_periodic_failure_ratio_and_recovers_on_undo()
     {
         var run = RepairTests.Play(Bug.None, "ratio set task_failed=0.6 --every 2s@200");
         Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
@@ -47,7 +48,8 @@ public sealed class ServiceRatioTests
     [InlineData($"{Set}@200")]
     [InlineData($"{Set} --for 1m@90")]
     [InlineData($"{Set}@30;undo@20")]
-    public Task Its_export_fails_with_the_bug_and_passes_without_it(string lines) =>
+    public Task An_exported_failure_ratio_fails_a_buggy_framework_and_passes_a_correct_one(
+        string lines) =>
         ExportedBugTests.AssertTellsApartAsync(
             RepairTests.Play(Bug.IgnoresFailed, lines).ExportFailed(), Bug.IgnoresFailed);
 

@@ -22,7 +22,8 @@ public sealed class StoryExportTests
     [InlineData($"agents add 1@30;{Drop}@20", "agents add;DROPPED")]
     [InlineData($"fault add update.duplicate@30;{Drop}@20", "update.duplicate;DROPPED")]
     [InlineData($"offers withhold all@30;{Drop}@20;panic@20", "withhold;DROPPED;panic")]
-    public void It_has_the_actions_that_the_failure_needs(string lines, string expected)
+    public void The_export_of_a_failed_recovery_has_the_actions_needed_to_reproduce_it(
+        string lines, string expected)
     {
         var steps = ActionsOf(Play(lines).ExportFailed());
 
@@ -34,7 +35,8 @@ public sealed class StoryExportTests
     [Theory]
     [InlineData("agents add 1@600", 15)]
     [InlineData("agents partition agent(S1) --return-after 2m@90", 90)]
-    public void A_pause_is_cut_unless_a_fault_counts_down_in_it(string before, int seconds)
+    public void An_export_shortens_the_delay_between_actions_unless_a_fault_timer_runs(
+        string before, int seconds)
     {
         var steps = ActionsOf(Play($"{before};{Drop}@20").ExportFailed());
 
@@ -46,7 +48,8 @@ public sealed class StoryExportTests
     [InlineData("scheduler kill@10;scheduler restart@10", "restart", 10)]
     [InlineData("scheduler pause@12;undo@10", "pause", 12)]
     [InlineData("scheduler pause@100", "pause", 30)]
-    public void A_stop_of_the_process_and_its_end_are_one_step(string lines, string line, int down)
+    public void Stopping_the_scheduler_and_bringing_it_back_is_exported_as_one_step(
+        string lines, string line, int down)
     {
         var step = Assert.Single(ActionsOf(Play(lines).Export()));
 
@@ -55,7 +58,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
-    public void An_export_gives_work_before_its_first_wait_and_repeats_the_flags()
+    public void An_export_runs_the_work_command_before_its_first_wait_and_keeps_the_flags()
     {
         var run = Play($"{Fail}@20");
         var simulator = run.Cluster.Simulator;
@@ -70,7 +73,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
-    public void No_story_is_chosen_if_none_has_failed()
+    public void The_search_for_a_failed_story_finds_none_if_the_framework_has_recovered()
     {
         var run = Play($"{Fail}@20");
 
@@ -79,7 +82,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
-    public void A_story_with_a_dropped_message_is_not_played_without_it()
+    public void A_failure_story_in_which_the_user_dropped_a_message_cannot_be_replayed()
     {
         var run = Play($"break event(UPDATE)@0;{Fail}@0");
         run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
@@ -95,7 +98,7 @@ public sealed class StoryExportTests
     [InlineData(Bug.None, "panic", "Unclear")]
     [InlineData(Bug.IgnoresDropped, "fault list", "Fail")]
     [InlineData(Bug.IgnoresDropped, "time stop", "Unclear")]
-    public async Task A_replay_is_unclear_if_the_user_may_have_caused_its_verdict(
+    public async Task A_story_replay_is_unclear_if_a_user_action_may_have_caused_its_verdict(
         Bug bug, string line, string expected)
     {
         var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), bug);
@@ -107,7 +110,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
-    public async Task The_last_line_of_a_failed_run_says_what_has_failed()
+    public async Task The_summary_line_of_a_failed_scenario_says_what_has_failed()
     {
         var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), Bug.IgnoresDropped);
 

@@ -9,7 +9,7 @@ public sealed class StoryTests
     private const string Cut = "agents partition agent({agent})";
 
     [Fact]
-    public void A_partition_is_told_from_the_action_to_the_return_of_the_agent()
+    public void The_story_of_a_partition_runs_from_the_action_to_the_agent_returning()
     {
         var run = new HandRun();
 
@@ -21,7 +21,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void What_an_agent_has_lost_is_named_in_full()
+    public void An_agent_change_summary_keeps_resources_and_task_ids_with_a_colon_whole()
     {
         Assert.Equal("lost cpus:1; mem:64", AgentChange.LostResources("cpus:1; mem:64").Summary);
         Assert.EndsWith("of task web:1", AgentChange.LostEndOfTask("web:1").Summary);
@@ -31,11 +31,12 @@ public sealed class StoryTests
     [InlineData("failover", "master failover", 40)]
     [InlineData("silence", "frameworks silence all", 100)]
     [InlineData("drain", "agents drain agent({agent})", 20)]
-    public void Other_actions_are_told_as_they_were(string name, string line, double seconds) =>
+    public void The_failure_stories_of_various_actions_match_their_golden_files(
+        string name, string line, double seconds) =>
         Golden.Verify($"Stories/{name}.txt", Describe(new HandRun().Act(line, seconds)));
 
     [Fact]
-    public void A_story_that_too_many_others_overlap_does_not_claim_a_failure()
+    public void A_correct_framework_is_not_judged_failed_when_many_actions_overlap()
     {
         var run = new HandRun();
         run.Act(Fail, 0.1);
@@ -49,7 +50,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Trouble_that_a_later_action_has_ended_is_no_recovery()
+    public void A_problem_that_a_later_action_ended_does_not_count_as_a_recovery()
     {
         var run = new HandRun(Bug.KeepsReplacedTasks);
         Assert.EndsWith("S0 has yet to return", run.Act(Cut, 20).End);
@@ -64,11 +65,11 @@ public sealed class StoryTests
     [Theory]
     [InlineData("ratio set task_failed=0.5 for 10s")]
     [InlineData("fault add kill.lost --for 10s")]
-    public void What_has_hit_nothing_is_not_called_harmless(string line) =>
+    public void An_action_that_affects_no_framework_gets_an_unclear_verdict(string line) =>
         Assert.Equal("unclear: nothing was hit", new HandRun().Act(line, 30).End);
 
     [Fact]
-    public void A_ratio_replaces_only_the_story_of_the_same_ratio()
+    public void Setting_a_failure_ratio_again_replaces_only_the_story_of_that_ratio()
     {
         var run = new HandRun();
 
@@ -82,7 +83,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_suggestion_keeps_the_parameters_of_the_action()
+    public void An_action_suggested_for_a_better_target_keeps_the_original_parameters()
     {
         var run = new HandRun();
         run.Act("agents add", 0);
@@ -93,7 +94,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_rule_that_has_never_fired_is_no_excuse_for_a_framework()
+    public void A_fault_rule_that_has_never_fired_does_not_excuse_a_failing_framework()
     {
         var run = new HandRun(Bug.IgnoresFailed);
         run.Act("fault add kill.lost", 0);
@@ -102,7 +103,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_framework_with_only_jobs_may_leave_when_they_are_done()
+    public void A_framework_with_only_batch_jobs_is_not_blamed_for_leaving_when_done()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2), new KeptJournal());
         var framework = cluster.Subscribe("batch");
@@ -121,7 +122,8 @@ public sealed class StoryTests
     [InlineData("agents partition agent({agent}) --return-after 20s")]
     [InlineData("frameworks disconnect all")]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_story_has_recovered_if_and_only_if_a_scenario_finds_it_steady(string line)
+    public async Task A_failure_story_says_recovered_exactly_if_a_scenario_finds_a_steady_state(
+        string line)
     {
         var text = $$"""
             step = [
@@ -148,7 +150,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void The_action_that_ended_a_framework_fails_although_another_came_at_once()
+    public void A_framework_crash_is_reported_for_its_action_even_if_another_one_follows()
     {
         var run = new HandRun(Bug.CrashesAtUnknown);
         run.Act("fault add wire.unknown --for 9s kind=event-type", 0);
@@ -160,7 +162,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public async Task A_check_fails_a_framework_that_is_too_dead_for_its_second_fault()
+    public async Task A_grade_check_fails_a_framework_that_dies_before_the_second_fault()
     {
         var traits = new FrameworkTraits(Bug.CrashesAtUnknown) { IsByHand = true };
 
@@ -170,7 +172,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_recovery_says_so_if_its_tasks_cannot_be_told_apart()
+    public void A_recovery_verdict_is_marked_unverified_if_tasks_cannot_be_told_apart()
     {
         var traits = new FrameworkTraits { TaskName = "same", IdOf = (_, launch) => $"{launch}" };
 
@@ -181,7 +183,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_story_that_many_others_overlap_still_fails()
+    public void A_broken_framework_is_still_judged_failed_when_many_actions_overlap()
     {
         var run = new HandRun(Bug.IgnoresFailed);
         run.Act(Fail, 1);
@@ -198,7 +200,8 @@ public sealed class StoryTests
     [Theory]
     [InlineData(Bug.None, "recovered after")]
     [InlineData(Bug.KillsTasksWhenSubscribed, "flawed killed a healthy task: work-1.2, work-2.3")]
-    public void Healthy_tasks_stay_while_another_one_is_being_replaced(Bug bug, string end)
+    public void A_framework_must_keep_its_healthy_tasks_while_it_replaces_a_failed_one(
+        Bug bug, string end)
     {
         var run = new HandRun(bug);
         run.Act(Fail, 2);
@@ -207,7 +210,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_story_says_what_the_linter_waits_for()
+    public void A_failure_story_stays_open_and_says_which_call_the_linter_waits_for()
     {
         var story = new HandRun(Bug.NeverReconciles).Act("master failover", 46);
 
@@ -216,7 +219,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Events_in_a_silent_stream_are_not_called_told()
+    public void A_failure_story_marks_events_in_a_silenced_stream_as_not_delivered()
     {
         var run = new HandRun(Bug.IgnoresHeartbeats);
         run.Act("frameworks silence all", 1);
@@ -228,7 +231,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Actions_that_share_their_trouble_say_so_and_others_do_not()
+    public void Only_stories_with_overlapping_failures_refer_to_each_other()
     {
         var run = new HandRun();
         var alone = run.Act(Fail, 14).Sequence;
@@ -246,7 +249,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void An_action_on_a_hundred_agents_is_one_short_story()
+    public void An_action_on_a_hundred_agents_is_summarised_in_one_short_failure_story()
     {
         var run = new HandRun(new(), agents: 200);
 
@@ -261,7 +264,8 @@ public sealed class StoryTests
     [InlineData("ratio set task_failed=0.3 for 1m", "does not affect 3 services")]
     [InlineData("tasks stick task({task})", "waits for the next launch")]
     [InlineData("agents partition agent(S7)", "no task runs on S7")]
-    public void An_action_that_hits_nothing_suggests_one_that_does(string line, string reason)
+    public void For_an_action_that_affects_no_task_the_mock_suggests_one_that_does(
+        string line, string reason)
     {
         var run = new HandRun(new(), agents: 8);
 
@@ -272,7 +276,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Refused_actions_and_those_on_time_have_no_story()
+    public void Refused_actions_and_clock_actions_start_no_failure_story()
     {
         var run = new HandRun();
 
@@ -283,7 +287,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Jobs_that_finish_do_not_keep_a_story_from_its_end()
+    public void Batch_tasks_that_finish_do_not_delay_the_recovery_verdict()
     {
         var days = DurationDistribution.Constant(TimeSpan.FromDays(9));
         var world = new Journal.WorkWorld(TestCluster.Options(agents: 2) with

@@ -15,7 +15,7 @@ public sealed class ControlClientTests
     ];
 
     [Fact]
-    public async Task Every_operation_of_the_control_API_has_a_method()
+    public async Task The_control_client_has_a_method_for_every_operation_of_the_control_API()
     {
         using var spy = new SpyHandler();
         using var control = new ControlClient(new("http://mock"), spy);
@@ -50,7 +50,7 @@ public sealed class ControlClientTests
     [Theory]
     [InlineData(null, "/recovery")]
     [InlineData("/recovery", "/recovery /recovery /wait /actions /wait /lint /wait")]
-    public async Task A_recovery_is_made_of_waits_only_for_a_mock_without_its_route(
+    public async Task ExpectRecoveryAsync_falls_back_to_waits_only_if_the_mock_lacks_its_route(
         string? missing, string routes)
     {
         using var spy = new SpyHandler { MissingRoute = missing };
@@ -63,7 +63,7 @@ public sealed class ControlClientTests
     }
 
     [Fact]
-    public async Task A_refusal_says_what_is_wrong_and_what_is_near()
+    public async Task A_control_client_exception_has_the_error_and_the_suggested_names()
     {
         using var spy = new SpyHandler
         {
@@ -81,7 +81,7 @@ public sealed class ControlClientTests
     [Theory]
     [InlineData("<html></html>")]
     [InlineData("{}")]
-    public async Task Whoever_is_no_mock_is_called_so(string body)
+    public async Task The_control_client_reports_a_server_that_is_not_a_MesosMock(string body)
     {
         using var spy = new SpyHandler { Answer = (HttpStatusCode.NotFound, body) };
         using var control = new ControlClient(new("http://mock"), spy);
@@ -94,16 +94,17 @@ public sealed class ControlClientTests
     }
 
     [Fact]
-    public void States_are_those_of_the_wire() => Assert.Equal(
+    public void The_task_states_of_the_test_library_match_those_of_the_protocol() => Assert.Equal(
         Enum.GetValues<WireState>().Select(state => Enum.GetName(state))
             .Order(StringComparer.Ordinal),
         Enum.GetNames<TaskState>().Order(StringComparer.Ordinal));
 
     [Fact]
-    public void States_are_spelled_alike_in_answers_and_in_lines() => Assert.All(
-        Enum.GetValues<TaskState>(),
-        state => Assert.Equal(
-            JsonSerializer.Serialize(state), $"\"{Spelling(state)}\""));
+    public void The_test_library_spells_task_states_alike_in_JSON_and_in_action_commands() =>
+        Assert.All(
+            Enum.GetValues<TaskState>(),
+            state => Assert.Equal(
+                JsonSerializer.Serialize(state), $"\"{Spelling(state)}\""));
 
     private static string Spelling(TaskState state) =>
         "TASK_" + JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{state}");

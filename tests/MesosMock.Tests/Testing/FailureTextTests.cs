@@ -12,7 +12,7 @@ public sealed class FailureTextTests
     private static readonly MockState AtOne = new() { Clock = new() { Now = Noon.AddHours(1) } };
 
     [Fact]
-    public void A_failure_shows_what_was_expected_and_what_came_instead()
+    public void A_failed_expectation_shows_what_was_expected_and_what_came_instead()
     {
         const string Seen = "call(ACKNOWLEDGE, task=web-1) came 0 times, not >= 1";
         var failed = new FailedExpectation(
@@ -69,7 +69,7 @@ public sealed class FailureTextTests
     }
 
     [Fact]
-    public void A_failure_tells_what_waits_for_the_framework()
+    public void A_failed_expectation_lists_what_the_framework_has_yet_to_answer()
     {
         var state = new MockState
         {
@@ -93,7 +93,8 @@ public sealed class FailureTextTests
     [Theory]
     [InlineData("a3fc38ee-bb37-4d99-be97-8395585fa5db", " (db)")]
     [InlineData("db.a3fc38ee-bb37-4d99-be97-8395585fa5ba", "")]
-    public void A_random_task_id_gets_its_name_except_in_the_output(string id, string addition)
+    public void A_failure_report_adds_names_to_random_task_ids_except_in_process_output(
+        string id, string addition)
     {
         var failed = new FailedExpectation("so far", "steady", [new($"{id[..8]} is lost")], 0)
         {
@@ -110,7 +111,7 @@ public sealed class FailureTextTests
     }
 
     [Fact]
-    public void Only_the_newest_messages_are_shown()
+    public void A_failed_expectation_shows_only_the_newest_calls_and_events()
     {
         var journal = Enumerable.Range(1, 50).Select(i => Entry(i, "event", $"E{i}")).ToArray();
 
@@ -124,7 +125,7 @@ public sealed class FailureTextTests
     }
 
     [Fact]
-    public void The_last_actions_are_shown_however_old_they_are()
+    public void A_failed_expectation_shows_the_last_actions_however_old_they_are()
     {
         var journal = Enumerable.Range(1, 50)
             .Select(i => Entry(i, i <= 6 ? "action" : "call", $"E{i}")).ToArray();
@@ -139,7 +140,8 @@ public sealed class FailureTextTests
     [Theory]
     [InlineData("count(task(web-*,agent=S1))")]
     [InlineData("count(task:web-*,agent=S1)")]
-    public void What_was_seen_is_spelled_as_what_was_expected(string count)
+    public void A_failed_expectation_spells_the_seen_count_expression_as_the_test_wrote_it(
+        string count)
     {
         Assert.True(WaitExpression.TryParse($"{count} >= 4", out var wait, out _));
         Assert.False(wait!.IsMet(_ => 3));
@@ -151,7 +153,7 @@ public sealed class FailureTextTests
     }
 
     [Fact]
-    public void Control_characters_do_not_pass()
+    public void The_text_of_a_failed_expectation_contains_no_control_characters()
     {
         const string Name = "\e[31mred\e[0m\t\e[2J\a\u009b\r";
         var state = AtOne with { Frameworks = [new() { Name = Name }] };
@@ -170,7 +172,7 @@ public sealed class FailureTextTests
     [Theory]
     [InlineData("-1")]
     [InlineData("seven")]
-    public void A_seed_of_the_environment_that_is_no_number_is_refused(string text) =>
+    public void A_MESOSMOCK_SEED_variable_that_is_not_a_number_is_refused(string text) =>
         Assert.Equal(
             $"MESOSMOCK_SEED must be a number from 0, not \"{text}\"",
             Assert.Throws<ArgumentException>(() => TestRun.ReadSeed(text)).Message);

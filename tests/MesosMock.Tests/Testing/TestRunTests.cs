@@ -9,7 +9,7 @@ public sealed class TestRunTests
     /// <summary>NUnit and MSTest call a set-up method repeatedly by reflection, as this test
     /// does.</summary>
     [Fact]
-    public void The_test_is_found_behind_a_method_that_is_called_by_reflection_again_and_again()
+    public void The_name_of_the_running_test_is_found_through_repeated_reflection_calls()
     {
         var setUp = new Func<string?>(TestRun.FindName).Method;
 
@@ -20,7 +20,7 @@ public sealed class TestRunTests
     }
 
     [Fact]
-    public void The_test_is_found_behind_a_dynamic_method()
+    public void The_name_of_the_running_test_is_found_through_a_dynamic_method_frame()
     {
         var stub = new DynamicMethod("Stub", typeof(string), [], restrictedSkipVisibility: true);
         var code = stub.GetILGenerator();
@@ -37,6 +37,7 @@ public sealed class TestRunTests
     [InlineData("/home/my tests", "\"/home/my tests\"")]
     [InlineData("/home/$me", "'/home/$me'")]
     [InlineData("/home/`me`", "'/home/`me`'")]
-    public void A_folder_is_quoted_so_that_a_shell_expands_nothing(string folder, string quoted) =>
+    public void A_folder_in_the_rerun_command_is_quoted_so_that_a_shell_expands_nothing(
+        string folder, string quoted) =>
         Assert.Equal(quoted, TestRun.Quote(folder));
 }

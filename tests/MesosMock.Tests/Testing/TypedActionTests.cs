@@ -54,7 +54,7 @@ public sealed class TypedActionTests
         .Where(info => info.Noun != SchedulerActions.Noun && info.Name != HealAllAction.Name);
 
     [Fact]
-    public async Task Every_action_of_the_catalogue_has_a_method()
+    public async Task The_test_library_has_a_method_for_every_action_of_the_catalogue()
     {
         var sent = await CallAllAsync();
 
@@ -65,7 +65,7 @@ public sealed class TypedActionTests
     }
 
     [Fact]
-    public async Task Every_line_that_a_method_sends_is_understood()
+    public async Task Every_action_command_that_the_test_library_sends_is_valid()
     {
         var sent = await CallAllAsync();
 
@@ -77,7 +77,7 @@ public sealed class TypedActionTests
     }
 
     [Fact]
-    public async Task Every_parameter_of_the_catalogue_can_be_given()
+    public async Task The_test_library_can_send_every_parameter_of_every_action()
     {
         var sent = await CallAllAsync();
 
@@ -91,7 +91,7 @@ public sealed class TypedActionTests
     }
 
     [Fact]
-    public async Task Further_pairs_can_be_given_to_every_action_that_takes_them()
+    public async Task The_test_library_sends_extra_key_value_pairs_to_each_action_that_takes_any()
     {
         var sent = await CallAllAsync();
 
@@ -107,7 +107,7 @@ public sealed class TypedActionTests
     }
 
     [Fact]
-    public async Task A_selection_can_be_narrowed_by_lot()
+    public async Task Pick_in_the_test_library_narrows_the_targets_by_sending_a_mode_parameter()
     {
         using var spy = new SpyHandler();
         using var control = new ControlClient(new("http://mock"), spy);
@@ -120,7 +120,7 @@ public sealed class TypedActionTests
     }
 
     [Fact]
-    public async Task A_lot_is_not_expected_of()
+    public async Task The_test_library_refuses_an_expectation_on_randomly_picked_tasks()
     {
         using var spy = new SpyHandler();
         await using var cluster = MockCluster.Over(
@@ -136,7 +136,8 @@ public sealed class TypedActionTests
     [InlineData(90_000, "90000ms")]
     [InlineData(0.5, "0.5ms")]
     [InlineData(-1, "never")]
-    public async Task Durations_are_exact_and_without_end_is_never(double time, string text)
+    public async Task The_test_library_sends_durations_exactly_and_an_infinite_one_as_never(
+        double time, string text)
     {
         using var spy = new SpyHandler();
         using var control = new ControlClient(new("http://mock"), spy);

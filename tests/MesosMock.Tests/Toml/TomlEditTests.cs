@@ -8,7 +8,7 @@ public sealed class TomlEditTests
     [InlineData("a = { b = 1 }", "a.b", "2", "a = { b = 2 }")]
     [InlineData("a = { b = 1 }", "a", "{}", "a = {}")]
     [InlineData("t.a = 1\n", "t.a", "[\n1,\n]", "t.a = [\n1,\n]\n")]
-    public void A_value_is_rewritten_in_place(
+    public void A_TOML_edit_rewrites_a_value_in_place(
         string text, string path, string value, string expected)
     {
         Assert.Equal(expected, Edit(text, path, value));
@@ -34,7 +34,7 @@ public sealed class TomlEditTests
     [InlineData("b = 1", "t.u.a", "b = 1\n\n[t.u]\na = 9\n")]
     [InlineData("t.b = 1\n", "t.u.a", "t.b = 1\n\n[t.u]\na = 9\n")]
     [InlineData("\uFEFF[t]\n", "a", "\uFEFFa = 9\n\n[t]\n")]
-    public void A_missing_key_is_added(string text, string path, string expected)
+    public void A_TOML_edit_adds_a_missing_key(string text, string path, string expected)
     {
         Assert.Equal(expected, Edit(text, path, "9"));
     }
@@ -42,7 +42,8 @@ public sealed class TomlEditTests
     [Theory]
     [InlineData("a = 1", "a.b")]
     [InlineData("[[g]]\n[[g]]\n", "g.u.a")]
-    public void A_key_that_has_no_place_is_refused(string text, string path)
+    public void A_TOML_edit_is_refused_if_the_key_cannot_be_added_at_its_path(
+        string text, string path)
     {
         Assert.Throws<InvalidOperationException>(() => Edit(text, path, "9"));
     }
@@ -52,19 +53,19 @@ public sealed class TomlEditTests
     [InlineData("1\nb = 2")]
     [InlineData("1 # comment")]
     [InlineData("x")]
-    public void A_text_that_is_not_one_value_is_refused(string value)
+    public void A_TOML_edit_is_refused_if_the_new_text_is_not_exactly_one_value(string value)
     {
         Assert.Throws<TomlSyntaxException>(() => Edit("a = 1", "a", value));
     }
 
     [Fact]
-    public void A_table_with_a_header_is_not_one_value()
+    public void A_TOML_edit_cannot_replace_a_table_that_has_a_header()
     {
         Assert.Throws<InvalidOperationException>(() => Edit("[t]\na = 1", "t", "{}"));
     }
 
     [Fact]
-    public void The_document_itself_stays_as_it_is()
+    public void A_TOML_edit_leaves_the_original_document_unchanged()
     {
         var document = TomlDocument.Parse("a = 1");
 

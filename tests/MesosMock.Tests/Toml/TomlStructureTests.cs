@@ -9,7 +9,7 @@ public sealed class TomlStructureTests
     [InlineData("a = {}\n[a]")]
     [InlineData("a = 0x8000000000000000")]
     [InlineData("a = \"\"\"a\\")]
-    public void A_document_that_is_malformed_is_refused(string text) =>
+    public void A_malformed_TOML_document_is_refused(string text) =>
         Assert.Throws<TomlSyntaxException>(() => TomlDocument.Parse(text));
 
     /// <summary>Valid TOML that Tomlyn 2.11.1 does not support; no setting is a date.</summary>
@@ -17,17 +17,18 @@ public sealed class TomlStructureTests
     [InlineData("2000-02-29 23:59:60")]
     [InlineData("0000-02-29")]
     [InlineData("07:32:00.1234567891234")]
-    public void A_leap_second_the_year_0_and_ten_digits_of_a_second_are_refused(string text) =>
+    public void The_TOML_parser_refuses_a_leap_second_the_year_0_and_ten_fraction_digits(
+        string text) =>
         Assert.Throws<TomlSyntaxException>(() => TomlDocument.Parse($"a = {text}"));
 
     [Fact]
-    public void Lines_of_a_text_end_alike_on_every_system() => Assert.Equal(
+    public void CRLF_in_a_multiline_TOML_string_is_read_as_LF() => Assert.Equal(
         "a\nb",
         Assert.IsType<TomlString>(
             TomlDocument.Parse("a = \"\"\"\r\na\r\nb\"\"\"").Find("a")).Value);
 
     [Fact]
-    public void Bytes_that_are_not_utf8_are_refused_with_their_place()
+    public void Invalid_UTF_8_in_TOML_is_refused_with_its_position()
     {
         byte[][] sequences =
         [
@@ -51,7 +52,8 @@ public sealed class TomlStructureTests
         "\"b\" is already a table and cannot be opened again")]
     [InlineData("a = [1\n\n", 3, 1, "the array has no end: ] is missing")]
     [InlineData("a = \"x\nb = 1", 1, 5, "the text has no end: a quote is missing")]
-    public void An_error_says_where_and_what(string text, int line, int column, string message)
+    public void A_TOML_parse_error_has_a_position_and_a_reason(
+        string text, int line, int column, string message)
     {
         var error = Assert.Throws<TomlSyntaxException>(() => TomlDocument.Parse(text));
 
@@ -59,7 +61,7 @@ public sealed class TomlStructureTests
     }
 
     [Fact]
-    public void Keys_and_values_know_their_places()
+    public void Parsed_TOML_keys_and_values_have_their_source_positions()
     {
         var document = TomlDocument.Parse("a = 1\n[b]\n  c.d = \"x\" # y\ne = [ 1,\n 2 ]\n");
         var table = Assert.IsType<TomlTable>(document.Find("b", "c"));
@@ -78,7 +80,7 @@ public sealed class TomlStructureTests
     [InlineData("", "[", "")]
     [InlineData("", "a.", "a = 1")]
     [InlineData("[", "a.", "a]")]
-    public void Nesting_is_bounded(string before, string open, string close)
+    public void TOML_that_is_nested_too_deeply_is_refused(string before, string open, string close)
     {
         var text = before + string.Concat(Enumerable.Repeat(open, 100_000)) + close;
 
@@ -86,7 +88,7 @@ public sealed class TomlStructureTests
     }
 
     [Fact]
-    public void Nesting_up_to_the_bound_is_read()
+    public void TOML_nested_up_to_the_depth_limit_is_read()
     {
         var count = TomlDocument.DepthMax;
         var text = $"a = {new string('[', count)}{new string(']', count)}";
@@ -103,7 +105,7 @@ public sealed class TomlStructureTests
     [InlineData(2)]
     [InlineData(3)]
     [Trait(Tier.Name, Tier.Fuzz)]
-    public void Random_bytes_never_do_worse_than_an_error(int seed)
+    public void Random_bytes_cause_at_worst_a_TOML_parse_error(int seed)
     {
         var random = new Random(seed);
         var alphabet = "a.=[]{}\"'#\n\r\\ ,-_:0129TZzexu+\t\0é"u8.ToArray();

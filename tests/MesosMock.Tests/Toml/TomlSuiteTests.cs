@@ -28,7 +28,7 @@ public sealed class TomlSuiteTests
         Checkout.Root, "tests", "MesosMock.Tests", "Toml", "toml-test.zip");
 
     [Fact]
-    public void Every_valid_file_is_decoded_and_every_other_one_refused()
+    public void Valid_files_of_the_TOML_test_suite_are_decoded_and_invalid_ones_refused()
     {
         using var archive = ZipFile.OpenRead(Archive);
         var files = archive.Entries.ToDictionary(entry => entry.FullName, Read);

@@ -11,7 +11,7 @@ public class TranscriptTests
 
     [Theory]
     [MemberData(nameof(Stories))]
-    public void A_story_ends_as_it_is_told(string story)
+    public void Playing_each_protocol_transcript_gives_the_output_recorded_in_its_file(string story)
     {
         var told = File.ReadAllText(Path.Combine(Folder(), story)).ReplaceLineEndings("\n");
 

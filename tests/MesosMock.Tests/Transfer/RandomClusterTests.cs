@@ -8,7 +8,7 @@ public sealed class RandomClusterTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void Every_view_of_a_random_cluster_arrives_as_it_was(int seed)
+    public void Every_snapshot_of_a_random_cluster_reaches_a_remote_console_unchanged(int seed)
     {
         ViewsArrive? rule = null;
 

@@ -6,7 +6,7 @@ public sealed class RemoteSourcesTests
     private static readonly ClusterView View = new TestCluster().Cluster.View;
 
     [Fact]
-    public void Entries_are_found_by_their_numbers_though_some_are_missing()
+    public void A_remote_console_finds_journal_entries_by_sequence_number_despite_gaps()
     {
         var journal = new RemoteJournal();
         journal.Add(Entries(3, 4, 9, 12));
@@ -19,7 +19,7 @@ public sealed class RemoteSourcesTests
     }
 
     [Fact]
-    public void Old_entries_are_forgotten()
+    public void A_remote_console_evicts_old_journal_entries_at_its_limit()
     {
         var journal = new RemoteJournal();
         journal.Add(Entries([.. Enumerable.Range(1, RemoteJournal.EntriesMax * 2)]));
@@ -28,7 +28,7 @@ public sealed class RemoteSourcesTests
     }
 
     [Fact]
-    public void Messages_are_counted_on_when_another_run_begins()
+    public void A_remote_console_keeps_numbering_traffic_messages_after_the_mock_restarts()
     {
         var traffic = new RemoteTraffic();
         traffic.Add(SnapshotOf(messages: 3, missed: 2));
@@ -41,7 +41,7 @@ public sealed class RemoteSourcesTests
     }
 
     [Fact]
-    public void Large_old_messages_are_forgotten()
+    public void A_remote_console_evicts_old_traffic_messages_at_its_byte_limit()
     {
         var traffic = new RemoteTraffic();
         traffic.Add(SnapshotOf(messages: 5, size: (int)(RemoteTraffic.BytesMax / 3)));

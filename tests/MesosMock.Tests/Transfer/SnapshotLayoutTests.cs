@@ -16,7 +16,7 @@ public sealed class SnapshotLayoutTests
     private static readonly Assembly Simulation = typeof(ViewCodec).Assembly;
 
     [Fact]
-    public void Properties_and_values_of_enums_keep_their_order()
+    public void The_console_snapshot_format_keeps_the_order_of_properties_and_enum_values()
     {
         var copies = Simulation.GetTypes()
             .Where(type => !type.ContainsGenericParameters && type != typeof(Shape))

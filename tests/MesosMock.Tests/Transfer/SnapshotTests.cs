@@ -8,7 +8,7 @@ public sealed class SnapshotTests
     private readonly Journey _journey = new();
 
     [Fact]
-    public void What_did_not_change_is_not_sent_again_and_stays_the_same_object()
+    public void Unchanged_snapshot_data_is_not_sent_again_and_stays_the_same_object()
     {
         var cluster = Crowd(tasks: 2000);
         var first = _journey.Send(new() { View = cluster.Cluster.View });
@@ -26,7 +26,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_large_cluster_goes_in_small_pieces()
+    public void The_snapshot_of_a_large_cluster_is_sent_to_a_console_in_small_pieces()
     {
         var cluster = Crowd(tasks: 2000);
 
@@ -38,7 +38,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void Calls_events_and_entries_of_the_journal_arrive_as_they_were()
+    public void Calls_events_and_journal_entries_reach_a_remote_console_unchanged()
     {
         var journal = new KeptJournal();
         var cluster = new TestCluster(journal: journal);
@@ -89,7 +89,7 @@ public sealed class SnapshotTests
     [InlineData("time speed 3x")]
     [InlineData("time pause")]
     [InlineData("master failover")]
-    public void What_was_done_by_hand_shows(string line)
+    public void The_effect_of_an_action_shows_in_the_next_snapshot_for_a_remote_console(string line)
     {
         var cluster = Crowd(tasks: 40);
         var before = cluster.Cluster.View;
@@ -105,7 +105,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void Findings_arrive_as_they_were_and_again_when_they_change()
+    public void Lint_findings_reach_a_remote_console_intact_and_again_when_they_change()
     {
         var cluster = new TestCluster(journal: new KeptJournal());
         _ = cluster.Cluster.StartLinter(new() { Ignore = ["*@other"] });
@@ -127,7 +127,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void Bytes_of_somebody_else_are_refused()
+    public void A_remote_console_refuses_bytes_that_are_not_a_cluster_snapshot()
     {
         var reader = new SnapshotReader();
 
@@ -137,7 +137,8 @@ public sealed class SnapshotTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void What_only_one_side_knows_is_left_out_and_named(bool isNewer)
+    public void Snapshot_properties_that_only_mock_or_console_knows_are_skipped_and_listed(
+        bool isNewer)
     {
         var sent = new TestCluster().Cluster.View;
         var output = new ByteBuffer();

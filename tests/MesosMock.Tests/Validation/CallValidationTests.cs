@@ -25,7 +25,8 @@ public sealed class CallValidationTests
     [InlineData("F", "G")]
     [InlineData(null, "F")]
     [Trait("Fact", "S-050")]
-    public void Subscribe_names_the_framework_twice_or_not_at_all(string? call, string? info) =>
+    public void SUBSCRIBE_needs_the_same_framework_id_in_the_call_and_in_FrameworkInfo(
+        string? call, string? info) =>
         Assert.Equal(
             "'framework_id' differs from 'subscribe.framework_info.id'",
             CallValidation.Validate(Subscribe(call, info)));
@@ -34,7 +35,8 @@ public sealed class CallValidationTests
     [InlineData(null, null)]
     [InlineData("", null)]
     [InlineData("F", "F")]
-    public void An_absent_framework_id_equals_an_empty_one(string? call, string? info) =>
+    public void SUBSCRIBE_treats_an_absent_framework_id_like_an_empty_one(
+        string? call, string? info) =>
         Assert.Null(CallValidation.Validate(Subscribe(call, info)));
 
     [Fact]
@@ -57,7 +59,8 @@ public sealed class CallValidationTests
     [InlineData(CallType.Revive)]
     [InlineData(CallType.Accept)]
     [Trait("Fact", "S-051")]
-    public void Every_other_call_needs_a_framework_id(CallType type) => Assert.Equal(
+    public void Every_scheduler_call_except_SUBSCRIBE_needs_a_framework_id(
+        CallType type) => Assert.Equal(
         "Expecting 'framework_id' to be present",
         CallValidation.Validate(new Call { Type = type }));
 
@@ -76,7 +79,8 @@ public sealed class CallValidationTests
     [InlineData(CallType.Request, "request")]
     [InlineData(CallType.UpdateFramework, "update_framework")]
     [Trait("Fact", "S-052")]
-    public void Calls_need_their_bodies(CallType type, string field) => Assert.Equal(
+    public void A_scheduler_call_without_the_body_for_its_type_is_refused(
+        CallType type, string field) => Assert.Equal(
         $"Expecting '{field}' to be present",
         CallValidation.Validate(new Call { Type = type, FrameworkId = Id }));
 
@@ -86,7 +90,7 @@ public sealed class CallValidationTests
     [InlineData(CallType.Suppress)]
     [InlineData(CallType.Unknown)]
     [Trait("Fact", "S-053")]
-    public void Some_calls_need_no_body(CallType type) =>
+    public void Some_scheduler_call_types_are_valid_without_a_body(CallType type) =>
         Assert.Null(CallValidation.Validate(new Call { Type = type, FrameworkId = Id }));
 
     [Fact]
@@ -100,7 +104,7 @@ public sealed class CallValidationTests
 
     [Fact]
     [Trait("Fact", "S-055")]
-    public void An_operation_acknowledgement_needs_the_agent_after_the_uuid()
+    public void An_operation_acknowledgement_is_checked_for_its_uuid_and_then_its_agent_id()
     {
         Assert.Equal("Not a valid UUID",
             CallValidation.Validate(AcknowledgeOperation(new([1]), null)));

@@ -91,11 +91,12 @@ public sealed class CheckValidationTests
 
     [Theory]
     [MemberData(nameof(Checks))]
-    public void Checks_are_held_to_their_type(CheckInfo check, string? expected) =>
+    public void A_CheckInfo_is_validated_against_its_type(CheckInfo check, string? expected) =>
         Assert.Equal(expected, CheckValidation.Validate(check));
 
     [Theory]
     [MemberData(nameof(HealthChecks))]
-    public void Health_checks_are_held_to_their_type(HealthCheck check, string? expected) =>
+    public void Health_checks_are_validated_against_their_type(
+        HealthCheck check, string? expected) =>
         Assert.Equal(expected, CheckValidation.Validate(check));
 }

@@ -133,16 +133,16 @@ public sealed class ExecutorEqualityTests
 
     [Theory]
     [MemberData(nameof(SameOnes))]
-    public void An_executor_may_be_described_in_another_way(string what, ExecutorInfo executor) =>
+    public void Equivalent_ExecutorInfos_are_equal(string what, ExecutorInfo executor) =>
         Assert.True(ExecutorEquality.AreSame(executor, Known), what);
 
     [Theory]
     [MemberData(nameof(OtherOnes))]
-    public void An_executor_may_not_change(string what, ExecutorInfo executor) =>
+    public void A_changed_ExecutorInfo_is_not_equal(string what, ExecutorInfo executor) =>
         Assert.False(ExecutorEquality.AreSame(executor, Known), what);
 
     [Fact]
-    public void An_absent_part_is_as_good_as_an_empty_one() => Assert.True(
+    public void Comparing_ExecutorInfos_treats_an_absent_field_like_an_empty_one() => Assert.True(
         ExecutorEquality.AreSame(
             new() { ExecutorId = new("x") },
             new()

@@ -82,14 +82,16 @@ public sealed class ExecutorValidationTests
 
     [Theory]
     [MemberData(nameof(Mistakes))]
-    public void Mistakes_of_an_executor_are_named(ExecutorInfo executor, string expected) =>
+    public void An_invalid_executor_is_refused_with_the_reason(
+        ExecutorInfo executor, string expected) =>
         Assert.Equal(expected, ExecutorValidation.Validate(executor, Fixture)?.Message);
 
     [Theory]
     [InlineData(true, "The 'share_cgroups' field cannot be set to 'true' on executor containers")]
     [InlineData(false, null)]
     [InlineData(null, null)]
-    public void Executor_may_not_say_that_it_shares_cgroups(bool? shares, string? expected)
+    public void An_executor_that_sets_share_cgroups_to_true_is_refused(
+        bool? shares, string? expected)
     {
         var container = Mesos with { LinuxInfo = new() { ShareCgroups = shares } };
         var group = GroupExecutor with { Container = container };
@@ -105,12 +107,13 @@ public sealed class ExecutorValidationTests
     }
 
     [Fact]
-    public void An_executor_of_an_unknown_type_passes_the_general_checks() => Assert.Null(
-        ExecutorValidation.Validate(
-            CustomExecutor with { Type = ExecutorInfoType.Unknown, Command = null }, Fixture));
+    public void An_executor_of_an_unknown_type_passes_the_general_executor_validation() =>
+        Assert.Null(
+            ExecutorValidation.Validate(
+                CustomExecutor with { Type = ExecutorInfoType.Unknown, Command = null }, Fixture));
 
     [Fact]
-    public void A_running_executor_cannot_change()
+    public void A_changed_ExecutorInfo_with_the_id_of_a_running_executor_is_refused()
     {
         var fixture = new TaskFixture { Executor = CustomExecutor };
 
@@ -125,7 +128,7 @@ public sealed class ExecutorValidationTests
     }
 
     [Fact]
-    public void A_running_executor_may_say_its_resources_in_another_order()
+    public void A_running_executor_may_list_its_resources_in_another_order()
     {
         var swapped = CustomExecutor with
         {
@@ -139,7 +142,8 @@ public sealed class ExecutorValidationTests
     [Theory]
     [InlineData(ExecutorInfoType.Unknown, "'ExecutorInfo.type' must be 'CUSTOM'")]
     [InlineData(null, "'ExecutorInfo.command' must be set")]
-    public void A_launch_needs_a_custom_executor(ExecutorInfoType? type, string expected)
+    public void The_executor_of_a_task_in_a_LAUNCH_must_be_a_valid_custom_executor(
+        ExecutorInfoType? type, string expected)
     {
         var executor = CustomExecutor with { Type = type, Command = null };
 

@@ -14,40 +14,40 @@ public sealed class FrameworkInfoValidationTests
 
     [Fact]
     [Trait("Fact", "S-076")]
-    public void Several_roles_need_the_capability() => Refused(
+    public void Several_roles_need_the_MULTI_ROLE_capability() => Refused(
         Single with { Roles = ["eng"] },
         "'FrameworkInfo.roles' must not be set when the framework is not MULTI_ROLE capable");
 
     [Fact]
     [Trait("Fact", "S-077")]
-    public void The_single_role_excludes_the_capability() => Refused(
+    public void The_role_field_is_refused_with_the_MULTI_ROLE_capability() => Refused(
         Multi with { Role = "eng" },
         "'FrameworkInfo.role' must not be set when the framework is MULTI_ROLE capable");
 
     [Fact]
     [Trait("Fact", "S-078")]
-    public void Roles_are_checked_one_by_one() => Refused(
+    public void FrameworkInfo_validation_reports_the_first_invalid_role() => Refused(
         Multi with { Roles = ["ok", "/x", "y/"] },
         "'FrameworkInfo.roles' contains invalid role: Role '/x' cannot start with a slash");
 
     [Fact]
-    public void The_single_role_is_checked_in_its_own_words() => Refused(
+    public void An_invalid_single_role_in_FrameworkInfo_has_its_own_error_message() => Refused(
         Single with { Role = "" },
         "'FrameworkInfo.role' is not a valid role: Role names cannot be the empty string");
 
     [Fact]
     [Trait("Fact", "S-079")]
-    public void Duplicate_roles_are_listed_before_bad_ones() => Refused(
+    public void FrameworkInfo_validation_reports_duplicate_roles_before_invalid_ones() => Refused(
         Multi with { Roles = ["b", "a", "/x", "b", "a", "a"] },
         "'FrameworkInfo.roles' contains duplicate items: { a, b }");
 
     [Fact]
     [Trait("Fact", "S-087")]
-    public void No_roles_at_all_are_fine() =>
+    public void A_MULTI_ROLE_framework_without_any_role_is_valid() =>
         Assert.Null(FrameworkInfoValidation.FindRefusal(Multi));
 
     [Fact]
-    public void The_id_is_checked_unless_it_is_empty()
+    public void The_id_in_FrameworkInfo_is_validated_unless_it_is_empty()
     {
         Refused(Single with { Id = new("..") }, "'..' is disallowed");
         Assert.Null(FrameworkInfoValidation.FindRefusal(Single with { Id = new("") }));
@@ -59,18 +59,20 @@ public sealed class FrameworkInfoValidationTests
     [InlineData(double.PositiveInfinity, "Infinite values not supported")]
     [InlineData(double.NegativeInfinity, "Infinite values not supported")]
     [InlineData(1e-310, "Subnormal values not supported")]
-    public void Offer_filters_need_real_amounts(double amount, string why) => Refused(
+    public void FrameworkInfo_offer_filters_with_an_invalid_quantity_are_refused(
+        double amount, string why) => Refused(
         WithFilter(new OfferFiltersResourceQuantities { Quantities = [new("cpus", new(amount))] }),
         $"Invalid resource quantity for 'cpus': {why}");
 
     [Fact]
-    public void Offer_filters_need_an_amount_in_each_alternative() => Refused(
-        WithFilter(new OfferFiltersResourceQuantities()),
-        "Resource quantities must contain at least one quantity");
+    public void FrameworkInfo_offer_filters_with_an_empty_set_of_quantities_are_refused() =>
+        Refused(
+            WithFilter(new OfferFiltersResourceQuantities()),
+            "Resource quantities must contain at least one quantity");
 
     [Fact]
     [Trait("Fact", "S-126")]
-    public void Offer_filters_without_alternatives_are_fine() =>
+    public void FrameworkInfo_offer_filters_without_any_set_of_quantities_are_valid() =>
         Assert.Null(FrameworkInfoValidation.FindRefusal(WithFilter()));
 
     [Theory]
@@ -78,7 +80,8 @@ public sealed class FrameworkInfoValidationTests
     [InlineData(-1e17, "-1e+17")]
     [InlineData(double.PositiveInfinity, "inf")]
     [Trait("Fact", "S-082")]
-    public void The_failover_timeout_fits_into_nanoseconds(double seconds, string printed) =>
+    public void A_failover_timeout_that_overflows_64_bit_nanoseconds_is_refused(
+        double seconds, string printed) =>
         Refused(
             Single with { FailoverTimeout = seconds },
             $"The framework failover_timeout ({printed}) is invalid");
@@ -87,13 +90,14 @@ public sealed class FrameworkInfoValidationTests
     [InlineData(-1)]
     [InlineData(9.2e9)]
     [InlineData(double.NaN)]
-    public void Odd_failover_timeouts_that_Mesos_takes_pass(double seconds) => Assert.Null(
+    public void Unusual_failover_timeouts_that_Mesos_accepts_are_valid(
+        double seconds) => Assert.Null(
         FrameworkInfoValidation.FindRefusal(Single with { FailoverTimeout = seconds })?.Message);
 
     [Fact]
     [Trait("Fact", "S-081")]
     [Trait("Fact", "S-186")]
-    public void Only_subscribed_roles_are_suppressed()
+    public void Suppressed_roles_must_be_among_the_roles_of_the_framework()
     {
         Assert.Equal(
             "Suppressed roles { x, y } are not contained in the set of roles",
@@ -103,7 +107,7 @@ public sealed class FrameworkInfoValidationTests
 
     [Fact]
     [Trait("Fact", "S-083")]
-    public void Only_subscribed_roles_have_constraints()
+    public void Offer_constraints_may_name_only_roles_of_the_framework()
     {
         OfferConstraints constraints = new() { RoleConstraints = [new("x", new())] };
 
@@ -115,7 +119,7 @@ public sealed class FrameworkInfoValidationTests
     }
 
     [Fact]
-    public void Without_the_capability_a_framework_has_one_role()
+    public void Without_MULTI_ROLE_a_framework_has_one_role()
     {
         Assert.Equal(["*"], FrameworkInfoValidation.RolesOf(Single));
         Assert.Equal(["eng"], FrameworkInfoValidation.RolesOf(Single with { Role = "eng" }));

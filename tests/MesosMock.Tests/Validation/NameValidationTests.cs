@@ -28,7 +28,7 @@ public sealed class NameValidationTests
     [InlineData("a.b")]
     [InlineData("...")]
     [InlineData("täsk")]
-    public void Blanks_dots_and_umlauts_are_fine(string id) =>
+    public void An_id_may_contain_spaces_dots_and_umlauts(string id) =>
         Assert.Null(IdValidation.Validate(id));
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class OfferConstraintsFilterTests
 
     [Theory]
     [MemberData(nameof(Predicates))]
-    public void Predicates_hold_as_in_Mesos(
+    public void Offer_constraint_predicates_match_agent_attributes_as_in_Mesos(
         string attribute, AttributeConstraintPredicate predicate, bool holds)
     {
         var filter = Compile([[Constraint(attribute, predicate)]]);
@@ -75,7 +75,7 @@ public sealed class OfferConstraintsFilterTests
     }
 
     [Fact]
-    public void Groups_are_alternatives_and_their_constraints_hold_together()
+    public void Constraint_groups_are_ORed_and_their_constraints_are_ANDed()
     {
         var yes = Constraint("rack", new() { Exists = new() });
         var no = Constraint("rack", new() { NotExists = new() });
@@ -86,11 +86,11 @@ public sealed class OfferConstraintsFilterTests
     }
 
     [Fact]
-    public void No_constraints_exclude_nothing() =>
+    public void A_framework_without_offer_constraints_is_excluded_from_no_agent() =>
         Assert.False(new OfferConstraintsFilter(null).IsExcluded(Role, Agent));
 
     [Fact]
-    public void Empty_groups_are_refused()
+    public void Empty_offer_constraint_groups_are_refused()
     {
         Assert.Equal(
             "'OfferConstraints::role_constraints' has an empty 'RoleConstraints::groups' for role"
@@ -103,7 +103,7 @@ public sealed class OfferConstraintsFilterTests
     }
 
     [Fact]
-    public void Constraints_need_a_selector_and_a_predicate()
+    public void An_offer_constraint_needs_a_selector_and_a_predicate()
     {
         const string Prefix = "A role eng has an invalid 'AttributeConstraint': ";
 
@@ -122,7 +122,8 @@ public sealed class OfferConstraintsFilterTests
     [InlineData("[a", "Failed to construct regex from pattern '[a': missing ]: [a")]
     [InlineData("*a",
         "Failed to construct regex from pattern '*a': no argument for repetition operator: *")]
-    public void Broken_patterns_are_refused(string pattern, string why) => Assert.Equal(
+    public void A_malformed_regex_in_an_offer_constraint_is_refused(
+        string pattern, string why) => Assert.Equal(
         $"A role eng has an invalid 'AttributeConstraint': {why}",
         Error([[Constraint("rack", new() { TextMatches = new(pattern) })]]));
 
@@ -130,13 +131,14 @@ public sealed class OfferConstraintsFilterTests
     [InlineData("(a|b){200}")]
     [InlineData("(?:(?:){20}){40}")]
     [InlineData("((a{1,9}){1,9}){1,9}")]
-    public void Large_patterns_are_refused(string pattern) => Assert.Matches(
+    public void A_regex_in_an_offer_constraint_is_refused_above_the_program_size_limit(
+        string pattern) => Assert.Matches(
         "^A role eng has an invalid 'AttributeConstraint': Regex '.*' is too complex: program size"
             + " of [0-9]+ is larger than maximum of 100 allowed$",
         Error([[Constraint("rack", new() { TextNotMatches = new(pattern) })]]));
 
     [Fact]
-    public void Too_many_patterns_are_refused_before_any_is_read()
+    public void Too_many_offer_constraint_regexes_are_refused_before_any_is_parsed()
     {
         var broken = Constraint("rack", new() { TextMatches = new("(") });
 
@@ -144,7 +146,7 @@ public sealed class OfferConstraintsFilterTests
     }
 
     [Fact]
-    public void A_deeply_nested_pattern_is_refused()
+    public void A_deeply_nested_regex_in_an_offer_constraint_is_refused()
     {
         const int Depth = 100_000;
         var pattern = string.Concat(Enumerable.Repeat("(?:", Depth)) + new string(')', Depth);
@@ -155,7 +157,7 @@ public sealed class OfferConstraintsFilterTests
     }
 
     [Fact]
-    public void A_pattern_that_ends_in_a_comment_is_refused() => Assert.Contains(
+    public void An_offer_constraint_regex_that_ends_in_a_comment_is_refused() => Assert.Contains(
         "Failed to construct regex",
         Error([[Constraint("rack", new() { TextMatches = new("(?x)a#b") })]]),
         StringComparison.Ordinal);
@@ -163,7 +165,7 @@ public sealed class OfferConstraintsFilterTests
     [Theory]
     [InlineData("node-[0-9]{1,4}\\.example\\.(com|net)")]
     [InlineData("(?P<name>[]a-z]+)?")]
-    public void Ordinary_patterns_are_accepted(string pattern) =>
+    public void Ordinary_regexes_in_offer_constraints_are_accepted(string pattern) =>
         Compile([[Constraint("rack", new() { TextMatches = new(pattern) })]]);
 
     private static AttributeConstraint Constraint(

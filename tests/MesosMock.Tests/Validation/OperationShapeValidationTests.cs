@@ -33,7 +33,8 @@ public sealed class OperationShapeValidationTests
     [InlineData(OfferOperationType.DestroyDisk, Invalid
         + "A DESTROY_DISK offer operation must have the Offer.Operation.destroy_disk field set.")]
     [Trait("Fact", "S-149")]
-    public void Operations_need_their_bodies(OfferOperationType type, string expected) =>
+    public void An_offer_operation_without_the_body_for_its_type_is_refused(
+        OfferOperationType type, string expected) =>
         Assert.Equal(expected, Validate(new() { Type = type, Id = new OperationId("o") }));
 
     [Fact]
@@ -51,7 +52,7 @@ public sealed class OperationShapeValidationTests
     }
 
     [Fact]
-    public void Bad_resources_of_a_group_executor_are_found()
+    public void A_LAUNCH_GROUP_whose_executor_has_invalid_resources_is_refused()
     {
         OfferOperation operation = new()
         {
@@ -67,7 +68,7 @@ public sealed class OperationShapeValidationTests
     }
 
     [Fact]
-    public void Reservation_updates_are_not_for_schedulers()
+    public void The_scheduler_API_refuses_a_RESERVE_that_updates_an_existing_reservation()
     {
         OfferOperation operation = new()
         {
@@ -82,7 +83,7 @@ public sealed class OperationShapeValidationTests
 
     [Fact]
     [Trait("Fact", "S-156")]
-    public void Launches_have_no_id()
+    public void A_LAUNCH_or_LAUNCH_GROUP_with_an_operation_id_is_refused()
     {
         var launch = Launch(new() { TaskInfos = [Basic] }) with { Id = new OperationId("o") };
         OfferOperation group = new()

@@ -14,7 +14,8 @@ public sealed class Re2PatternTests
     [InlineData("(a*)*b{2,3}", "aabbb", "aabbbb")]
     [InlineData("a{,2}", "a{,2}", "aa")]
     [InlineData(@".\x{61}\141", "😀aa", "\naa")]
-    public void A_pattern_means_what_it_does_in_RE2(string pattern, string match, string other)
+    public void An_offer_constraint_regex_matches_as_it_does_in_RE2(
+        string pattern, string match, string other)
     {
         var compiled = new Re2Pattern(pattern);
 
@@ -28,11 +29,12 @@ public sealed class Re2PatternTests
     [InlineData("(?:(?:){20000}){40000}", "invalid repetition size: {20000}")]
     [InlineData("((a{1,20}){1,20}){1,20}", "invalid repetition size: {1,20}")]
     [InlineData(@"\p{Greek}", @"no Unicode scripts): \p{Greek}")]
-    public void A_refusal_names_the_construct(string pattern, string error) =>
+    public void The_error_for_an_invalid_RE2_regex_names_the_offending_construct(
+        string pattern, string error) =>
         Assert.EndsWith(error, Re2Pattern.Validate(pattern, sizeMax: 100));
 
     [Fact]
-    public void Memory_grows_with_the_length_of_a_random_pattern()
+    public void The_memory_used_for_a_random_RE2_regex_is_bounded_by_its_length()
     {
         var tokens = @"a . * + ? | ( ) [ ] [a-z- [: :] (?i) (?: {9} {2,} \ \Q \E \p ^".Split(' ');
         var random = new Random(1);

@@ -53,17 +53,17 @@ public sealed class ReserveValidationTests
     [Theory]
     [MemberData(nameof(ReserveMistakes))]
     [Trait("Fact", "S-153")]
-    public void Mistakes_of_a_reserve_are_named(Resource resource, string expected) =>
+    public void An_invalid_RESERVE_is_refused_with_the_reason(Resource resource, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(Reserve(resource), Context));
 
     [Fact]
-    public void Without_principal_any_reservation_principal_passes() => Assert.Null(
+    public void A_caller_without_a_principal_may_reserve_under_any_principal() => Assert.Null(
         OperationValidation.Validate(
             Reserve(Reserved with { Reservations = [Reservation with { Principal = "q" }] }),
             Context with { Principal = null }));
 
     [Fact]
-    public void A_reserve_is_about_one_provider()
+    public void A_RESERVE_must_use_a_single_resource_provider()
     {
         var provided = Reserved with { ProviderId = new ResourceProviderId("rp") };
 

@@ -134,7 +134,7 @@ public sealed class ResourceValidationTests
 
     [Fact]
     [Trait("Fact", "S-148")]
-    public void The_first_bad_resource_is_named() => Assert.Equal(
+    public void Resource_validation_names_the_first_invalid_resource() => Assert.Equal(
         "Resource 'cpus:-1' is invalid: Invalid scalar resource: value <= 0",
         ResourceValidation.Validate([Ports, Cpus with { Scalar = new(-1) }, Cpus]));
 

@@ -74,25 +74,28 @@ public sealed class TaskGroupValidationTests
     };
 
     [Fact]
-    public void A_good_group_passes() => Assert.Null(Validate(GroupExecutor, GroupTask, Second));
+    public void A_valid_task_group_passes_validation() =>
+        Assert.Null(Validate(GroupExecutor, GroupTask, Second));
 
     [Theory]
     [MemberData(nameof(TaskMistakes))]
     [Trait("Fact", "S-161")]
-    public void A_mistake_of_one_task_is_the_groups(TaskInfo task, string expected) =>
+    public void One_invalid_task_makes_the_whole_group_invalid(TaskInfo task, string expected) =>
         Assert.Equal($"Task 't-1' is invalid: {expected}", Validate(GroupExecutor, Second, task));
 
     [Theory]
     [MemberData(nameof(ExecutorMistakes))]
     [Trait("Fact", "S-157")]
-    public void Mistakes_of_the_executor_are_named(ExecutorInfo executor, string expected) =>
+    public void An_invalid_group_executor_is_refused_with_the_reason(
+        ExecutorInfo executor, string expected) =>
         Assert.Equal(expected, Validate(executor, GroupTask));
 
     [Theory]
     [MemberData(nameof(Minimums))]
     [Trait("Fact", "S-159")]
     [Trait("Fact", "S-160")]
-    public void The_executor_needs_cpus_memory_and_disk(string resources, string expected)
+    public void The_executor_of_a_task_group_needs_cpus_memory_and_disk(
+        string resources, string expected)
     {
         var executor = GroupExecutor with { Resources = Wire(resources) };
 
@@ -100,7 +103,7 @@ public sealed class TaskGroupValidationTests
     }
 
     [Fact]
-    public void Tasks_and_executor_fit_the_offer_together()
+    public void A_task_group_that_exceeds_the_offer_together_with_its_executor_is_refused()
     {
         var task = GroupTask with { Resources = Wire("cpus:1") };
 
@@ -112,7 +115,7 @@ public sealed class TaskGroupValidationTests
     }
 
     [Fact]
-    public void Tasks_of_a_group_do_not_share_ports()
+    public void A_task_group_whose_tasks_have_overlapping_ports_is_refused()
     {
         var task = GroupTask with { Resources = Wire("ports:[31000-31001]") };
 
@@ -125,7 +128,7 @@ public sealed class TaskGroupValidationTests
     }
 
     [Fact]
-    public void Tasks_of_a_group_agree_on_their_cgroups()
+    public void All_tasks_of_a_group_must_have_the_same_share_cgroups_value()
     {
         const string Expected = "If set, the value of 'share_cgroups' must be the same for all"
             + " tasks in each task group and under a single executor";

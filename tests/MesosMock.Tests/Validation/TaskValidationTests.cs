@@ -143,7 +143,7 @@ public sealed class TaskValidationTests
     [Trait("Fact", "S-139")]
     [Trait("Fact", "S-141")]
     [Trait("Fact", "S-146")]
-    public void Mistakes_of_a_task_are_named(TaskInfo task, string expected) =>
+    public void An_invalid_task_is_refused_with_the_reason(TaskInfo task, string expected) =>
         Assert.Equal(expected, TaskValidation.FindRefusal(task, Fixture)?.Message);
 
     [Fact]
@@ -177,7 +177,7 @@ public sealed class TaskValidationTests
 
     [Fact]
     [Trait("Fact", "S-145")]
-    public void More_than_the_offer_is_refused_with_both_amounts()
+    public void A_task_that_exceeds_the_offer_is_refused_with_both_amounts()
     {
         var task = CustomTask with { Resources = Wire("mem:1000;cpus:1.5") };
 
@@ -190,7 +190,7 @@ public sealed class TaskValidationTests
     }
 
     [Fact]
-    public void Resources_allocated_to_another_role_are_not_available()
+    public void A_task_cannot_use_resources_that_are_allocated_to_another_role()
     {
         var task = Basic with
         {
@@ -205,7 +205,7 @@ public sealed class TaskValidationTests
     }
 
     [Fact]
-    public void Task_and_executor_do_not_share_ports()
+    public void A_task_whose_ports_overlap_those_of_its_executor_is_refused()
     {
         var task = CustomTask with
         {
@@ -221,7 +221,7 @@ public sealed class TaskValidationTests
     }
 
     [Fact]
-    public void Task_and_executor_do_not_mix_revocable_resources()
+    public void A_task_and_its_executor_cannot_mix_revocable_and_non_revocable_cpus()
     {
         var task = CustomTask with
         {

@@ -162,17 +162,18 @@ public sealed class VolumeValidationTests
 
     [Theory]
     [MemberData(nameof(CreateMistakes))]
-    public void Mistakes_of_a_create_are_named(Resource volume, string expected) =>
+    public void An_invalid_CREATE_is_refused_with_the_reason(Resource volume, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(Create(volume), Context));
 
     [Theory]
     [MemberData(nameof(ResizeMistakes))]
     [MemberData(nameof(DiskMistakes))]
-    public void Mistakes_of_other_operations_are_named(OfferOperation operation, string expected) =>
+    public void Invalid_volume_operations_other_than_CREATE_are_refused_with_the_reason(
+        OfferOperation operation, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(operation, Context));
 
     [Fact]
-    public void Good_operations_pass()
+    public void Valid_volume_and_disk_operations_pass_validation()
     {
         var second = Disk with { Persistence = new() { Id = "v2", Principal = "p" } };
         OfferOperation[] fine =
@@ -189,12 +190,12 @@ public sealed class VolumeValidationTests
     }
 
     [Fact]
-    public void A_persistence_id_is_used_once_in_a_role_and_agent() => Assert.Equal(
+    public void A_persistence_id_must_be_unique_per_role_and_agent() => Assert.Equal(
         "Persistence ID 'v1' is not unique",
         OperationValidation.Validate(Create(Persistent), WithVolume));
 
     [Fact]
-    public void Only_existing_unused_volumes_are_destroyed()
+    public void DESTROY_is_refused_for_a_volume_that_is_missing_or_in_use()
     {
         var used = WithVolume with
         {

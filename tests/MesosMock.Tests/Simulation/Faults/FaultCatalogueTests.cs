@@ -7,7 +7,7 @@ public sealed class FaultCatalogueTests
 
     [Theory]
     [MemberData(nameof(Ids))]
-    public void Probability_nought_changes_nothing(string id)
+    public void A_fault_with_probability_zero_changes_nothing(string id)
     {
         var usual = Play(id, null);
 
@@ -18,7 +18,7 @@ public sealed class FaultCatalogueTests
 
     [Theory]
     [MemberData(nameof(Ids))]
-    public void A_dry_run_changes_nothing_but_tells_of_itself(string id)
+    public void A_dry_run_of_a_fault_is_reported_but_changes_nothing(string id)
     {
         var usual = Play(id, null);
 
@@ -30,7 +30,7 @@ public sealed class FaultCatalogueTests
 
     [Theory]
     [MemberData(nameof(Ids))]
-    public void The_same_seed_brings_the_same_story(string id)
+    public void A_fault_has_the_same_effects_with_the_same_seed(string id)
     {
         var fault = RuleOf(id) with { Probability = 0.5, Mode = "50%" };
 
@@ -62,7 +62,7 @@ public sealed class FaultCatalogueTests
     }
 
     [Fact]
-    public void Every_fault_says_what_it_is_good_for()
+    public void Every_fault_describes_its_purpose()
     {
         Assert.All(FaultCatalogue.All, fault =>
         {

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Simulation.Faults;
 public sealed class FaultNameTests
 {
     [Fact]
-    public void An_id_that_is_near_none_is_answered_with_all()
+    public void An_unknown_fault_id_with_no_near_match_lists_all_ids()
     {
         var problem = Assert.Single(FaultCatalogue.Check(new() { Fault = "x" }));
 

@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Simulation.Faults;
 public sealed class FaultPageTests
 {
     [Fact]
-    public void The_page_of_faults_is_written_from_the_catalogue() => Golden.Verify(
-        Path.Combine("..", "..", "..", "docs", "FAULTS.md"), FaultPage.Write());
+    public void The_manual_page_about_faults_is_generated_from_the_fault_catalogue() =>
+        Golden.Verify(
+            Path.Combine("..", "..", "..", "docs", "FAULTS.md"), FaultPage.Write());
 }

@@ -12,7 +12,7 @@ public sealed class FaultRuleTests
     };
 
     [Fact]
-    public void Probability_nought_is_no_rule_at_all()
+    public void A_fault_rule_with_probability_zero_has_no_effect()
     {
         var (cluster, framework) = Start(Ghost with { Probability = 0 });
 
@@ -26,7 +26,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void Without_a_living_rule_there_is_nobody_to_ask()
+    public void Healing_all_fault_rules_removes_the_call_and_event_hooks()
     {
         var (cluster, framework) = Start(Ghost);
         var faults = cluster.Simulator.Faults;
@@ -42,7 +42,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void Skipped_opportunities_pass_and_the_last_firing_is_the_last()
+    public void A_fault_rule_obeys_its_skip_count_and_its_maximum_of_firings()
     {
         var (cluster, framework) = Start(Ghost with { Skip = 2, Max = 3 });
 
@@ -55,7 +55,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_rule_rests_after_a_firing()
+    public void A_fault_rule_waits_for_its_cooldown_after_firing()
     {
         var (cluster, framework) = Start(Ghost with { Cooldown = TimeSpan.FromSeconds(5) });
 
@@ -68,7 +68,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_rule_heals_by_itself_when_its_time_is_over()
+    public void A_fault_rule_expires_when_its_duration_is_over()
     {
         var (cluster, framework) = Start(Ghost with { For = TimeSpan.FromSeconds(30) });
         cluster.Advance(29);
@@ -83,7 +83,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void One_that_had_its_only_time_is_spent_and_can_be_armed_again()
+    public void A_one_shot_fault_rule_is_spent_after_firing_and_can_be_armed_again()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2));
         var faults = cluster.Simulator.Faults;
@@ -100,7 +100,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_rule_begins_at_its_time()
+    public void A_fault_rule_does_not_fire_before_its_start_time()
     {
         var (cluster, framework) = Start(Ghost with { At = TimeSpan.FromSeconds(10) });
         cluster.Advance(9);
@@ -113,7 +113,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void With_a_period_one_opportunity_is_taken_in_each()
+    public void A_periodic_fault_rule_fires_once_per_period()
     {
         var period = DurationDistribution.Constant(TimeSpan.FromSeconds(10));
         var (cluster, framework) = Start(Ghost with { Every = period });
@@ -130,7 +130,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_dry_run_is_only_told_of()
+    public void A_fault_rule_in_dry_run_mode_is_reported_but_does_not_fire()
     {
         var (cluster, framework) = Start(Ghost with { DryRun = true });
 
@@ -142,7 +142,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_rule_that_is_not_armed_waits_for_somebody_to_fire_it()
+    public void An_unarmed_fault_rule_fires_only_when_fired_manually()
     {
         var (cluster, framework) = Start(Ghost with { IsArmed = false });
         var before = Reconcile(framework, 1);
@@ -154,7 +154,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_disarmed_rule_is_armed_again()
+    public void A_disarmed_fault_rule_fires_again_once_it_is_rearmed()
     {
         var (cluster, framework) = Start(Ghost);
         var rule = cluster.Simulator.Faults.Rules[0];
@@ -168,7 +168,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void Only_what_the_target_names_is_taken()
+    public void A_fault_rule_hits_only_frameworks_that_match_its_target()
     {
         var (cluster, framework) = Start(Ghost with { Target = "framework(other)" });
         var other = cluster.Subscribe("other");
@@ -178,7 +178,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_share_of_the_subjects_is_taken_and_always_the_same()
+    public void A_fault_limited_to_a_percentage_of_targets_always_hits_the_same_ones()
     {
         var (cluster, _) = Start(Ghost with { Mode = "50%" });
         var all = Enumerable.Range(0, 60).Select(number => cluster.Subscribe($"f{number}"))
@@ -192,7 +192,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_number_of_subjects_is_taken_and_no_more()
+    public void A_fault_limited_to_a_number_of_targets_hits_no_more_than_that_many()
     {
         var (cluster, _) = Start(Ghost with { Mode = "2" });
         var all = Enumerable.Range(0, 5).Select(number => cluster.Subscribe($"f{number}"))
@@ -203,7 +203,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void The_order_in_which_calls_arrive_changes_no_draw()
+    public void The_order_of_calls_does_not_change_which_ones_a_random_fault_hits()
     {
         var rule = Ghost with { Probability = 0.5 };
         int[] Draws(string first, string second)
@@ -223,7 +223,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void Nothing_to_act_on_is_no_opportunity_missed()
+    public void A_fault_rule_without_a_matching_target_fires_once_one_appears()
     {
         var cluster = new TestCluster(TestCluster.Options() with
         {
@@ -238,7 +238,7 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
-    public void A_fault_that_is_wrong_is_refused_with_what_is_wrong()
+    public void An_invalid_fault_is_refused_with_the_reason()
     {
         var book = new TestCluster().Simulator.Faults;
 

@@ -21,7 +21,8 @@ public sealed class LostGroupTests
     [InlineData("--target task(b-*)", 0)]
     [InlineData("--max 1 known_to_master=true", 2)]
     [InlineData("--target task(b-*) known_to_master=true", 2)]
-    public void One_firing_loses_the_whole_group_and_no_other(string rule, int listed)
+    public void A_lost_launch_fault_that_fires_once_loses_exactly_one_whole_task_group(
+        string rule, int listed)
     {
         _cluster.Act($"fault add launch.lost {rule}");
 
@@ -36,7 +37,7 @@ public sealed class LostGroupTests
     }
 
     [Fact]
-    public void A_reconcile_reveals_each_task_of_a_group_that_the_master_lists()
+    public void RECONCILE_reports_each_task_of_a_lost_group_launch_that_the_master_knows()
     {
         _cluster.Act("fault add launch.lost --max 1 known_to_master=true");
         LaunchGroup("a-1", "b-1");

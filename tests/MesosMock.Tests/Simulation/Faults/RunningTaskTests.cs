@@ -32,7 +32,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_crash_loop_of_one_task_spares_the_others_and_follows_its_successor()
+    public void A_crash_loop_of_one_task_spares_the_others_and_hits_its_replacement()
     {
         string[] names = ["web", "db"];
         _cluster.Act("tasks crash-loop all --mode one");
@@ -46,7 +46,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_crash_loop_ends_the_task_and_each_successor()
+    public void A_crash_loop_fault_fails_the_task_and_each_of_its_replacements()
     {
         _cluster.Act("tasks crash-loop task(web.1)");
         _cluster.Advance(6);
@@ -63,7 +63,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_crash_loop_spares_what_has_the_name_of_many()
+    public void A_crash_loop_spares_other_tasks_that_share_the_name()
     {
         Launch("job.1", "job");
         Launch("job.2", "job");
@@ -103,7 +103,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Among_tasks_of_one_name_a_crash_loop_keeps_to_the_stem_of_the_id()
+    public void If_tasks_share_a_name_a_crash_loop_hits_only_those_with_the_same_id_prefix()
     {
         Launch("a.1", "job");
         Launch("b.1", "job");
@@ -131,7 +131,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Health_flaps_at_once_and_is_good_in_the_end()
+    public void Health_flapping_starts_at_once_and_undo_leaves_the_task_healthy()
     {
         _cluster.Act("tasks flap-health task(web.1) period=2s");
         Assert.Equal([false], HealthOf("web.1"));
@@ -146,7 +146,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Health_that_flapped_by_a_label_does_so_again_in_the_end()
+    public void Health_flapping_set_by_a_label_resumes_after_an_undo()
     {
         Launch("own.1", "own", new Label { Key = "mesosmock.health", Value = "flap:1m" });
         _cluster.Act("tasks flap-health task(own.1) period=2s");
@@ -161,7 +161,8 @@ public sealed class RunningTaskTests
     [Theory]
     [InlineData("fault fire 1")]
     [InlineData("fault disarm 1", "fault arm 1")]
-    public void What_flaps_already_is_not_taken_again(params string[] lines)
+    public void The_health_flap_fault_does_not_hit_a_task_whose_health_already_flaps(
+        params string[] lines)
     {
         _cluster.Act("tasks flap-health all");
 
@@ -172,7 +173,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_rule_for_two_tasks_keeps_to_them_when_it_is_armed_again()
+    public void A_fault_rule_limited_to_two_tasks_keeps_the_same_two_when_it_is_rearmed()
     {
         Launch("cache.1", "cache");
         _cluster.Advance(30);
@@ -186,7 +187,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_shot_by_hand_hits_one_task_and_asks_no_other()
+    public void Firing_a_fault_rule_manually_hits_one_task_and_considers_no_other()
     {
         _cluster.Act("fault add task.crash-loop probability=0.000001");
         var rule = _cluster.Simulator.Faults.Rules[0];
@@ -198,7 +199,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void Successors_of_what_has_ended_are_still_taken_when_a_rule_is_armed_again()
+    public void A_rearmed_crash_loop_fault_still_hits_the_replacements_of_ended_tasks()
     {
         _cluster.Act("tasks crash-loop task(web.1,db.1) after=\"uniform(1s,20s)\"");
         while (StateOf("web.1") == StateOf("db.1"))
@@ -216,7 +217,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void The_next_launch_under_the_name_is_stuck()
+    public void The_tasks_stick_action_stalls_the_next_launch_with_the_same_task_name()
     {
         var effect = _cluster.Act("tasks stick task(web.1)");
         Assert.StartsWith("for the next launch of web: ", effect, StringComparison.Ordinal);
@@ -231,7 +232,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void The_next_launch_under_the_name_is_dropped_and_no_other()
+    public void The_tasks_drop_action_drops_only_the_next_launch_with_the_same_task_name()
     {
         var effect = _cluster.Act("tasks drop task(web.1) --next launch");
         Assert.StartsWith("for the next launch of web: ", effect, StringComparison.Ordinal);
@@ -251,7 +252,8 @@ public sealed class RunningTaskTests
     [Theory]
     [InlineData("tasks stick")]
     [InlineData("tasks drop")]
-    public void Of_a_task_that_is_named_by_its_id_nobody_knows_the_successor(string action)
+    public void An_action_on_the_next_launch_of_a_task_is_refused_if_its_name_is_its_id(
+        string action)
     {
         Launch("lone-1", "lone-1");
         _cluster.Advance(30);

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Simulation.Faults;
 public sealed class SelfPruningSetTests
 {
     [Fact]
-    public void Each_of_many_is_looked_at_but_a_few_times()
+    public void A_self_pruning_set_examines_each_item_only_a_few_times_on_average()
     {
         var looks = 0;
         var set = new SelfPruningSet<int>(_ => ++looks < 0);
@@ -19,7 +19,7 @@ public sealed class SelfPruningSetTests
     }
 
     [Fact]
-    public void What_has_ended_is_forgotten()
+    public void A_self_pruning_set_removes_the_items_that_have_ended()
     {
         var now = 0;
         var set = new SelfPruningSet<int>(item => item < now - 10);
