@@ -247,6 +247,7 @@ internal sealed class ScenarioInterpreter
                 Let(step);
                 return [];
             case Verb.Sleep:
+                _run.AwaitedUpTo = _run.Journal.Last;
                 _run.Conclude(step, Verdict.Pass, details: []);
                 return [];
             case Verb.Never:

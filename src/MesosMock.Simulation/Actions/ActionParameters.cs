@@ -38,8 +38,7 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>The value that a form proposes if there is no default.</summary>
     internal string Preset { get; init; } = "";
 
-    /// <summary>Only a duration with an unusual name has to set its role.</summary>
-    internal DurationRole DurationRole { get; init; } = DurationRoles.Of(Name);
+    internal DurationRole DurationRole => DurationRoles.Of(Name);
 
     /// <summary>The format that a text value must have; null if any text is valid.</summary>
     internal TextType<string>? Meaning { get; init; }

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using MesosMock.Scenarios.Exploring;
-using MesosMock.Scenarios.Files;
-using MesosMock.Scenarios.Grading;
 
 namespace MesosMock.Tests.Grading;
 

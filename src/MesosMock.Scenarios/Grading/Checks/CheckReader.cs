@@ -2,8 +2,8 @@ namespace MesosMock.Scenarios.Grading;
 
 /// <summary>
 /// Reads a file of the folder <c>Checks</c>: a table <c>[check]</c> with the properties of
-/// <see cref="Check"/>, and the steps of a scenario. A step may also have <c>damage</c> and
-/// <c>only_for</c>. Each <c>[[variant]]</c> is a check of its own, whose <c>values</c> replace
+/// <see cref="Check"/>, and steps with the keys that <see cref="CheckStepReader"/> lists.
+/// Each <c>[[variant]]</c> is a check of its own, whose <c>values</c> replace
 /// names in braces. A file with <c>interrupts</c> has a variant for each <c>{interruption}</c>.
 /// With <c>twice</c>, the steps are played again after the recovery.
 /// <see cref="CheckFile"/> adds the steps that wait for <c>steady</c>, and the values of variables

@@ -39,7 +39,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
         var hasCount = because?.Contains(CheckStep.CountPlaceholder, StringComparison.Ordinal);
         var step = ReadOperands(verb) with
         {
-            After = ReadLimit("after")?.Time,
+            After = table.TryRead("after", OptionTypes.Duration, out var after) ? after : null,
             Hold = table.Read("hold", TimeSpan.Zero, OptionTypes.Duration),
             Down = table.Read("down", TimeSpan.Zero, OptionTypes.Duration),
             Following = ReadText("following"),
@@ -95,9 +95,17 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             return null;
         }
 
-        return DurationText.TryParse(text, out TimeSpan time, out _)
-            ? time
-            : TimeLimit.Named(Template.NamesIn(text).Single());
+        if (text is ['{', .. var variable, '}'])
+        {
+            return TimeLimit.Named(variable);
+        }
+
+        if (!DurationText.TryParse(text, out TimeSpan time, out var problem))
+        {
+            table.Report(key, $"{key}: {problem}");
+        }
+
+        return time;
     }
 
     private string? ReadText(string key) =>
