@@ -63,6 +63,11 @@ internal static class HelpCommand
             return CtlHelp.Print(words, context);
         }
 
+        if (CtlHelp.FindByVerb(words[0]) is { } action)
+        {
+            await context.Output.WriteLineAsync($"See: {CommandLineProgram.Name} help {action}");
+        }
+
         var text = string.Join(' ', words);
         string[] mentions = [.. Topics.Names.Where(topic => Topics.Mentions(topic, text))];
         if (mentions.Length > 0)

@@ -6,6 +6,14 @@ namespace MesosMock.Tests.CommandLine;
 public sealed class HelpCommandTests
 {
     [Fact]
+    public async Task Help_for_a_verb_names_its_action()
+    {
+        var help = await InvokeAsync("help maintenance");
+
+        Assert.Contains("help agents maintenance", help.Output);
+    }
+
+    [Fact]
     public async Task Every_page_of_the_manual_is_listed_and_printed_as_plain_text()
     {
         var pages = Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md");

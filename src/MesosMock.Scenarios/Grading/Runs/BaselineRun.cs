@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Grading;
 /// breaks.</summary>
 internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener listener)
 {
-    private const string Given = "as stated";
+    private const string Given = "you have stated its kind";
     private const string NoEnd = "its work was not over after 2 min";
     private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
     private const int RoundsMax = 8;

@@ -13,8 +13,9 @@ internal static class MaintenanceAction
     public static readonly AgentAction Action = new(new ActionInfo(
         Name,
         "schedule agent maintenance…",
-        "Schedules maintenance of the agent's machine, which sends inverse offers. In the window "
-        + "the machine is down and its tasks are lost. Then the agent returns with a new id.")
+        "Schedules maintenance of the agent's machine, which sends inverse offers to the "
+        + "frameworks that use the agent. In the window the machine is down and its tasks are "
+        + "lost. Then the agent returns with a new id.")
     {
         Role = ActionRole.AgentFailure,
         StoryTitle = (targets, _) => $"schedule maintenance of {targets}",

@@ -31,9 +31,12 @@ internal static class CtlHelp
                 .. ActionCatalogue.Infos.Select(action => action.Name),
                 .. CtlQuery.All.Select(query => query.Name),
             ];
+            var suggestion = FindByVerb(name) is { } whole
+                ? $"; did you mean {whole}?"
+                : NearestName.Suggest(name, names);
             context.Error.WriteLine(
                 $"{CommandLineProgram.Name}: unknown action \"{name}\""
-                + $"{NearestName.Suggest(name, names)}; see "
+                + $"{suggestion}; see "
                 + $"{CommandLineProgram.Name} {CtlCommand.Name} actions, or {Page}");
             return ExitCodes.Usage;
         }
@@ -53,6 +56,13 @@ internal static class CtlHelp
 
         context.Output.WriteLine($"More: {Page}");
         return ExitCodes.Good;
+    }
+
+    /// <summary>The only action with this verb; null if there is none, or several.</summary>
+    public static string? FindByVerb(string verb)
+    {
+        var actions = ActionCatalogue.Infos.Where(info => info.Name == $"{info.Noun} {verb}");
+        return actions.ToArray() is [var only] ? only.Name : null;
     }
 
     private static ActionInfo[] FindActions(IReadOnlyList<string> words)
