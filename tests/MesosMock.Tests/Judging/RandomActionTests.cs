@@ -7,6 +7,7 @@ namespace MesosMock.Tests.Judging;
 public sealed class RandomActionTests
 {
     private const string Any = "--mode one";
+    private const int Runs = 20;
 
     private static readonly double[] Pauses = [0, 1, 4, 15, 40, 140];
 
@@ -38,7 +39,7 @@ public sealed class RandomActionTests
         "panic",
     ];
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 20)];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Runs)];
 
     [Theory]
     [MemberData(nameof(Seeds))]
@@ -51,6 +52,24 @@ public sealed class RandomActionTests
         Assert.True(!correct.Any(HasFailed), Describe(correct));
         Assert.Contains(correct, story => story.Outcome == StoryOutcome.Recovered);
         Assert.Contains(broken, HasFailed);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 14)]
+    [InlineData(Bug.IgnoresLost, nameof(Damage.Lost), 9)]
+    [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 7)]
+    [InlineData(Bug.RelaunchesWhenSubscribed, nameof(Damage.Twice), 19)]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void A_framework_that_loses_or_duplicates_work_fails_with_that_damage(
+        Bug bug, string damage, int runsMin)
+    {
+        // Not every seed draws an action that meets the bug, and a later action may undo its harm.
+        var runs = Enumerable.Range(1, Runs).Count(seed => Play(bug, seed).Any(HasDamage));
+
+        Assert.InRange(runs, runsMin, Runs);
+
+        bool HasDamage(ActionStory story) =>
+            HasFailed(story) && $"{story.Judgement?.Problem?.Damage}" == damage;
     }
 
     private static bool HasFailed(ActionStory story) => story.Judgement?.Verdict == Verdict.Fail;
