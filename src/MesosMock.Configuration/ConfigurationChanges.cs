@@ -22,7 +22,7 @@ internal sealed record ConfigurationChanges(
         "log.level",
     ];
 
-    // Only used when the cluster starts.
+    // Configuration keys that are read only when the cluster starts, so a change needs a restart.
     private static readonly string[] FixedKeys =
     [
         "emulation.agent.delay_agent_registration",

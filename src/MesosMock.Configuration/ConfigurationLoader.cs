@@ -1,6 +1,6 @@
 namespace MesosMock.Configuration;
 
-/// <summary>Loads the configuration of a run.</summary>
+/// <summary>Loads the configuration that the mock starts with.</summary>
 internal static class ConfigurationLoader
 {
     /// <summary>Loads a file and the flags that override it.</summary>

@@ -79,7 +79,7 @@ public sealed class DemoFramework
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // This is the normal way to stop.
+            // Cancellation is the normal way to stop the framework.
         }
     }
 
@@ -91,7 +91,7 @@ public sealed class DemoFramework
     /// <summary>Completes when all the work queued so far is done.</summary>
     internal Task WhenIdleAsync() => _loop.PostAsync(() => { });
 
-    // Streams stay open; calls have a timeout of their own.
+    // The HTTP client has no timeout: event streams stay open, and each call has its own.
     private HttpClient CreateClient()
     {
         if (_handler is null)

@@ -20,7 +20,8 @@ internal sealed class EventLoop(TimeProvider time, double pace)
     /// <summary>Real time.</summary>
     public TimeProvider Time => time;
 
-    /// <summary>Time on the loop's clock since the start.</summary>
+    /// <summary>Time since the start on the event loop's clock, which may run faster than real
+    /// time.</summary>
     public TimeSpan Now => time.GetElapsedTime(_start) * pace;
 
     /// <summary>Queues a callback on the event loop.</summary>

@@ -1,9 +1,7 @@
 namespace MesosMock.Demo;
 
-/// <summary>
-/// Work for one task at a time: a service runs forever, a batch job until it has finished. Each
-/// task is an attempt.
-/// </summary>
+/// <summary>A unit of work that one task runs at a time: a service forever, a batch job until it
+/// has finished. Each task is one attempt.</summary>
 /// <param name="name">Name of the job, and prefix of its task IDs.</param>
 /// <param name="isService">Whether the job runs forever.</param>
 internal sealed class Job(string name, bool isService)

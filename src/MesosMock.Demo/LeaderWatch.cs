@@ -13,7 +13,8 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
 {
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(5);
 
-    // In real time: a fast clock does not make the network faster.
+    // The minimum silence before we doubt the leader. It is in real time, since a fast clock does
+    // not make the network faster.
     private static readonly TimeSpan QuietTimeMin = TimeSpan.FromSeconds(0.5);
 
     private readonly TimeSpan _quietTimeout = Max(QuietTime, QuietTimeMin * pace);
@@ -22,7 +23,8 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     private Uri? _rival;
     private bool _isAsking;
 
-    /// <summary>An event other than a heartbeat came: the master works.</summary>
+    /// <summary>Records an event other than a heartbeat, which proves that our master
+    /// works.</summary>
     public void OnEvent()
     {
         _quietSince = loop.Now;

@@ -54,7 +54,8 @@ internal sealed class Offer
         return true;
     }
 
-    // Reserved and revocable resources need framework settings that this one does not use.
+    // Adds an offered resource, unless it is reserved or revocable: this framework is not set up to
+    // use those.
     private void Add(JsonElement resource)
     {
         var role = resource.Text("role") ?? "*";

@@ -16,7 +16,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
     private readonly Backoff _revives = new(RevivePauseMin, RevivePauseMax);
     private TimeSpan _nextRevive;
 
-    /// <summary>Offers of an earlier subscription are no longer valid.</summary>
+    /// <summary>Drops the held offers, which a new subscription makes invalid.</summary>
     public void OnSubscribed(TimeSpan now)
     {
         _offers.Clear();
@@ -37,7 +37,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
         Decline(onSameAgent, outbox);
     }
 
-    /// <summary>A launch on a rescinded offer would fail.</summary>
+    /// <summary>Drops a rescinded offer, since a launch on it would fail.</summary>
     public void OnRescind(string offerId) => _offers.RemoveAll(offer => offer.Id == offerId);
 
     /// <summary>Launches waiting jobs, and calls REVIVE if no offer fits.</summary>
@@ -111,7 +111,7 @@ internal sealed class OfferMatcher(Workload workload, TaskTracker tasks, DemoOpt
             launched.Add(tasks.Launch(job, offer.AgentId, now));
         }
 
-        // Save first: after a crash, a launch that is not saved would be made twice.
+        // Save the launch before sending it, or the framework would repeat it after a crash.
         tasks.Save();
         var call = Calls.Accept(
             offer.Id, launched.Select(task => Calls.TaskInfo(task.Job, task.Id, offer.AgentId)));

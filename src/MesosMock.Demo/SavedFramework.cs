@@ -30,7 +30,8 @@ internal sealed record SavedFramework(
 
     public string ToJson() => JsonSerializer.Serialize(this, SavedJson.Default.SavedFramework);
 
-    /// <summary>The rename is atomic, so a crash leaves the old state or the new one.</summary>
+    /// <summary>Saves the state through an atomic rename, so a crash leaves the old state or the
+    /// new one.</summary>
     public static void Write(string directory, string json)
     {
         var folder = Directory.CreateDirectory(directory);

@@ -164,7 +164,7 @@ internal sealed class Subscription : IDisposable
             return;
         }
 
-        // Keep the ID before any launch, to re-register under it.
+        // Store the framework ID before any launch, to re-register under it.
         FrameworkId = _options.Bug == DemoBug.ForgetsId ? null : frameworkId;
         connection.IsSubscribed = true;
         var seconds = subscribed.Number("heartbeat_interval_seconds");
@@ -184,7 +184,7 @@ internal sealed class Subscription : IDisposable
         _log($"subscribed as {frameworkId}{where}");
     }
 
-    /// <summary>The master closes the stream after an ERROR event.</summary>
+    /// <summary>Handles an ERROR event, after which the master closes the stream.</summary>
     private void OnError(string message)
     {
         if (message.Contains("failed over", StringComparison.OrdinalIgnoreCase))
@@ -209,9 +209,8 @@ internal sealed class Subscription : IDisposable
         }
     }
 
-    /// <summary>
-    /// docs/scheduler-http-api.md, Network partitions: no heartbeats, no connection.
-    /// </summary>
+    /// <summary>Treats the connection as lost if heartbeats stop (docs/scheduler-http-api.md,
+    /// Network partitions).</summary>
     private void CheckHeartbeats(Connection connection)
     {
         if (!connection.IsSubscribed && connection.Age > _options.CallTimeout)
@@ -238,7 +237,7 @@ internal sealed class Subscription : IDisposable
             pause = requested;
         }
 
-        // Random, so that many frameworks do not return to the master at once.
+        // Add jitter, so that many frameworks do not resubscribe at the same moment.
         var jitter = 0.5 + (Random.Shared.NextDouble() / 2);
         _nextAttempt = _loop.Now + (pause * jitter);
         _log($"disconnected: {reason}");

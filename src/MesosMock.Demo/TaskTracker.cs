@@ -106,7 +106,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         _nextImplicitReconcile = now + PauseMin;
     }
 
-    /// <summary>Records a launch before its call is sent: the task may exist then.</summary>
+    /// <summary>Records a launch before its ACCEPT is sent, since the task may exist from then
+    /// on.</summary>
     public TrackedTask Launch(Job job, string agentId, TimeSpan now)
     {
         var task = new TrackedTask(job.NextTaskId(), job, agentId, now);
@@ -216,7 +217,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
     }
 
-    /// <summary>The framework has a new ID: the master removed all tasks of the old one.</summary>
+    /// <summary>Forgets all tasks when the framework gets a new ID, since the master has removed
+    /// those of the old ID.</summary>
     private void Forget()
     {
         foreach (var job in workload.Jobs)
@@ -288,7 +290,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
     }
 
-    /// <summary>A task may return after its job was given to a replacement task.</summary>
+    /// <summary>Handles an update for a live task, which may be returning after a replacement has
+    /// taken its job.</summary>
     private void OnAlive(TrackedTask task, TaskPhase phase, TimeSpan now)
     {
         task.Enter(phase, now);
@@ -352,7 +355,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
 
     private void Finish(TrackedTask task, TimeSpan now)
     {
-        // A second task with the same work is no longer needed.
+        // The job has finished, so kill any second task that runs it.
         if (task.Job.Current is { } copy && copy != task)
         {
             _kills.Add(copy.Id, copy.AgentId, now);

@@ -91,7 +91,7 @@ internal static class Naming
             return 0;
         }
 
-        // Each name keeps at least one character.
+        // The common prefix must leave at least one character of each name.
         var lengthMax = names.Min(name => name.Length) - 1;
         var prefixLength = 0;
         for (var i = 0; i < lengthMax; i++)

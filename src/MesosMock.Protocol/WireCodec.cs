@@ -132,7 +132,8 @@ public interface IWireMessage<TSelf>
     /// <summary>Writes the message as a JSON object.</summary>
     internal static abstract void WriteJson(TSelf message, ref JsonOutput output);
 
-    /// <summary>Reads a plain JSON object; rejects everything that is not plain.</summary>
+    /// <summary>Reads a JSON object on the fast path; fails for anything that needs the lenient
+    /// reader.</summary>
     internal static abstract bool TryReadJson(
         ref Utf8JsonReader reader, [MaybeNullWhen(false)] out TSelf message);
 

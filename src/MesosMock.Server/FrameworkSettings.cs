@@ -15,7 +15,8 @@ public sealed record FrameworkSettings(
         where setting.Value is not null
         select KeyValuePair.Create($"MESOSMOCK_{setting.Name.ToUpperInvariant()}", setting.Value);
 
-    /// <summary>Settings that only some runs have, such as <c>state_dir</c>.</summary>
+    /// <summary>Additional settings that the framework's process gets only in some cases, such as
+    /// <c>state_dir</c>.</summary>
     internal (string Name, string? Value)[] More { get; init; } = [];
 
     private (string Name, string? Value)[] Values =>
@@ -40,7 +41,8 @@ public sealed record FrameworkSettings(
         return text;
     }
 
-    /// <summary>Fills in <c>{address}</c> and <c>{port}</c>, too.</summary>
+    /// <summary>Fills in a text's placeholders, including <c>{address}</c> and
+    /// <c>{port}</c>.</summary>
     internal string FillWithAddress(string text)
     {
         var url = new Uri(Masters[0]);

@@ -9,10 +9,8 @@ using Microsoft.Extensions.Options;
 
 namespace MesosMock.Server;
 
-/// <summary>
-/// Creates the web server without a host around it: it listens 75 ms after the start of the process
-/// instead of 200 ms.
-/// </summary>
+/// <summary>Creates Kestrel without an ASP.NET Core host, so that it listens 75 ms after the
+/// process starts instead of 200 ms.</summary>
 internal static class KestrelFactory
 {
     // Not Timeout.InfiniteTimeSpan: Kestrel adds that to the current time, which overflows, and
@@ -24,7 +22,7 @@ internal static class KestrelFactory
     {
         var transport = new SocketConnectionFactoryOptions
         {
-            // The limit for a slow stream; see EventStream.
+            // Limits the bytes buffered for a slow reader of an event stream; see EventStream.
             MaxWriteBufferSize = options.StreamBacklogBytesMax,
 
             // No handler blocks its thread, and long work starts in the thread pool.
@@ -51,7 +49,8 @@ internal static class KestrelFactory
             AddServerHeader = false,
             AllowSynchronousIO = false,
 
-            // Mesos sends the bytes of a file's name (src/files/files.cpp, download).
+            // Mesos puts the raw bytes of a file's name into a response header
+            // (src/files/files.cpp, download).
             ResponseHeaderEncodingSelector =
                 header => header == "Content-Disposition" ? Encoding.UTF8 : null,
         };
@@ -82,7 +81,8 @@ internal static class KestrelFactory
         return kestrel;
     }
 
-    /// <summary>Kestrel asks for services of its host; there is none.</summary>
+    /// <summary>An empty service provider, since Kestrel needs one and runs without an ASP.NET Core
+    /// host.</summary>
     private sealed class NoServices : IServiceProvider
     {
         public object? GetService(Type serviceType) => null;

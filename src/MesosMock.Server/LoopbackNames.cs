@@ -18,7 +18,8 @@ internal static class LoopbackNames
     /// <param name="isLocal">Whether a name or an address leads to this computer.</param>
     public static ClusterOptions Complete(ClusterOptions cluster, Func<string, bool> isLocal)
     {
-        // The agents of real tasks listen at their addresses.
+        // With real tasks the agents' host names stay unchanged, since the agents listen at those
+        // addresses.
         if (cluster.RunsTasks || !cluster.Agents.Any(UsesLoopback))
         {
             return cluster;
@@ -58,7 +59,7 @@ internal static class LoopbackNames
         }
         catch (Exception error) when (error is SocketException or TimeoutException)
         {
-            // A framework could not resolve the name either.
+            // If the mock cannot resolve the host name, a framework cannot either.
             return false;
         }
     }

@@ -54,9 +54,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>The scheme of the server's URLs: <c>http</c> or <c>https</c>.</summary>
     public string Scheme => _services.Options.Tls.Scheme;
 
-    /// <summary>
-    /// The certificate of the authority that the mock made, as PEM; null if it made none.
-    /// </summary>
+    /// <summary>The CA certificate that the mock generated, as PEM; null if it generated
+    /// none.</summary>
     public string? Authority => _web.Tls?.Authority;
 
     /// <summary>A client certificate that the server accepts; null if the server asks for
@@ -81,7 +80,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>What happened in the cluster, and why.</summary>
     public IClusterJournal Journal => _services.Journal;
 
-    /// <summary>The totals of the run; read them after <see cref="StopAsync"/>.</summary>
+    /// <summary>The cluster's totals since the server started; read them after
+    /// <see cref="StopAsync"/>.</summary>
     public ClusterSummary Summary => _services.Loop.Summary;
 
     /// <summary>The linter's findings at the time <see cref="StopAsync"/> was called.</summary>
@@ -103,7 +103,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>See <see cref="MasterServerOptions.SpareControlPort"/>; null for none.</summary>
     internal IPEndPoint? SpareControlEndPoint { get; private set; }
 
-    /// <summary>ZooKeeper's URL through the relay; null without one.</summary>
+    /// <summary>The ZooKeeper URL that points at the mock's relay; null if there is no
+    /// relay.</summary>
     internal ZooKeeperUrl? ZooKeeperRelayUrl => _relay?.Url;
 
     /// <summary>Starts a server.</summary>
@@ -194,7 +195,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// due.</summary>
     public void Tick() => _services.Loop.Tick();
 
-    /// <summary>Reads the cluster in a turn of its own.</summary>
+    /// <summary>Reads the cluster's state in a separate turn of the loop.</summary>
     /// <param name="read">Must be quick, and change nothing in the cluster.</param>
     internal ValueTask<T> ReadAsync<T>(Func<Cluster, T> read) => _services.Loop.ReadAsync(read);
 
@@ -251,7 +252,8 @@ public sealed class MasterServer : IAsyncDisposable
             await processes.DisposeAsync().ConfigureAwait(false);
         }
 
-        // Streams end first, so that this does not use up the web servers' half second to stop.
+        // Event streams are closed first, so that closing them does not use up the web servers'
+        // half-second shutdown timeout.
         await _services.Hub.StopAsync().ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await _web.ReleasePortsAsync().ConfigureAwait(false);
@@ -264,11 +266,12 @@ public sealed class MasterServer : IAsyncDisposable
     /// <inheritdoc cref="ClusterLoop.EndJumps"/>
     internal void EndJumps() => _services.Loop.EndJumps();
 
-    /// <summary>Replaces an older record file, since nothing can stop the server's start any
-    /// more.</summary>
+    /// <summary>Starts the record file, overwriting an older one. Call this once startup can no
+    /// longer fail.</summary>
     internal void BeginRecord() => _log?.Begin();
 
-    /// <summary>A child process that is starting holds a copy of the old server's socket.</summary>
+    /// <summary>Waits until the previous server's port is free: a child process that is just
+    /// starting may still hold a copy of its socket.</summary>
     private static async Task AwaitFreePortAsync(MasterServerOptions options)
     {
         const int LooksMax = 100;

@@ -15,7 +15,7 @@ internal sealed class PortListener(
     Socket bound, SocketConnectionContextFactory connections, ILogger logger)
     : IConnectionListenerFactory, IConnectionListener
 {
-    // As in Kestrel.
+    // The same listen backlog as Kestrel's default.
     private const int Backlog = 512;
 
     private readonly Lock _lock = new();
@@ -28,8 +28,8 @@ internal sealed class PortListener(
 
     public EndPoint EndPoint => _endPoint;
 
-    /// <summary>Takes a port without listening, since the cluster must know the port first.
-    /// </summary>
+    /// <summary>Binds a port without listening yet, since the cluster must know the port
+    /// first.</summary>
     public static Socket Bind(IPAddress address, int port)
     {
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -94,8 +94,8 @@ internal sealed class PortListener(
             catch (SocketException error) when (error.SocketErrorCode
                 is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
             {
-                // This happens, for example, when file descriptors run out, and an immediate retry
-                // would fail, too.
+                // Accepting a connection fails, for example, when file descriptors run out, and an
+                // immediate retry would fail, too.
                 _errors.Add(error);
                 await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
             }

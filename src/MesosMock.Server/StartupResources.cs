@@ -6,14 +6,16 @@ internal sealed class StartupResources : IAsyncDisposable
 {
     private readonly Stack<object?> _parts = new();
 
-    /// <summary>Registers a resource; null means one that is switched off.</summary>
+    /// <summary>Registers an object to dispose if the server's start fails; null stands for a
+    /// disabled component.</summary>
     public T Add<T>(T part)
     {
         _parts.Push(part);
         return part;
     }
 
-    /// <summary>Forgets all resources, since their ownership has been transferred.</summary>
+    /// <summary>Forgets the registered objects without disposing them, since their ownership has
+    /// been transferred.</summary>
     public void Release() => _parts.Clear();
 
     /// <summary>Closes the resources, the newest first.</summary>

@@ -8,8 +8,9 @@ namespace MesosMock.Server;
 /// <summary>The web servers of the masters, of the agents and of the control API.</summary>
 internal sealed class WebServers(EndpointServices services, ILoggerFactory loggers) : IDisposable
 {
-    // Streams end at once. After half a second, responses to clients that do not read are aborted.
-    // The time is counted in pauses, so a process that was stalled has lost only one of them.
+    // At shutdown, streams end at once, and responses to clients that do not read are aborted after
+    // half a second. That time is counted in short sleeps, so a stall of the process uses up only
+    // one.
     private const int StopPausesMax = 10;
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 

@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation;
 
 /// <summary>
-/// Stops the cluster when an expression becomes true. From such a hit on, all calls and events wait
-/// in order among the held messages. A hit is a part of the run, so it depends on no observer.
+/// Breakpoints pause the cluster when an expression becomes true. From then on all calls and events
+/// are held, in order. A hit is part of the simulation, so it depends on no observer.
 /// </summary>
 internal sealed class Breakpoints(Simulator simulator)
 {
@@ -16,15 +16,15 @@ internal sealed class Breakpoints(Simulator simulator)
 
     public IReadOnlyList<Breakpoint> All => _all;
 
-    /// <summary>Whether time is paused, and does not count towards any limit of a
-    /// framework.</summary>
+    /// <summary>Whether the cluster is stopped for debugging: time is paused, and counts towards
+    /// none of a framework's time limits.</summary>
     public bool IsStopped { get; private set; }
 
     /// <summary>The breakpoint at which the cluster is stopped; null for none.</summary>
     public Breakpoint? Current { get; private set; }
 
-    /// <summary>Counts the cluster's stops: it grows whenever time must not advance beyond the
-    /// present moment.</summary>
+    /// <summary>Counts how often breakpoints have stopped the cluster. An increase means that
+    /// simulated time must not advance further.</summary>
     public long Stops { get; private set; }
 
     public BreakView View => new(
@@ -146,8 +146,8 @@ internal sealed class Breakpoints(Simulator simulator)
         return true;
     }
 
-    /// <summary>Counts the journal entries that are not holdable messages. Holdable messages are
-    /// counted in transit.</summary>
+    /// <summary>Feeds a journal entry to the breakpoints' expressions. Calls and events that can be
+    /// held are skipped, since they are counted in transit.</summary>
     public void OnJournalEntry(in JournalEntry entry)
     {
         if (_all.Count == 0 || MessageHeld.CanHold(entry))
@@ -161,7 +161,8 @@ internal sealed class Breakpoints(Simulator simulator)
         }
     }
 
-    /// <summary>A command or a timer has had all its effects.</summary>
+    /// <summary>Evaluates the breakpoints after a command or a timer has had all its
+    /// effects.</summary>
     public void EndTurn()
     {
         foreach (var breakpoint in _all)
@@ -223,8 +224,8 @@ internal sealed class Breakpoints(Simulator simulator)
     }
 }
 
-/// <summary>An expression that is hit each time it becomes true. Its calls and events are counted
-/// from its last hit on.</summary>
+/// <summary>A breakpoint, hit each time its expression becomes true. The expression counts calls
+/// and events since the last hit.</summary>
 internal sealed class Breakpoint(
     int number, string text, WaitExpression expression, Simulator simulator)
 {
@@ -249,7 +250,7 @@ internal sealed class Breakpoint(
 
     public BreakpointView View => new(number, text, _hits, LostUpdates.Count);
 
-    /// <summary>Evaluates the expression for the first time.</summary>
+    /// <summary>Evaluates a new breakpoint's expression for the first time.</summary>
     /// <returns>Why the expression cannot be a breakpoint; null if it can.</returns>
     public string? Arm()
     {
@@ -272,7 +273,8 @@ internal sealed class Breakpoint(
 
     public void Observe(in JournalEntry entry) => expression.Observe(entry);
 
-    /// <summary>Counts a message in transit; true if that makes the expression true.</summary>
+    /// <summary>Feeds a call or event in transit to the breakpoint; true if that makes its
+    /// expression true.</summary>
     public bool TryHit(in JournalEntry message, IEnumerable<string> taskIds)
     {
         var isCounted = false;

@@ -60,7 +60,7 @@ public abstract record ReplyContent
     /// <summary>A master's metrics, unsorted; see <see cref="MetricGroup.Sort"/>.</summary>
     public sealed record Metrics(IReadOnlyList<MetricGroup> Groups) : ReplyContent;
 
-    /// <summary>The mock's own figures.</summary>
+    /// <summary>The mock's own monitoring metrics, as opposed to a master's.</summary>
     public sealed record Figures(ClusterFigures Values) : ReplyContent;
 
     /// <summary>An answer that is corrupted on its way to the caller.</summary>
@@ -74,12 +74,12 @@ public abstract record ReplyContent
         TimeSpan? RetryAfter = null,
         bool IsHtml = false) : ReplyContent;
 
-    /// <summary>The usual answer is truncated.</summary>
+    /// <summary>A fault truncates the normal response.</summary>
     /// <param name="Share">The share of the answer that is sent, from 0 to 1.</param>
     /// <param name="End">How the truncated answer ends.</param>
     public sealed record CutShort(double Share, AnswerEnd End) : ReplyContent;
 
-    /// <summary>The usual answer, but about an earlier moment.</summary>
+    /// <summary>The normal response, built from a stale snapshot of the cluster.</summary>
     /// <param name="Cluster">The cluster at the earlier moment.</param>
     /// <param name="Groups">The master's metrics at the earlier moment.</param>
     public sealed record Older(ClusterView Cluster, IReadOnlyList<MetricGroup> Groups)
@@ -91,7 +91,7 @@ public abstract record ReplyContent
     /// <summary>A snapshot of the cluster, taken when the command was handled.</summary>
     public sealed record View(ClusterView Cluster) : ReplyContent;
 
-    /// <summary>What an agent knew when the command was handled.</summary>
+    /// <summary>A snapshot of an agent's own state, taken when the command was handled.</summary>
     public sealed record Agent(AgentProcessView Process) : ReplyContent;
 
     /// <summary>For each action line, why it is not possible now; null if it is possible.</summary>
@@ -101,7 +101,7 @@ public abstract record ReplyContent
     public sealed record Forecasts(IReadOnlyList<string?> Texts) : ReplyContent;
 }
 
-/// <summary>How a truncated answer ends.</summary>
+/// <summary>How an HTTP response ends when a fault truncates it.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AnswerEnd
 {
@@ -115,7 +115,7 @@ public enum AnswerEnd
     Short,
 }
 
-/// <summary>What happens to an answer on its way to the caller.</summary>
+/// <summary>What a fault does to the delivery of an HTTP response.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ReplySpoil
 {

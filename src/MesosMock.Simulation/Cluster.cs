@@ -85,11 +85,12 @@ public sealed class Cluster
     /// <param name="instant">The new time; one before <see cref="Now"/> changes nothing.</param>
     public void AdvanceTo(Instant instant) => AdvanceTo(instant, isInterrupted: null);
 
-    /// <summary>Advances the time, but stops at the current timer once it is interrupted.</summary>
+    /// <summary>Advances simulated time, but stops at the current timer when the callback reports
+    /// an interruption.</summary>
     internal void AdvanceTo(Instant instant, Func<bool>? isInterrupted)
     {
-        // Observers without a real clock poll at each run, and get this many runs for their
-        // verdicts.
+        // The most idle allocation runs before the rest are skipped. Observers without a real clock
+        // poll at each one, and need them for their verdicts.
         const int IdleRunsMax = 3600;
         var idleRuns = 0;
         var end = instant;
@@ -153,7 +154,8 @@ public sealed class Cluster
     /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
-    /// <summary>A snapshot with the ended offers, and the reasons for missing ones.</summary>
+    /// <summary>A cluster snapshot that also has the ended offers, and the reasons why frameworks
+    /// get no offers.</summary>
     /// <param name="described">The id of the agent or framework to describe; null for none.</param>
     internal ClusterView ViewForConsole(string? described = null) =>
         new(_simulator) { OfferReport = OfferReport.Of(_simulator, described) };

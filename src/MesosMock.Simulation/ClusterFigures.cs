@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation;
 
-/// <summary>The mock's figures for its own monitoring, at one moment.</summary>
+/// <summary>A snapshot of the mock's own monitoring metrics.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterFigures
 {
@@ -54,7 +54,7 @@ public sealed record ClusterFigures
     /// <summary>How often each fault of the catalogue fired; dry runs do not count.</summary>
     public required IReadOnlyList<KeyValuePair<string, long>> FaultsFiredById { get; init; }
 
-    /// <summary>Timers that are set.</summary>
+    /// <summary>The number of pending simulator timers.</summary>
     public required long Timers { get; init; }
 
     internal static ClusterFigures Of(Simulator simulator)

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation;
 
-/// <summary>Totals of a run for its last line of output.</summary>
+/// <summary>The cluster's totals, for the summary line that the mock prints at exit.</summary>
 /// <param name="Seed">The seed of all ids, UUIDs and random draws.</param>
 /// <param name="Started">The start of simulated time.</param>
 /// <param name="Now">The current simulated time.</param>

@@ -3,9 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation;
 
-/// <summary>
-/// All input from outside. Time is the only other input: a log of both describes a whole run.
-/// </summary>
+/// <summary>An input to the simulator. Time is the only other input, so a log of both describes a
+/// whole simulation.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record Command
 {
@@ -29,10 +28,8 @@ public abstract record Command
     /// <param name="Call">The SUBSCRIBE call; validated except against the cluster's state.</param>
     public sealed record Subscribe(string StreamId, Call Call) : Command;
 
-    /// <summary>
-    /// Asks whether a valid SUBSCRIBE is answered as usual. Only used while
-    /// <see cref="Effect.AskBeforeSubscribe"/> requires it. 202 means yes.
-    /// </summary>
+    /// <summary>Asks whether a fault interferes with a valid SUBSCRIBE; 202 means that none does.
+    /// Only used while <see cref="Effect.AskBeforeSubscribe"/> requires it.</summary>
     public sealed record Knock(Call Call) : Command;
 
     /// <summary>
@@ -51,7 +48,7 @@ public abstract record Command
     /// <param name="State">Frameworks, executors and tasks, in one command or several.</param>
     public sealed record Inherit(Protocol.V1.Master.GetStateResponse State) : Command;
 
-    /// <summary>A scheduler made any other call.</summary>
+    /// <summary>A scheduler made a call other than SUBSCRIBE.</summary>
     /// <param name="StreamId">The request's `Mesos-Stream-Id` header; null if missing.</param>
     /// <param name="Call">The call; validated except against the cluster's state.</param>
     public sealed record Scheduler(string? StreamId, Call Call) : Command
@@ -85,7 +82,7 @@ public abstract record Command
     /// <param name="Master">The number of the non-leading master.</param>
     public sealed record ViewMaster(int Master) : Command;
 
-    /// <summary>Reads metrics or figures. Changes nothing.</summary>
+    /// <summary>Reads the master's metrics or the mock's own. Changes nothing.</summary>
     public sealed record Read(Reading Wanted) : Command;
 
     /// <summary>The client or the server closed a stream.</summary>
@@ -167,7 +164,8 @@ public abstract record Command
     /// <summary>A real executor or the server closed the executor's stream.</summary>
     internal sealed record ExecutorStreamClosed(string StreamId) : Command;
 
-    /// <summary>The host has carried out an <see cref="Effect.StartProcess"/>.</summary>
+    /// <summary>The server has started the real process that an <see cref="Effect.StartProcess"/>
+    /// asked for.</summary>
     /// <param name="Process">The process number from the StartProcess effect.</param>
     /// <param name="Id">The process id; 0 for a program that could not be executed.</param>
     internal sealed record ProcessStarted(long Process, int Id) : Command;
@@ -186,7 +184,8 @@ public abstract record Command
         bool IsOfFetch = false,
         string LastError = "") : Command
     {
-        /// <summary>Such as <c>exited with status 127: sh: x: not found</c>.</summary>
+        /// <summary>Describes how a process ended, such as <c>exited with status 127: sh: x: not
+        /// found</c>.</summary>
         internal string Describe()
         {
             if (Failure is not null)
@@ -199,7 +198,8 @@ public abstract record Command
         }
     }
 
-    /// <summary>The host has carried out an <see cref="Effect.RunCheck"/>.</summary>
+    /// <summary>The server has run the real task's check that an <see cref="Effect.RunCheck"/>
+    /// asked for.</summary>
     /// <param name="Number">The check number from the RunCheck effect.</param>
     /// <param name="Result">
     /// The exit code of a command, the status of an HTTP response, or for TCP 0 if it connected and
@@ -218,8 +218,8 @@ public abstract record Command
     /// <c>mesos-agent</c>.</summary>
     internal sealed record SignalAgent(AgentEndPoint Listener, AgentSignal Signal) : Command;
 
-    /// <summary>A test skips time in which nothing happens; see <see cref="OutageTimers"/>.
-    /// </summary>
+    /// <summary>A test skips idle waiting by making agents' outage timers fire earlier; see
+    /// <see cref="OutageTimers"/>.</summary>
     internal sealed record ShortenOutages(TimeSpan By) : Command;
 
     // The commands below change agents without an action or an operator call. They are for drivers

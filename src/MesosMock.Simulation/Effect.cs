@@ -16,7 +16,8 @@ public abstract record Effect
     /// <summary>Sends an event with corrupt bytes to a scheduler.</summary>
     public sealed record SendDamaged(string StreamId, Event Event, RecordDamage Damage) : Effect;
 
-    /// <summary>Changes how an open stream is written from now on.</summary>
+    /// <summary>Changes how faults delay, split or drop an open event stream's records from now
+    /// on.</summary>
     public sealed record Shape(string StreamId, StreamShape Form) : Effect
     {
         /// <summary>The fault rule that most changes how the stream is written; null if none
@@ -79,8 +80,8 @@ public abstract record Effect
     /// </summary>
     internal sealed record EndExecutorStream(string StreamId) : Effect;
 
-    /// <summary>Effects that the host carries out for real tasks. A replay carries out none of
-    /// them.</summary>
+    /// <summary>Effects that the server carries out for real tasks. The replay of a record file
+    /// carries out none of them.</summary>
     internal abstract record OfProcesses : Effect;
 
     /// <summary>Makes a sandbox, fetches files into it, and starts a program there.</summary>
@@ -92,7 +93,7 @@ public abstract record Effect
         long Process, ProgramLaunch Program, IReadOnlyList<FileFetch> Fetches, int OutputBytesMax)
         : OfProcesses
     {
-        // Not public, since the digests in the record of a run cover the public properties.
+        // Not public, since a new public property would change the digests in record files.
         internal IReadOnlyList<VolumeTarget> Volumes { get; init; } = [];
 
         /// <summary>Real time for which a process's descendants may outlive it.</summary>
@@ -115,7 +116,8 @@ public abstract record Effect
     /// <summary>Stops or starts the framework's process.</summary>
     internal sealed record ChangeScheduler(SchedulerChange Change) : Effect;
 
-    /// <summary>Plays a story again on a fresh cluster; null for the one that failed.</summary>
+    /// <summary>Repeats a story (an injected failure and its outcome) on a fresh cluster; null
+    /// selects the story that failed.</summary>
     internal sealed record ReplayStory(long? Story) : Effect;
 
     /// <summary>Writes settings to the configuration file.</summary>

@@ -10,7 +10,8 @@ internal sealed class LoggingLevel
 
     public uint Current { get; private set; }
 
-    /// <summary>Sets the level temporarily. Setting it again restarts the duration.</summary>
+    /// <summary>Sets the master's logging level temporarily. Setting it again restarts the
+    /// duration.</summary>
     public void Set(uint level, TimeSpan duration, Simulator simulator)
     {
         Current = level;

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum NoteLevel
 {
-    /// <summary>Something worth knowing happened.</summary>
+    /// <summary>The log level of normal but noteworthy events.</summary>
     Information,
 
     /// <summary>A call was dropped without an answer, or a client behaved oddly.</summary>

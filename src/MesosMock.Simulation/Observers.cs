@@ -42,22 +42,24 @@ internal sealed class Observers
 
     public AwaitedFramework Awaited { get; }
 
-    /// <summary>The stated health condition; null unless <c>[framework]</c> has the key
-    /// <c>healthy</c>.</summary>
+    /// <summary>The user's condition for a healthy framework; null unless <c>[framework]</c> has
+    /// the setting <c>healthy</c>.</summary>
     public HealthCondition? Health { get; }
 
     public RealTime RealTime { get; }
 
     public SchedulerWatch Scheduler { get; }
 
-    /// <summary>The probe's result, which the host sets before each turn; null without
-    /// <c>--probe</c>.</summary>
+    /// <summary>The result of the framework's health probe, which the host sets before each
+    /// simulator turn; null without <c>--probe</c>.</summary>
     public ProbeResult? Probe { get; set; }
 
-    /// <summary>Whether an observer waits for real time to pass.</summary>
+    /// <summary>Whether the linter or another observer needs simulator turns because it waits for
+    /// real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
 
-    /// <summary>A command arrives; its entry is the journal's newest.</summary>
+    /// <summary>Tells the observers that a simulator command has arrived; it is the journal's
+    /// newest entry.</summary>
     public void OnCommand(Command command)
     {
         _commandEntry = _simulator.Journal.Last;
@@ -75,7 +77,8 @@ internal sealed class Observers
 
     public void OnTimerFired() => Linter?.Turn.End();
 
-    /// <summary>A command or a timer has had all its effects, or time has passed.</summary>
+    /// <summary>Tells the observers that a simulator turn has ended: a command or a timer has had
+    /// all its effects, or time has passed.</summary>
     public void OnTurnEnded()
     {
         Stories.EndTurn();
@@ -91,7 +94,7 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>An action is about to run.</summary>
+    /// <summary>Tells the simulator's observers that an action is about to run.</summary>
     public void OnAction(ActionInfo action)
     {
         _related.BeforeAction();
@@ -125,7 +128,7 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>A fault decides what happens to the current call.</summary>
+    /// <summary>Tells the linter that an injected fault has intercepted the current call.</summary>
     public void OnCallIntercepted() => Linter?.Turn.OnIntercepted();
 
     public void OnSubscribeInvalid(string streamId, RefusalKind kind) =>
@@ -144,16 +147,20 @@ internal sealed class Observers
     public void OnOperationDropped(OfferOperation operation, string reason) =>
         Linter?.Turn.OnDropped(operation, reason);
 
-    /// <summary>The master has made an event; faults may yet change it.</summary>
+    /// <summary>Tells the linter that the master has created an event, which faults may yet
+    /// change.</summary>
     public void OnEventMade(Event message) => Linter?.Turn.OnMade(message);
 
-    /// <summary>An event waits at a breakpoint, and may leave in a later turn.</summary>
+    /// <summary>Tells the linter that a breakpoint holds an event, which may be sent in a later
+    /// simulator turn.</summary>
     public void OnEventStopped(Event message) => Linter?.Turn.OnStopped(message);
 
-    /// <summary>An effect leaves the simulator; its entry is the journal's newest.</summary>
+    /// <summary>Tells the linter that the simulator has emitted an effect; it is the journal's
+    /// newest entry.</summary>
     public void OnEffect(Effect effect) => Linter?.Turn.OnEffect(effect);
 
-    /// <summary>A stream stays open at a master that no longer leads.</summary>
+    /// <summary>Reports that an event stream stays open at a master that is no longer the
+    /// leader.</summary>
     public void OnStreamDeposed(string streamId) =>
         Linter?.OnEnded(streamId, _simulator.Journal.Last, isByClient: false);
 }

@@ -97,7 +97,8 @@ internal static class WaitStatus
     public static int? ExitCodeOf(int status) =>
         SignalOf(status) == 0 ? (status >> ExitCodeShift) & ExitCodeMask : null;
 
-    /// <summary>Mesos src/common/status_utils.hpp, WSTRINGIFY.</summary>
+    /// <summary>Describes a process's wait status as Mesos does (src/common/status_utils.hpp,
+    /// WSTRINGIFY).</summary>
     public static string Describe(int status)
     {
         if (status == Unknown)

@@ -71,7 +71,8 @@ internal sealed class Simulator
 
     public MasterView Master { get; set; }
 
-    /// <summary>The current ratios and delays of tasks; they may change while tasks run.</summary>
+    /// <summary>The current probabilities and delays of simulated task states; they may change
+    /// while tasks run.</summary>
     public TaskStateOptions Ratios { get; set; }
 
     /// <summary>How often agents fail by themselves; may change at any time.</summary>
@@ -87,10 +88,12 @@ internal sealed class Simulator
 
     public AgentEmulation AgentEmulation { get; } = new();
 
-    /// <summary>The plans that rules and labels give to single tasks.</summary>
+    /// <summary>The scripted behavior that task rules and Mesos labels give to individual
+    /// tasks.</summary>
     public TaskRules TaskRules { get; set; }
 
-    /// <summary>The plans that rules and labels give to single executors.</summary>
+    /// <summary>The scripted behavior that executor rules and Mesos labels give to individual
+    /// executors.</summary>
     public ExecutorRules ExecutorRules { get; set; }
 
     public InternalStreams InternalStreams { get; } = new();
@@ -170,7 +173,8 @@ internal sealed class Simulator
 
     public ForcedStates ForcedStates { get; }
 
-    /// <summary>Lost resources and background frameworks.</summary>
+    /// <summary>Simulates resource scarcity: resources that agents lose, and background frameworks
+    /// that compete for the rest.</summary>
     public ResourcePressure ResourcePressure { get; }
 
     public SettingOverrides SettingOverrides { get; }
@@ -290,8 +294,8 @@ internal sealed class Simulator
         return refusal;
     }
 
-    /// <summary>The record of a run keeps the answer of the simulator's host, so that its replay
-    /// gets the same.</summary>
+    /// <summary>Asks the hosting process to carry out an effect. The recording of a run stores the
+    /// result, so that a replay gets the same one.</summary>
     public ActionRefusal? AskHost(Effect effect) =>
         ActionRefusal.FromReason(CarryOutNow?.Invoke(effect));
 
@@ -303,7 +307,8 @@ internal sealed class Simulator
             return refusal;
         }
 
-        // The file is already written, but the digests in the record of a run include the effect.
+        // Emits the effect although the file is already written, because the digests in the
+        // recording of a run include it.
         Emit(effect);
         return null;
     }
@@ -355,7 +360,8 @@ internal sealed class Simulator
         Emit(new Effect.Note(NoteLevel.Information, text) { Agent = id, Content = change });
     }
 
-    /// <summary>Logs what Mesos drops silently.</summary>
+    /// <summary>Logs a warning about something that Mesos drops without telling the
+    /// client.</summary>
     public void Warn(string text) => Emit(new Effect.Note(NoteLevel.Warning, text));
 
     /// <summary>Warns that a feature has no effect if the capacity is infinite.</summary>

@@ -9,7 +9,8 @@ internal static class WireNames
     /// <summary>The `path` of an offer's url (src/master/master.cpp, Master::offer).</summary>
     public const string OfferUrlPath = "/" + AgentProcess;
 
-    /// <summary>Agents in paths: of the endpoint that lists them, and of sandboxes.</summary>
+    /// <summary>The word for agents in the path of the endpoint that lists them, and in sandbox
+    /// paths.</summary>
     public const string Agents = "slaves";
 
     /// <summary>The word for an agent in the metric names of sources and reasons.</summary>
@@ -20,7 +21,7 @@ internal static class WireNames
     /// <summary>The query parameter that selects one agent.</summary>
     public const string AgentParameter = "slave_id";
 
-    /// <summary>The key of an agent's id in forms.</summary>
+    /// <summary>The name of the HTTP form field with an agent's id.</summary>
     public const string AgentFormKey = "slaveId";
 
     public const string RecoveredAgents = "recovered_slaves";
@@ -44,6 +45,7 @@ internal static class WireNames
     /// <summary>The variable in which an executor finds its agent's id.</summary>
     internal const string AgentIdVariable = "MESOS_SLAVE_ID";
 
-    /// <summary>The variable in which an executor finds its agent's process.</summary>
+    /// <summary>The environment variable in which an executor finds its agent's libprocess
+    /// PID.</summary>
     internal const string AgentProcessVariable = "MESOS_SLAVE_PID";
 }

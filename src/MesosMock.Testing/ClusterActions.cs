@@ -80,11 +80,11 @@ public sealed record FaultRule(string Fault)
     /// <value>Default null: everything that the fault applies to.</value>
     public string? Target { get; init; }
 
-    /// <summary>How many of the selected targets are hit.</summary>
+    /// <summary>How many of the selected targets the fault hits.</summary>
     /// <value><c>one</c>, <c>all</c>, a count, or a percentage. Default null: one.</value>
     public string? Mode { get; init; }
 
-    /// <summary>Probability that the rule fires at an opportunity.</summary>
+    /// <summary>Probability that the fault rule fires at an opportunity.</summary>
     /// <value>0 to 1. Default null: 1.</value>
     public double? Probability { get; init; }
 
@@ -92,15 +92,15 @@ public sealed record FaultRule(string Fault)
     /// <value>0 and above. Default null: 0.</value>
     public int? Skip { get; init; }
 
-    /// <summary>Maximum number of firings.</summary>
+    /// <summary>Maximum number of times that the fault rule fires.</summary>
     /// <value>1 and above. Default null: no limit.</value>
     public int? Max { get; init; }
 
-    /// <summary>Minimum time between two firings.</summary>
+    /// <summary>Minimum time between two firings of the fault rule.</summary>
     /// <value>Default null: none.</value>
     public TimeSpan? Cooldown { get; init; }
 
-    /// <summary>Simulated time from now until the rule fires.</summary>
+    /// <summary>Simulated time from now until the fault rule fires.</summary>
     /// <value>Default null: no fixed time.</value>
     public TimeSpan? At { get; init; }
 
@@ -116,7 +116,7 @@ public sealed record FaultRule(string Fault)
     /// <value>Default false.</value>
     public bool DryRun { get; init; }
 
-    /// <summary>Whether the rule is armed at once.</summary>
+    /// <summary>Whether the fault rule is armed as soon as it is added.</summary>
     /// <value>Default true.</value>
     public bool IsArmed { get; init; } = true;
 
@@ -270,14 +270,15 @@ public sealed class MessageActions
 
     internal MessageActions(ControlClient control) => _control = control;
 
-    /// <summary>Sets a breakpoint, which stops time and holds all messages at each hit.</summary>
+    /// <summary>Sets a breakpoint, which stops simulated time and holds all calls and events at
+    /// each hit.</summary>
     /// <param name="expression">A wait expression, such as <c>call(KILL)</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> BreakAsync(
         string expression, CancellationToken cancellationToken = default) =>
         _control.ActAsync("break", new() { { "expr", expression } }, cancellationToken);
 
-    /// <summary>Delivers the next message that waits at a breakpoint.</summary>
+    /// <summary>Delivers the next call or event that waits at a breakpoint.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> StepAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("break step", cancellationToken);
@@ -295,7 +296,7 @@ public sealed class MessageActions
     public Task<ActionReport> ListAsync(CancellationToken cancellationToken = default) =>
         _control.ActAsync("messages list", cancellationToken);
 
-    /// <summary>Forwards a held message.</summary>
+    /// <summary>Forwards a held call or event.</summary>
     /// <param name="number">The message's number.</param>
     /// <param name="json">Message to send instead; null for the original.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
@@ -306,7 +307,7 @@ public sealed class MessageActions
             new() { { "number", number }, { "json", json } },
             cancellationToken);
 
-    /// <summary>Drops a held message.</summary>
+    /// <summary>Drops a held call or event.</summary>
     /// <param name="number">The message's number.</param>
     /// <param name="forGood">Whether the agent's retries of the message are dropped, too.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

@@ -12,7 +12,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
 {
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
 
-    // The mock sees the end of the calm time only at its next poll.
+    // Extra time for a wait, because the mock notices only at its next poll that the framework has
+    // stayed steady for the calm time.
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private bool _hasBeenSteady;
@@ -23,7 +24,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <summary>Folder for journals; null for the system's temporary folder.</summary>
     public string? JournalFolder { get; init; }
 
-    /// <summary>Only calls and events after this journal entry count.</summary>
+    /// <summary>Expectations count only the calls and events after this journal entry.</summary>
     public long Start { get; init; }
 
     /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>
@@ -42,7 +43,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
     public async Task<long> HoldsAsync(
         string expression, TimeSpan? within, long? after, CancellationToken cancellationToken)
     {
-        // After the first await the test is no longer on the stack.
+        // Looks up the test's name now: after the first await the test method is no longer on the
+        // call stack.
         var test = TestRun.FindName();
         var timeout = within ?? DefaultTimeout;
         var report = await WaitAsync(expression, timeout, after, cancellationToken)
@@ -86,7 +88,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
     public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
-        // As with the other options, only a changed value replaces that of the configuration file.
+        // As with the other options, the timeout overrides the configuration file only if it
+        // differs from its default.
         TimeSpan? changed = DefaultTimeout == MockCluster.DefaultTimeout ? null : DefaultTimeout;
         var isJudged = await JudgeAsync(action: null, within ?? changed, cancellationToken)
             .ConfigureAwait(false);
@@ -101,7 +104,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     public async Task RecoversAsync(
         string action, TimeSpan? within, CancellationToken cancellationToken)
     {
-        // Without an action the mock would only wait, and the test would pass.
+        // Rejects a null action: the mock would inject no failure, and the test would wrongly pass.
         ArgumentNullException.ThrowIfNull(action);
         var isJudged = await JudgeAsync(action, within, cancellationToken).ConfigureAwait(false);
         if (!isJudged)
@@ -130,7 +133,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
         }
     }
 
-    /// <summary>The failure of a scenario: its report, the journal, and how to repeat it.</summary>
+    /// <summary>Creates the exception for a failed scenario, with its report, the journal, and how
+    /// to rerun it.</summary>
     public async Task<ExpectationException> FailAsync(string report, ulong seed)
     {
         var journal = await control.GetJournalAsync(limit: JournalFile.EntriesMax)
@@ -179,7 +183,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
 
         foreach (var clause in report.Unverified ?? [])
         {
-            // Standard output is all that the test runners have in common.
+            // Writes to standard output, the only channel that all test runners support.
             System.Console.WriteLine($"not verified: {clause}");
         }
 
@@ -214,7 +218,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
         AskAsync(
             token => control.WaitAsync(expression, time, after ?? Start, token), cancellationToken);
 
-    /// <summary>Waits for an answer, which a mock with an internal error never sends.</summary>
+    /// <summary>Waits for a control API response, or fails if the mock has an internal error and so
+    /// will never respond.</summary>
     private async Task<T> AskAsync<T>(
         Func<CancellationToken, Task<T>> ask, CancellationToken cancellationToken)
     {
@@ -336,7 +341,7 @@ internal static class JournalFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The failed expectation matters more than its journal file.
+            // An error in writing the journal file must not hide the failed expectation.
             return $"not written: {error.Message}";
         }
     }

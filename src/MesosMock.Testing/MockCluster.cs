@@ -104,7 +104,8 @@ public sealed class MockCluster : IAsyncDisposable
             .ConfigureAwait(false);
     }
 
-    /// <summary>Starts a server. The options of the cluster itself are ignored.</summary>
+    /// <summary>Starts a mock from the given server options; the cluster settings in the test's
+    /// options are ignored.</summary>
     internal static async Task<MockCluster> StartAsync(
         MasterServerOptions settings, MockClusterOptions options, FrameworkPlan plan, string? test)
     {
@@ -241,14 +242,15 @@ public sealed class MockCluster : IAsyncDisposable
             Access.CertFile,
             Access.KeyFile);
 
-        // A test may give each framework a folder of its own.
+        // A test may give each framework its own state folder.
         start.Environment.TryGetValue("MESOSMOCK_STATE_DIR", out var folder);
         folder = folder is null ? _supervisor.FindStateFolder() : settings.Fill(folder);
         settings = settings with { More = [("state_dir", folder)] };
         start.Arguments = settings.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {
-            // An argument with spaces may be a script, which has a {port} of its own.
+            // An argument with spaces may be an inline script, in which {port} is not the mock's
+            // placeholder.
             var word = start.ArgumentList[i];
             start.ArgumentList[i] =
                 word.Any(char.IsWhiteSpace) ? settings.Fill(word) : settings.FillWithAddress(word);
@@ -284,7 +286,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// are wildcards. Empty selects all.</param>
     public FrameworkSelection Frameworks(params string[] matches) => new(Control, matches);
 
-    /// <summary>Adds agents like those of the first group.</summary>
+    /// <summary>Adds agents like those of the first configured agent group.</summary>
     /// <param name="count">Number of agents.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> AddAgentsAsync(
@@ -459,10 +461,8 @@ public sealed class MockCluster : IAsyncDisposable
             $"event({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
-    /// <summary>
-    /// Expects that an expression never holds. A successful check takes the whole time, so keep it
-    /// short, and advance simulated time instead of waiting.
-    /// </summary>
+    /// <summary>Expects that a wait expression never holds during a given time. Passing takes that
+    /// whole time, so keep it short, and advance simulated time instead of waiting.</summary>
     /// <param name="expression">As for <see cref="WaitForAsync"/>.</param>
     /// <param name="during">How long to wait, in real time.</param>
     /// <param name="after">As for <see cref="WaitForAsync"/>.</param>
@@ -557,8 +557,8 @@ public sealed class MockCluster : IAsyncDisposable
             CertFile = setup.CertFile,
         };
 
-        // A test must be able to heal a fault of the TLS certificate. Nobody else can answer at
-        // this port, since this process holds it.
+        // The control client must work even during a TLS certificate fault, so that a test can heal
+        // it. No other server can answer at this port, since this process holds it.
         var endPoint = mock.Server.SpareControlEndPoint ?? mock.Server.EndPoint;
         var controlUrl = new Uri(ClientSetup.UrlOf(mock.Server, endPoint));
         var control = ControlClient.Create(controlUrl, access with { Insecure = true });

@@ -84,7 +84,7 @@ public sealed record MockClusterOptions
     /// <value>Default false: tasks that name an image are simulated.</value>
     public bool IgnoreImages { get; init; }
 
-    /// <summary>Variables for real tasks, which inherit only <c>PATH</c>.</summary>
+    /// <summary>Environment variables for real tasks, which inherit only <c>PATH</c>.</summary>
     /// <value>Default none.</value>
     public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =
         ReadOnlyDictionary<string, string>.Empty;

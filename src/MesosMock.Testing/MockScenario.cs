@@ -177,7 +177,8 @@ public sealed record MockScenarioOptions
     /// <value>0 to 9223372036854775807. Default null: the file's seed, or 1.</value>
     public ulong? Seed { get; init; }
 
-    /// <summary>Gives the framework work, for a step <c>do = "work"</c>.</summary>
+    /// <summary>A callback that submits work to the framework, for a scenario step <c>do =
+    /// "work"</c>.</summary>
     /// <value>Default null: the file must have no work step.</value>
     public Func<MockCluster, Task>? Work { get; init; }
 

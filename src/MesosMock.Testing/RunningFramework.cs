@@ -32,7 +32,8 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         start.UseShellExecute = false;
         start.FileName = ProgramFinder.Complete(start.FileName, start.WorkingDirectory);
 
-        // setsid would turn a missing program into an exit code, but callers expect an exception.
+        // Looks up the executable first: setsid would turn a missing program into an exit code, but
+        // callers expect an exception.
         var path = FindExecutable(start.FileName);
         if (path is not null)
         {
@@ -76,7 +77,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         }
     }
 
-    /// <summary>The cluster's supervisor must adopt this process.</summary>
+    /// <summary>The framework's process, which the cluster's supervisor must adopt.</summary>
     internal SchedulerProcess Process { get; }
 
     /// <summary>The name of the framework's program.</summary>

@@ -34,8 +34,8 @@ internal static class ServerOptions
         };
     }
 
-    /// <summary>The test drives its mock through the control API, whatever a configuration file
-    /// says.</summary>
+    /// <summary>Opens the control API whatever a configuration file says, because the test drives
+    /// its mock through it.</summary>
     public static MasterServerOptions WithOpenControl(MasterServerOptions server) =>
         server with { IsControlEnabled = true, IsControlReadOnly = false, ControlToken = null };
 
@@ -69,8 +69,8 @@ internal static class ServerOptions
         var cluster = settings.Cluster;
         if (isLikeMesos)
         {
-            // The last task rule keeps all tasks running. ClusterOf adds it after those of
-            // Configure.
+            // Removes the last task rule, which keeps all tasks running: ClusterOf adds it again
+            // after the rules of Configure.
             cluster = cluster with { TaskRules = [.. cluster.TaskRules.SkipLast(1)] };
         }
 

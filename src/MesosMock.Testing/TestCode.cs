@@ -30,7 +30,7 @@ internal sealed class SchedulerTask : IFrameworkProcess
             }
             catch (Exception error) when (!isOwn)
             {
-                // The failure report shows the exception.
+                // The scheduler's exception is not rethrown: the test's failure report shows it.
                 var isStopped =
                     error is OperationCanceledException && _stop.IsCancellationRequested;
                 if (!isStopped)
@@ -85,7 +85,7 @@ internal sealed class ProbeFunction(
 {
     private Task _lastCall = Task.CompletedTask;
 
-    /// <summary>A <see cref="ProbeRun"/>.</summary>
+    /// <summary>Runs the test's health probe callback once, as a <see cref="ProbeRun"/>.</summary>
     public async Task<(ProbeState State, int ExitCode)> RunAsync(
         OutputLog output, CancellationToken cancellationToken)
     {
@@ -109,7 +109,8 @@ internal sealed class ProbeFunction(
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            // The code is the user's, and a failure shows its error as the probe's output.
+            // The health probe is the user's code, so its exception becomes the probe's output in
+            // the failure report.
             output.Append($"{error.GetType().Name}: {error.Message}", isError: true);
             return (ProbeState.Unhealthy, 1);
         }

@@ -117,7 +117,8 @@ internal static class TestRun
         }
     }
 
-    /// <summary>The stack shows an async method as a class that the compiler made.</summary>
+    /// <summary>Maps a compiler-generated async state machine on the call stack back to its source
+    /// method.</summary>
     private static MethodBase? FindSourceMethod(MethodBase? method)
     {
         var type = method?.DeclaringType;

@@ -9,7 +9,8 @@ if (AddressSpace.FindProblem() is { } problem)
 
 if (OperatingSystem.IsLinux())
 {
-    // The .NET runtime keeps the SIGCHLD setting that it finds when it first handles a signal.
+    // Resets SIGCHLD first: the .NET runtime keeps the disposition that it finds when it first
+    // handles a signal.
     Posix.ResetChildSignal();
     var needsInit = Environment.ProcessId == 1
         && Array.Exists(args, word => word.StartsWith("--run-tasks", StringComparison.Ordinal));
@@ -21,7 +22,7 @@ if (OperatingSystem.IsLinux())
 
 var standIn = StandIn.Find(args);
 
-// An agent of Mesos dies of SIGTERM and SIGINT.
+// The agent stand-in does not handle SIGTERM and SIGINT, since they kill a real Mesos agent.
 using var signals =
     standIn is { IsMaster: false } ? null : new ShutdownSignals(TimeProvider.System);
 var stopping = signals?.Token ?? CancellationToken.None;

@@ -2,7 +2,8 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.EndToEndTests;
 
-/// <summary>A server's real time, which stands still until the test moves it.</summary>
+/// <summary>A fake for the server's wall clock, which stands still until the test advances
+/// it.</summary>
 internal sealed class TestClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
 {
     private readonly ConcurrentDictionary<TimeSpan, bool> _delays = new();
@@ -15,15 +16,15 @@ internal sealed class TestClock() : FakeTimeProvider(DateTimeOffset.UtcNow)
         return timer;
     }
 
-    /// <summary>
-    /// Waits until the server has begun a delay of exactly this length. Earlier ones count, too.
-    /// </summary>
+    /// <summary>Waits until the server has started a timer of exactly this duration. Timers started
+    /// before this call count, too.</summary>
     public Task UntilDelayAsync(TimeSpan length) => Patience.UntilAsync(() => Task.FromResult(
         _delays.ContainsKey(length)
             ? null
             : $"no delay of {length} has begun, only {string.Join(", ", _delays.Keys)}"));
 
-    /// <summary>Waits for a delay of this length, and ends it.</summary>
+    /// <summary>Waits until the server starts a timer of this duration, and advances the clock so
+    /// that it fires.</summary>
     public async Task EndDelayAsync(TimeSpan length)
     {
         await UntilDelayAsync(length);

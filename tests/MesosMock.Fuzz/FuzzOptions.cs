@@ -13,10 +13,11 @@ internal sealed record FuzzOptions
 
     public int Steps { get; init; } = 400;
 
-    /// <summary>Real seconds after which no new seed begins; null runs all.</summary>
+    /// <summary>Real seconds after which the fuzzer starts no new seed; null runs all
+    /// seeds.</summary>
     public double? Seconds { get; init; }
 
-    /// <summary>Whether every command and note is printed.</summary>
+    /// <summary>Whether the fuzzer prints every simulator command and log message.</summary>
     public bool IsVerbose { get; init; }
 
     public bool HasLinter { get; init; } = true;

@@ -9,7 +9,8 @@ internal static class LoadEnvironment
     /// the processor time per call, which leaves more for the server.</summary>
     private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
 
-    /// <summary>To be called before the first socket is made.</summary>
+    /// <summary>Turns on inline socket completions; must be called before the first socket is
+    /// created.</summary>
     public static void Prepare() => Environment.SetEnvironmentVariable(InlineCompletions, "1");
 
     /// <summary>Keeps another program from inheriting the inline completions variable. It would

@@ -13,7 +13,7 @@ public sealed class TheoryWithAttribute : TheoryAttribute
     public TheoryWithAttribute(params string[] programs) => Skip = Installed.Missing(programs);
 }
 
-/// <summary>The programs of this computer.</summary>
+/// <summary>Finds out which programs are installed on this computer.</summary>
 internal static class Installed
 {
     /// <summary>Whether a missing program fails its tests.</summary>

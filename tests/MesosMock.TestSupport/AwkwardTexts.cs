@@ -13,7 +13,8 @@ internal static class AwkwardTexts
         "{task}", "%20", "\u00a0",
     ];
 
-    /// <summary>An endless sequence, always the same. The first has blanks around it.</summary>
+    /// <summary>An endless, deterministic sequence of texts with special characters. The first has
+    /// leading and trailing spaces.</summary>
     public static IEnumerable<string> Generate()
     {
         yield return $" {string.Concat(Pieces.Except(["\n", "\t"]))} ";

@@ -1,6 +1,6 @@
 namespace MesosMock.TestSupport;
 
-/// <summary>A test that other systems skip, with the reason.</summary>
+/// <summary>A test that runs only on Linux; other systems skip it and give the reason.</summary>
 internal sealed class LinuxFactAttribute : FactAttribute
 {
     /// <param name="need">The Linux feature that the test needs: a text of

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.TestSupport;
 
-/// <summary>Waits for conditions that become true by themselves.</summary>
+/// <summary>Polling helpers with which tests wait for asynchronous conditions.</summary>
 internal static class Patience
 {
     /// <summary>The single timeout of all waits. It only turns a hang into a failure: no test uses

@@ -1,6 +1,7 @@
 namespace MesosMock.TestSupport;
 
-/// <summary>The trait of tests that <c>dotnet test</c> leaves to <c>.ci/run</c>.</summary>
+/// <summary>The xunit trait of slow tests, which a plain <c>dotnet test</c> skips and
+/// <c>.ci/run</c> runs.</summary>
 internal static class Tier
 {
     public const string Name = nameof(Tier);

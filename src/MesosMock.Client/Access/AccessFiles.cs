@@ -16,10 +16,11 @@ internal static class AccessFiles
 {
     private const string Scheme = "file://";
 
-    // A device or a pipe may be endless.
+    // Limits how much of a file is read, because a device or a pipe may be endless.
     private const int CharactersMax = 1 << 20;
 
-    // A pipe, as from <(command) in a shell, can be read only once.
+    // Caches the content of pipes, such as a shell's process substitution, which can be read only
+    // once.
     private static readonly ConcurrentDictionary<string, string> Pipes = [];
 
     /// <returns>Null if none is given.</returns>
@@ -37,7 +38,7 @@ internal static class AccessFiles
             var parts = given.Split(':', 2);
             if (parts.Length < 2 || parts[0].Length == 0)
             {
-                // The text may be a secret, so the message does not repeat it.
+                // The given value may be a secret, so the error message does not quote it.
                 throw new ArgumentException(
                     $"{name}: is neither principal:secret nor a file that exists");
             }
@@ -135,7 +136,7 @@ internal static class AccessFiles
         catch (Exception error) when (error is JsonException or InvalidOperationException
             or ArgumentException)
         {
-            // The exception's message could quote the secret.
+            // Drop the JSON parser's exception, because its message could quote the secret.
             return null;
         }
     }

@@ -72,7 +72,7 @@ internal sealed class AccessHandler : DelegatingHandler
             _wasAnswered = true;
             if (response.StatusCode == HttpStatusCode.Unauthorized)
             {
-                // The secret may have been changed.
+                // Read the credential again, since its secret may have changed.
                 _authorization = ReadAgain(_access.ReadAuthorization, _authorization);
             }
 
@@ -203,7 +203,8 @@ internal sealed class AccessHandler : DelegatingHandler
             : "has a certificate that has expired";
     }
 
-    // Without a CA file the likely cause is the missing file, not a fault of the mock.
+    // Suggests skipping certificate validation only if a CA file was given. Otherwise the likely
+    // cause is the missing file, not an injected fault.
     private string SuggestInsecure() => _access.CaFile is null
         ? ""
         : $"; if a fault causes this, {_access.NameOf(nameof(ClientAccess.Insecure))} skips the "

@@ -45,7 +45,7 @@ public sealed record ClientAccess
     /// <value>A PEM file, which may hold a chain. Default null: none.</value>
     public string? CertFile { get; init; }
 
-    /// <summary>The key of <see cref="CertFile"/>.</summary>
+    /// <summary>The private key of <see cref="CertFile"/>.</summary>
     /// <value>A PEM file. Default null: the key is in <c>CertFile</c>.</value>
     public string? KeyFile { get; init; }
 

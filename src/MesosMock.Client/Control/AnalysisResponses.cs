@@ -5,14 +5,14 @@ namespace MesosMock.Testing;
 /// <summary>The linter's findings.</summary>
 public sealed record LintReport
 {
-    /// <summary>One finding for each rule, framework and subject.</summary>
+    /// <summary>One finding for each lint rule, framework and subject.</summary>
     public IReadOnlyList<MockFinding> Findings { get; init; } = [];
 
     /// <summary>Number of findings that were not kept, since there were too many.</summary>
     public long Dropped { get; init; }
 }
 
-/// <summary>A mistake of a framework.</summary>
+/// <summary>A mistake of a framework that the linter found.</summary>
 public sealed record MockFinding
 {
     /// <summary>ID of the rule, such as <c>ACK-MISSING</c>.</summary>
@@ -27,7 +27,7 @@ public sealed record MockFinding
     /// <summary>The subject of the finding, such as a task ID; may be empty.</summary>
     public string Subject { get; init; } = "";
 
-    /// <summary>What happened.</summary>
+    /// <summary>What the framework did wrong, in words.</summary>
     public string Message { get; init; } = "";
 
     /// <summary>What the framework should do instead.</summary>
@@ -64,10 +64,10 @@ public sealed record LintRuleDescription
     /// <summary>One of hint, warning and error.</summary>
     public string Severity { get; init; } = "";
 
-    /// <summary>When the rule reports a finding.</summary>
+    /// <summary>The condition under which the lint rule reports a finding.</summary>
     public string Fires { get; init; } = "";
 
-    /// <summary>Similar behaviour that the rule does not report.</summary>
+    /// <summary>Similar framework behaviour that the lint rule does not report.</summary>
     public string Spares { get; init; } = "";
 
     /// <summary>What a framework should do instead.</summary>
@@ -100,7 +100,8 @@ public sealed record MockStory
     /// <summary>The steps that followed the action, oldest first.</summary>
     public IReadOnlyList<MockStoryStep> Steps { get; init; } = [];
 
-    /// <summary>One of open, disturbed, recovering, recovered, unharmed and failed.</summary>
+    /// <summary>The outcome of the action's story: open, disturbed, recovering, recovered, unharmed
+    /// or failed.</summary>
     public string Outcome { get; init; } = "";
 
     /// <summary>The outcome in words, such as <c>recovered after 7.1 s, 8 of 8 running</c>.
@@ -110,7 +111,8 @@ public sealed record MockStory
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public double? RecoveredAfter { get; init; }
 
-    /// <summary>The other actions that were being tracked during the same problem.</summary>
+    /// <summary>The other actions whose stories were being tracked during the same
+    /// disruption.</summary>
     public IReadOnlyList<long> Overlaps { get; init; } = [];
 
     /// <summary>Why the action has no effect; null if it may have an effect.</summary>
@@ -120,13 +122,13 @@ public sealed record MockStory
     public string? SuggestedAction { get; init; }
 }
 
-/// <summary>One line of a story.</summary>
+/// <summary>One event that followed an action, as a line of the action's story.</summary>
 public sealed record MockStoryStep
 {
-    /// <summary>When the step happened.</summary>
+    /// <summary>When the event happened, in simulated seconds since the action.</summary>
     public double After { get; init; }
 
-    /// <summary>One of cluster, told, did, recovered and finding.</summary>
+    /// <summary>The kind of story step: cluster, told, did, recovered or finding.</summary>
     public string Kind { get; init; } = "";
 
     /// <summary>What happened.</summary>

@@ -42,7 +42,8 @@ public sealed class ControlClient : IDisposable
         _http = new HttpClient(handler) { Timeout = System.Threading.Timeout.InfiniteTimeSpan };
     }
 
-    /// <summary>Creates a client without a timeout: a wait has a timeout of its own.</summary>
+    /// <summary>Creates a client without an HTTP timeout, because a wait request carries its own
+    /// timeout.</summary>
     internal ControlClient(Uri url, ClientAccess access, Action<SocketsHttpHandler>? configure)
     {
         ArgumentNullException.ThrowIfNull(url);
@@ -125,8 +126,8 @@ public sealed class ControlClient : IDisposable
         return CallAsync<LineChecks>("check", body, cancellationToken);
     }
 
-    /// <summary>The checks of <c>grade</c> for a framework, unless that is null, and the check runs
-    /// with a number above <paramref name="after"/>.</summary>
+    /// <summary>Lists the <c>grade</c> checks for a framework, if one is given, and the check runs
+    /// numbered above <paramref name="after"/>.</summary>
     internal Task<CheckListing> GetChecksAsync(
         string? framework, long after, CancellationToken cancellationToken)
     {
@@ -329,7 +330,8 @@ public sealed class ControlClient : IDisposable
         var response = await SendAsync(Route, body, cancellationToken).ConfigureAwait(false);
         if (response.Status == (int)HttpStatusCode.NotFound)
         {
-            // An action without a target gets 404, too. A route that exists refuses a GET with 405.
+            // A 404 means a missing route, or an action that matched no target. A GET tells them
+            // apart: an existing route answers it with 405.
             var get = await SendAsync(Route, body: null, cancellationToken).ConfigureAwait(false);
             if (get.Status == (int)HttpStatusCode.NotFound)
             {

@@ -31,7 +31,8 @@ internal sealed partial class ControlJson : JsonSerializerContext
         TypeInfoResolver = CreateResolver(),
     };
 
-    // Generated code sets a missing list to null. Reflection keeps the documented empty list.
+    // Prefers reflection: source-generated JSON code sets a missing list to null, not to the
+    // documented empty list.
     [UnconditionalSuppressMessage("Trimming", "IL2026", Justification = "Behind its switch.")]
     [UnconditionalSuppressMessage("AOT", "IL3050", Justification = "Behind its switch.")]
     private static IJsonTypeInfoResolver CreateResolver() =>
@@ -46,7 +47,8 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 {
     public bool IsGood => Status == 200;
 
-    /// <summary>Why the control API refused; null if the text is no such error.</summary>
+    /// <summary>The control API error in the response body; null if the body is no such
+    /// error.</summary>
     public ControlException? Refusal
     {
         get

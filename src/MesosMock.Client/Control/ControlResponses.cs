@@ -20,10 +20,11 @@ public sealed record ActionReport
     /// <summary>What the action did, in words.</summary>
     public string Effect { get; init; } = "";
 
-    /// <summary>The targets, in a defined order.</summary>
+    /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];
 
-    /// <summary><c>exact</c>, <c>healing</c> or <c>none</c>.</summary>
+    /// <summary>How the action can be undone: <c>exact</c>, <c>healing</c> or
+    /// <c>none</c>.</summary>
     public string Undo { get; init; } = "";
 
     /// <summary>The line that undoes the action.</summary>
@@ -81,7 +82,8 @@ public sealed record ActionDescription
     /// <summary>How much damage the action can do: none, reversible, many or final.</summary>
     public string Danger { get; init; } = "";
 
-    /// <summary><c>exact</c>, <c>healing</c> or <c>none</c>.</summary>
+    /// <summary>How the action can be undone: <c>exact</c>, <c>healing</c> or
+    /// <c>none</c>.</summary>
     public string Undo { get; init; } = "";
 
     /// <summary>The action's keyboard shortcut in the console's menu.</summary>
@@ -119,7 +121,7 @@ public sealed record ActionParameterDescription
     public string Help { get; init; } = "";
 }
 
-/// <summary>Result of a wait.</summary>
+/// <summary>The result of waiting for an expression to hold.</summary>
 public sealed record WaitReport
 {
     /// <summary>Number of the newest journal entry when the expression held.</summary>
@@ -127,12 +129,11 @@ public sealed record WaitReport
     [JsonPropertyName("seq")]
     public long? Sequence { get; init; }
 
-    /// <summary>What was missing, in words; empty if the expression held.</summary>
+    /// <summary>The wait's unmet conditions, in words; empty if the expression held.</summary>
     public IReadOnlyList<string> Nearest { get; init; } = [];
 
-    /// <summary>
-    /// Whether the answer is unknown because the journal no longer has its first entries.
-    /// </summary>
+    /// <summary>Whether the wait's result is unknown because the journal has dropped its oldest
+    /// entries.</summary>
     public bool Forgotten { get; init; }
 
     /// <summary>Whether the expression held in time.</summary>
@@ -140,7 +141,8 @@ public sealed record WaitReport
     [MemberNotNullWhen(true, nameof(Sequence))]
     public bool IsMet => Sequence is not null;
 
-    /// <summary>The parts of each text of <see cref="Nearest"/>; null from an older mock.</summary>
+    /// <summary>The wait's unmet conditions, each split into what was seen and the closest match;
+    /// null from an older mock.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<UnmetCondition>? Unmet { get; init; }
@@ -151,7 +153,8 @@ public sealed record WaitReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsFinal { get; init; }
 
-    /// <summary>What a pass of <c>steady</c> has not verified; null for other answers.</summary>
+    /// <summary>What a successful wait for <c>steady</c> has not verified; null for other
+    /// results.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Unverified { get; init; }
@@ -203,11 +206,11 @@ public sealed record MockState
     /// <summary>All fault rules.</summary>
     public IReadOnlyList<MockFault> Faults { get; init; } = [];
 
-    /// <summary>Actions that frameworks should have taken by now, the longest wait first; 100 at
+    /// <summary>Overdue calls that frameworks should have sent, the longest overdue first; 100 at
     /// most.</summary>
     public IReadOnlyList<MockWait> Waits { get; init; } = [];
 
-    /// <summary>The events and calls that a fault holds, oldest first.</summary>
+    /// <summary>The events and calls that a fault is holding back, oldest first.</summary>
     public IReadOnlyList<MockMessage> Messages { get; init; } = [];
 
     /// <summary>The masters, by their numbers.</summary>
@@ -227,7 +230,8 @@ public sealed record MockNoOffer
     /// <value><c>none</c> if no rule prevents an offer; null for a note about no agent.</value>
     public string? Cause { get; init; }
 
-    /// <summary>The reason in words, with the details of the first agent.</summary>
+    /// <summary>Why the framework gets no offer, in words, with the details of the first affected
+    /// agent.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>The call, action or setting that would remove the cause; may be empty.</summary>
@@ -333,7 +337,7 @@ public sealed record MockFault
     /// <value>0 to 1.</value>
     public double Probability { get; init; }
 
-    /// <summary>Number of opportunities so far.</summary>
+    /// <summary>How many times the fault rule could have fired so far.</summary>
     public long Opportunities { get; init; }
 
     /// <summary>Number of firings so far.</summary>
@@ -397,7 +401,7 @@ public sealed record MockJournalEntry
     /// <summary>Kind of entry: call, event, action, fault, timer and so on.</summary>
     public string Kind { get; init; } = "";
 
-    /// <summary>Subject in one word.</summary>
+    /// <summary>What the journal entry is about, in one word.</summary>
     public string Subject { get; init; } = "";
 
     /// <summary>Number of the entry that caused this one; 0 for none.</summary>
@@ -479,7 +483,7 @@ public sealed record MockTask
     public string Resources { get; init; } = "";
 }
 
-/// <summary>An event or a call that a fault holds.</summary>
+/// <summary>An event or a call that a fault is holding back.</summary>
 public sealed record MockMessage
 {
     /// <summary>Number of the held event or call, used to send or drop it.</summary>
@@ -505,7 +509,7 @@ public sealed record MockMessage
     public JsonElement Message { get; init; }
 }
 
-/// <summary>An action that a framework should have taken by now.</summary>
+/// <summary>An overdue call that a framework should have sent by now.</summary>
 public sealed record MockWait
 {
     /// <summary>
@@ -522,7 +526,7 @@ public sealed record MockWait
     /// </summary>
     public string Kind { get; init; } = "";
 
-    /// <summary>Simulated time when the wait began.</summary>
+    /// <summary>Simulated time since which the framework's call has been awaited.</summary>
     public DateTimeOffset Since { get; init; }
 
     /// <summary>ID of the framework.</summary>

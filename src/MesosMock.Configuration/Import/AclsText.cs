@@ -53,7 +53,7 @@ internal static partial class AclsText
             }
             else
             {
-                // The part is a closing brace.
+                // The matched token is a closing brace.
                 var closed = open.Pop();
                 if (closed == root)
                 {
@@ -85,7 +85,8 @@ internal static partial class AclsText
         _ => JsonValue.Create(text),
     };
 
-    /// <summary>Bytes beyond ASCII are written as octal numbers.</summary>
+    /// <summary>Decodes an escape of protobuf's text format, which writes non-ASCII bytes in
+    /// octal.</summary>
     private static string Unescape(Match escape)
     {
         var octals = escape.Groups["octal"].Captures;

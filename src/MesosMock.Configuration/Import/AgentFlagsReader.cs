@@ -41,7 +41,8 @@ internal static class AgentFlagsReader
         var group = AgentGroupReader.ReadKeys(section, defaults);
         var isAdditive = section.Read(Policy, fallback: false, IsAdditive);
 
-        // The master's process opens the socket, so an agent must not expose it any further.
+        // The master's process opens the agent's socket, so the agent may only choose a loopback
+        // address for it.
         var ownIp = IPAddress.IsLoopback(ip) ? $"{ip}" : null;
         return new StandInFlags(new(group, isAdditive), ownIp, port, report.Problems);
     }

@@ -27,7 +27,7 @@ internal sealed class ImportNotes
     /// </summary>
     public static string NounOfList(string name) => name[..^1].Replace('_', ' ');
 
-    /// <summary>Adds a note about the whole state.</summary>
+    /// <summary>Adds an import note about the saved state as a whole.</summary>
     public void Add(string text) => _counts.TryAdd((text, null), 1);
 
     /// <summary>Adds a note about individual items, such as agents, and counts them.</summary>
@@ -42,10 +42,10 @@ internal sealed class ImportNotes
         }
     }
 
-    /// <summary>Notes a field that is left out.</summary>
+    /// <summary>Adds an import note that a field of the saved state is not imported.</summary>
     public void LeaveOut(string noun, string field) => Add(noun, $"{field} left out");
 
-    /// <summary>Notes how many items are left out entirely.</summary>
+    /// <summary>Adds an import note on how many items are not imported at all.</summary>
     public void LeaveOut(string noun, int count) => Add(noun, "left out", count);
 
     private static string Format(string text, string? noun, int count) =>

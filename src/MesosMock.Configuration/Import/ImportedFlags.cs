@@ -14,14 +14,15 @@ internal sealed class ImportedFlags
 
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
-    // With these flags the mock would replace a real master, or write where the real master writes.
+    // Flags that are unsafe to import: the mock would displace the real master, or write where that
+    // master writes.
     private static readonly string[] RealClusterFlags =
     [
         "zk", "ip", "ip_discovery_command", "advertise_ip", "advertise_port", "hostname", "port",
         "log_dir", "external_log_file",
     ];
 
-    // These flags may be keys of [master], in addition to the flags that have a default.
+    // Master flags without a default that can still be imported as keys of [master].
     private static readonly string[] FlagsWithoutDefault =
     [
         "acls", "cluster", "credentials", "fair_sharing_excluded_resource_names",
@@ -102,8 +103,8 @@ internal sealed class ImportedFlags
     /// <summary>Notes for the user, one line each.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
-    /// <summary>The usable flags by their current names. If two have the same name, the last one
-    /// wins.</summary>
+    /// <summary>The importable master flags, under their current names. If two have the same name,
+    /// the last one wins.</summary>
     private static SavedFlag[] EffectiveFlagsOf(IReadOnlyList<SavedFlag> saved)
     {
         var usable = saved
@@ -113,10 +114,8 @@ internal sealed class ImportedFlags
         return [.. lastToFirst.Reverse()];
     }
 
-    /// <summary>
-    /// A master omits the flags from /state for a user who may not see them. The fields of such a
-    /// state, among them an id and a host name, have then been read as flags.
-    /// </summary>
+    /// <summary>Whether the fields of /state, such as id and host name, were misread as flags. That
+    /// happens if the master omitted its flags for an unauthorized user.</summary>
     private static bool AreFieldsOfState(SavedFlag[] flags) => flags.Any(flag => flag.Name == "id");
 
     // Old flags use Mesos's former word for an agent, as metrics still do.
@@ -220,7 +219,7 @@ internal sealed class ImportedFlags
         {
             var (value, problem) = ContentOf(flag, name);
 
-            // A real master prints a flag whose value is a set in braces.
+            // A real master prints braces around the value of a set-valued flag.
             var keyTakesList = _keyDefaults[key].StartsWith('[');
             var hasBraces = value is ['{', .., '}'];
             var withoutBraces = keyTakesList && hasBraces ? value[1..^1] : value;
@@ -241,8 +240,8 @@ internal sealed class ImportedFlags
         }
     }
 
-    /// <summary>A mock that stands in for a real master is one master at the given address,
-    /// whatever the quorum is.</summary>
+    /// <summary>Imports a flag of the real master that the mock stands in for. The mock is then one
+    /// master at that address, whatever the quorum is.</summary>
     private void AddOwn(SavedFlag flag)
     {
         if (flag.Name is "ip" or "port" or "hostname")

@@ -70,7 +70,8 @@ internal sealed class JsonPuller(Stream file)
         return count;
     }
 
-    /// <summary>Reads a whole value, which is valid until the call ends.</summary>
+    /// <summary>Passes the next JSON value to a callback. The value is valid only during the
+    /// callback.</summary>
     public void ReadValue(Action<JsonElement> use)
     {
         while (true)

@@ -39,7 +39,7 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
 {
     private const string Noun = "agent";
 
-    // Fields that the mock derives from other fields, or has for every agent.
+    // Agent fields that need no import: the mock derives them, or has them for every agent.
     private static readonly HashSet<string> DerivedFields = new(StringComparer.Ordinal)
     {
         "port", "registered_time", "reregistered_time", "checkpoint",

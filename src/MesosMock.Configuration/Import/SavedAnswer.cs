@@ -11,7 +11,8 @@ namespace MesosMock.Configuration.Import;
 /// </summary>
 internal static partial class SavedAnswer
 {
-    // Compression, an encoding, a byte order mark and headers each count as a layer.
+    // The most wrappers around the saved JSON. Compression, an encoding, a byte order mark and HTTP
+    // headers each count as one.
     private const int LayersMax = 8;
 
     private const int HeadBytesMax = 64 * 1024;

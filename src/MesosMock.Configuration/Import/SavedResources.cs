@@ -18,7 +18,8 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
 {
     private const string RevocableSuffix = "_revocable";
 
-    // An agent that omits these resources would get the amounts of the mock's own agents.
+    // Zero amounts for standard resources that an imported agent lacks; otherwise it would get the
+    // mock's defaults.
     private static readonly (string Name, string ZeroText)[] StandardResources =
         [("cpus", "cpus:0"), ("mem", "mem:0"), ("disk", "disk:0"), ("ports", "ports:[]")];
 
@@ -123,7 +124,8 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         }
     }
 
-    /// <summary>Before Mesos 1.0 not all resources were reported by role.</summary>
+    /// <summary>Reads an agent's summed resources. Before Mesos 1.0 not all were reported by
+    /// role.</summary>
     private List<Resource> ReadSums(JsonElement agent)
     {
         if (agent.Find("unreserved_resources") is not { } unreserved)
@@ -225,7 +227,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
 
     private static string Write(ResourceSet resources)
     {
-        // Agents report resources in any order.
+        // Sort the resources, because agents report them in any order.
         Resource[] wire =
         [
             .. resources.ToWire(new ResourceFormat(AllocationRole: null, HasRefinement: false))

@@ -14,15 +14,17 @@ internal sealed class SavedState
     /// <summary>The master's fault domain; null if it has none.</summary>
     public (string? Region, string? Zone) Domain { get; set; }
 
-    /// <summary>The master's flags that the mock has, too, by their keys in the file.</summary>
+    /// <summary>The real master's flags that the mock supports, by configuration key.</summary>
     public Dictionary<string, string> Flags { get; } = [];
 
     public List<SavedAgent> Agents { get; } = [];
 
-    /// <summary>Dynamic reservations, volumes, frameworks and running tasks, in parts.</summary>
+    /// <summary>The imported dynamic reservations, volumes, frameworks and running tasks, in
+    /// batches.</summary>
     public IReadOnlyList<GetStateResponse> Running { get; set; } = [];
 
-    /// <summary>Whether agents keep their ids, as tasks, reservations and volumes need.</summary>
+    /// <summary>Whether imported agents keep their IDs, which their tasks, reservations and volumes
+    /// refer to.</summary>
     public bool KeepsIds { get; set; }
 
     /// <summary>Notes on the parts of the state that the mock will lack.</summary>
@@ -70,7 +72,8 @@ internal sealed class SavedStateReader
     private const string GetState = "get_state";
     private const string GetAgents = "get_agents";
 
-    // Facts about the master's process and build, and counts that follow from the lists.
+    // Fields of /state that need no import: process and build details, and counts derived from the
+    // lists.
     private static readonly HashSet<string> DerivedFields = new(StringComparer.Ordinal)
     {
         Encoding.UTF8.GetString(WireNames.ActivatedAgents),

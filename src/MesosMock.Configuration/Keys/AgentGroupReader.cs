@@ -13,13 +13,15 @@ internal static partial class AgentGroupReader
     /// <summary>The flag that takes the agents from a saved state.</summary>
     public const string StateFlag = "--from-state";
 
-    /// <summary>Why the agents in the file have no effect.</summary>
+    /// <summary>The reason given for ignoring the configuration file's agents when a saved state
+    /// supplies them.</summary>
     public const string Replaced = $"{StateFlag} has other agents";
 
     /// <summary>The maximum number of agents, per group and in total.</summary>
     public const int CountMax = 1_000_000;
 
-    // Whether agents that listen also report the addresses of their table.
+    // The key that makes agents with a listening port still advertise the addresses configured for
+    // their group.
     private const string AdvertiseListening = "advertise_with_agent_port";
 
     private const string CountKey = "agent_count";
@@ -113,7 +115,7 @@ internal static partial class AgentGroupReader
         return group;
     }
 
-    /// <summary>Reads the keys of a group, apart from its address.</summary>
+    /// <summary>Reads the configuration keys of an agent group, apart from its address.</summary>
     public static AgentGroupOptions ReadKeys(SectionReader section, AgentGroupOptions group) =>
         group with
         {
@@ -264,9 +266,8 @@ internal static partial class AgentGroupReader
         }
     }
 
-    /// <summary>
-    /// Mesos include/mesos/mesos.proto, DomainInfo.FaultDomain: both parts are required.
-    /// </summary>
+    /// <summary>Requires region and zone together, as Mesos does (include/mesos/mesos.proto,
+    /// DomainInfo.FaultDomain).</summary>
     public static void CheckDomain(SectionReader section, string? region, string? zone)
     {
         if (region is not null && zone is null)

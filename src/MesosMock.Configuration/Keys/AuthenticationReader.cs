@@ -72,8 +72,8 @@ internal static class AuthenticationReader
         return schemes;
     }
 
-    /// <summary>A real master does not start without the secrets either (src/common/http.cpp,
-    /// initializeHttpAuthenticators).</summary>
+    /// <summary>Reports an error if authentication is on but its secrets are missing. A real master
+    /// does not start then either (src/common/http.cpp, initializeHttpAuthenticators).</summary>
     private static void RequireSecrets(
         SectionReader section, AuthenticationOptions options, bool hasCredentials, bool hasKey)
     {
@@ -127,8 +127,8 @@ internal static class AuthenticationReader
         return parsed.Credentials;
     }
 
-    /// <summary>Differs from Mesos, where the line end that an editor adds to the file is part of
-    /// the secret key.</summary>
+    /// <summary>Reads a secret key without the file's trailing newline. Differs from Mesos, where
+    /// the newline is part of the key.</summary>
     private static byte[] ReadKey(SectionReader section, string path)
     {
         var file = NamedFile.Read(section, JwtKey, path, isOfSecret: true);

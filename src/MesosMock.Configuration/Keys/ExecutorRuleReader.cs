@@ -31,7 +31,7 @@ internal static class ExecutorRuleReader
         };
     }
 
-    /// <summary>Reads the keys that have a default.</summary>
+    /// <summary>Reads those TOML keys of an executor rule that have a default.</summary>
     public static ExecutorRuleOptions ReadKeys(SectionReader section, ExecutorRuleOptions rule) =>
         rule with
         {
@@ -51,7 +51,7 @@ internal static class ExecutorRuleReader
         return type with { Format = FormatIdleTimeout };
     }
 
-    // The word "by id" is read as null, so "off" needs a value of its own.
+    // For the idle timeout, null already means "by id", so "off" is stored as Never.
     private static TimeSpan? OffAsNever(TimeSpan? timeout) => timeout ?? ExecutorRuleOptions.Never;
 
     private static string FormatIdleTimeout(TimeSpan? timeout)

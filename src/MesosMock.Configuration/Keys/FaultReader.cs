@@ -22,7 +22,8 @@ internal static class FaultReader
     private static readonly OptionType<int?> Max = OptionTypes.OrWord(
         OptionTypes.Integer(1, int.MaxValue), "off", value => (int?)value);
 
-    /// <summary>Any single value; the catalogue checks parameters.</summary>
+    /// <summary>The type of a fault parameter: any single value, which the fault catalogue
+    /// validates later.</summary>
     private static readonly OptionType<string> Parameter =
         OptionTypes.Text("a string, a number, true or false") with
         {
@@ -44,14 +45,15 @@ internal static class FaultReader
         var time = fault.For is { } life ? DurationText.Format(life) : null;
         fault = FaultDurations.PassOn(fault, time);
 
-        // An action line with this problem is refused, but released versions accepted such files.
+        // A fault that heals too early is refused in an action line, but tolerated in a file, since
+        // released versions accepted it.
         if (FaultDurations.FindEarlyHealing(fault) is { } problem)
         {
             section.Warning(FaultDurations.For, problem);
         }
 
-        // The example file and "config show" spell out the default mode, so it does not count as a
-        // request.
+        // Report an ignored fault mode only if it is not the default, which the example file and
+        // "config show" spell out.
         if (fault.Mode != defaults.Mode && FaultRule.DescribeIgnoredMode(fault) is { } note)
         {
             section.Warning("mode", note);

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>The configuration of a run, from file and flags.</summary>
+/// <summary>The mock's configuration, from file and flags.</summary>
 internal sealed record Settings
 {
     /// <summary>The server with its cluster.</summary>
@@ -36,7 +36,8 @@ internal sealed record Settings
     /// <value>Default null: the mock does not start the framework.</value>
     public IReadOnlyList<string>? Framework { get; init; }
 
-    /// <summary>Flags such as <c>--probe</c>, for which a file has no keys.</summary>
+    /// <summary>The flags for the framework's process, such as <c>--probe</c>, which a
+    /// configuration file cannot set.</summary>
     public FrameworkFlags FrameworkFlags { get; init; } = FrameworkFlags.None;
 
     /// <summary>The framework's working directory; null for the current directory. Flag
@@ -63,10 +64,11 @@ internal sealed record Settings
     /// <summary>The configuration keys from file and flags.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];
 
-    /// <summary>The warnings about the configuration, which a console would hide.</summary>
+    /// <summary>The configuration warnings, kept because the console's screen would hide
+    /// them.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>Reads file and flags again.</summary>
+    /// <summary>Reloads the configuration from its file and flags.</summary>
     /// <value>Default null: no file.</value>
     public Func<LoadedConfiguration>? Read { get; init; }
 
@@ -88,7 +90,7 @@ internal sealed record ConsoleSettings
     /// <summary>Maximum frames per second; key presses are handled at once.</summary>
     public int FramesPerSecondMax { get; init; } = 10;
 
-    /// <summary>Whether <c>keymap</c> asks for the keys of earlier releases.</summary>
+    /// <summary>Whether <c>keymap</c> selects the keyboard shortcuts of earlier releases.</summary>
     public bool HasClassicKeys { get; init; }
 
     /// <summary>Key bindings: the line that each key runs.</summary>

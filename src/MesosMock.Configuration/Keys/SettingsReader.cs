@@ -6,7 +6,7 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>Reads the settings from the root table of a file and from flags.</summary>
 internal static class SettingsReader
 {
-    /// <summary>The keyword for using another key's value.</summary>
+    /// <summary>The keyword that makes a configuration key take the value of another key.</summary>
     public const string Same = "same";
 
     public const string LikeMesosKey = "like_mesos";
@@ -152,7 +152,8 @@ internal static class SettingsReader
 
     private static ClusterOptions KeepTasksRunning(SectionReader root, ClusterOptions cluster)
     {
-        // A task is dropped before it starts. The other ratios apply when its run time is over.
+        // The TASK_DROPPED ratio applies before a task starts. The other ratios apply only when a
+        // task's run time ends.
         var hasEndRatios = cluster.TaskState.EndRatioSum > cluster.TaskState.RatioTaskDropped;
         if (hasEndRatios && cluster.TaskRules.Count == 0)
         {

@@ -38,7 +38,7 @@ internal static class TaskRuleReader
         };
     }
 
-    /// <summary>Reads the keys that have a default.</summary>
+    /// <summary>Reads those TOML keys of a task rule that have a default.</summary>
     public static TaskRuleOptions ReadKeys(SectionReader section, TaskRuleOptions rule) => rule with
     {
         RunFor = section.Read("run_for", rule.RunFor, OptionTypes.DistributionOrOff),
@@ -58,7 +58,7 @@ internal static class TaskRuleReader
         return match;
     }
 
-    /// <summary>Gives the entries of a table the short names of their states.</summary>
+    /// <summary>Keys the entries of a TOML table by the short names of their task states.</summary>
     public static List<KeyValuePair<string, T>> ByState<T>(
         SectionReader section,
         IReadOnlyList<KeyValuePair<string, T>> entries,

@@ -9,7 +9,7 @@ internal static class ThemeNames
     public static IReadOnlyList<string> All { get; } =
         ["terminal", "dark", "light", "high-contrast", "deuteranopia", "mono", "paper"];
 
-    /// <summary>Whether a name is a path. The file may be missing.</summary>
+    /// <summary>Whether a theme name is a file path, whether or not the file exists.</summary>
     public static bool IsPath(string name) =>
         name.Contains('/') || name.EndsWith(Suffix, StringComparison.Ordinal);
 }

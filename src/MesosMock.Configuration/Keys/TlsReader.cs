@@ -344,7 +344,7 @@ internal static class TlsReader
         return all;
     }
 
-    // The file's own text is not used, because it may hold a private key, too.
+    // Encodes the certificates anew, because their file may hold a private key, too.
     private static string Export(X509Certificate2Collection certificates) =>
         certificates.ExportCertificatePems() + "\n";
 }

@@ -124,14 +124,15 @@ internal sealed class ConfigurationReport(
             return suggestion;
         }
 
-        // Lines of the console use short names such as task_failed.
+        // The user may have written a key's short name from the console, such as task_failed.
         var longer = unknown.Known.FirstOrDefault(known => known.EndsWith($"_{unknown.Key}"));
         if (longer is not null)
         {
             return $"; did you mean \"{longer}\"?";
         }
 
-        // Flag names such as --log-level include the name of the TOML table.
+        // The user may have written a flag name as the key. Such a name, like --log-level, includes
+        // the TOML table.
         var wanted = Letters(unknown.Key);
         var other = rows.Find(row => Letters(row.Path) == wanted);
         if (other is not null)
@@ -161,8 +162,8 @@ internal sealed record ConfigurationRow(string Section, string Key, string Value
     /// <summary>The <see cref="Source"/> of a default value.</summary>
     public const string DefaultSource = "default";
 
-    /// <summary>Distinguishes secret values, which are all shown as asterisks; 0 for other
-    /// values.</summary>
+    /// <summary>A hash that tells secret values apart, since all are shown as asterisks; 0 for
+    /// other values.</summary>
     public int SecretHash { get; init; }
 
     /// <summary>File, line and column of the key; null if the file does not have it.</summary>

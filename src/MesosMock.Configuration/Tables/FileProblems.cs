@@ -6,10 +6,11 @@ namespace MesosMock.Configuration.Tables;
 /// <param name="hasColumns">Whether messages name the column, too.</param>
 internal class FileProblems(string? fileName, TomlDocument? document, bool hasColumns = false)
 {
-    // Showing more problems is not useful, and a file of another type has a problem in every line.
+    // The most errors shown for one file. A file that is not TOML has an error in every line.
     protected const int ProblemsMax = 100;
 
-    /// <summary>The span of a problem that is not in the file. Its message comes last.</summary>
+    /// <summary>The position given to an error from outside the file, so that it sorts
+    /// last.</summary>
     protected static readonly TomlSpan Elsewhere = new(int.MaxValue, int.MaxValue);
 
     private readonly List<(TomlSpan Span, string Message)> _problems = [];

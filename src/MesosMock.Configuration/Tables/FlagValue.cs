@@ -32,7 +32,8 @@ internal sealed record FlagValue(string Key, string Flag, string Text, bool IsNu
             }
             catch (Exception error) when (error is TomlSyntaxException or ArgumentException)
             {
-                // Not a number. The type of the key reports the error.
+                // Not a number: return the text, and let the configuration key's type report the
+                // error.
                 return Text;
             }
         }

@@ -43,7 +43,7 @@ internal sealed record NamedFile(string Path, string Text)
     public static string Resolve(SectionReader section, string key, string name) =>
         System.IO.Path.Combine(section.FolderOf(key), PathOf(name));
 
-    /// <summary>A name without its <see cref="Scheme"/>.</summary>
+    /// <summary>Strips the <see cref="Scheme"/> prefix from a file name.</summary>
     public static string PathOf(string name) =>
         name.StartsWith(Scheme, StringComparison.Ordinal) ? name[Scheme.Length..] : name;
 

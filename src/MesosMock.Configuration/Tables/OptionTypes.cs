@@ -79,17 +79,17 @@ internal static class OptionTypes
         value => value is TomlInteger or TomlFloat,
         TomlText.Format);
 
-    /// <summary>Text without a check.</summary>
+    /// <summary>A text option without validation.</summary>
     public static OptionType<string> Text(string allowed) => Text(allowed, AcceptAny);
 
-    /// <summary>Text with a check, which returns an error or null.</summary>
+    /// <summary>A text option with a validator, which returns an error or null.</summary>
     public static OptionType<string> Text(string allowed, Func<string, string?> check) =>
         Text(TextTypes.Text(allowed, check));
 
     public static OptionType<string> Text(TextType<string> type) =>
         new(type, value => value is TomlString, TomlText.Quote);
 
-    /// <summary>Text with a check; empty text means none.</summary>
+    /// <summary>A text option with a validator; empty text means no value.</summary>
     public static OptionType<string?> OptionalText(
         string allowed, Func<string, string?>? check = null)
     {
@@ -177,7 +177,7 @@ internal static class OptionTypes
 
     private static bool IsIpAddress(string text)
     {
-        // .NET also accepts "1" and "127.1", which are probably errors.
+        // .NET also parses "1" and "127.1" as IP addresses, but they are probably typos.
         var isIpv6 = text.Contains(':', StringComparison.Ordinal);
         return IPAddress.TryParse(text, out var address) && (isIpv6 || address.ToString() == text);
     }

@@ -10,7 +10,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
 
     public int Line => file.PositionOf(Span).Line;
 
-    /// <summary>Whether a value has been invalid.</summary>
+    /// <summary>Whether any value read from this TOML table was invalid.</summary>
     public bool HasProblem { get; private set; }
 
     protected IEnumerable<TomlEntry> Entries => table?.Entries ?? [];
@@ -97,7 +97,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
     protected TomlEntry? EntryOf(string key) =>
         table is not null && table.TryGet(key, out var entry) ? entry : null;
 
-    /// <summary>Formats a key as the subject at the start of a message.</summary>
+    /// <summary>Formats a TOML key for the start of an error message.</summary>
     protected virtual string AsSubject(string key) => key;
 
     /// <summary>Resolves a written value to its actual value; null after an error was

@@ -45,7 +45,8 @@ internal static class TextFile
         }
     }
 
-    /// <summary>Encodes a text like the previous file, with the same line ends.</summary>
+    /// <summary>Encodes a text with the encoding and line ends of the file that it
+    /// replaces.</summary>
     public static byte[] Encode(string text, byte[] before)
     {
         var encoding = EncodingOf(before);

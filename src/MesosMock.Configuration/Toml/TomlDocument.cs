@@ -30,7 +30,7 @@ internal sealed class TomlDocument
     /// <summary>The text, with comments and layout.</summary>
     public string Text { get; }
 
-    /// <summary>The readable content; values with an error are
+    /// <summary>The parsed root table; values with a syntax error are
     /// <see cref="TomlUnreadable"/>.</summary>
     public TomlTable Root { get; }
 

@@ -11,7 +11,7 @@ namespace MesosMock.Configuration.Toml;
 /// </summary>
 internal sealed class TomlReader(string text)
 {
-    // A text with more errors is not TOML at all.
+    // The limit on syntax errors; a text with more is not TOML at all.
     private const int MistakesMax = 200_000;
 
     private static readonly TomlSerializerOptions Options = new()
@@ -32,7 +32,7 @@ internal sealed class TomlReader(string text)
     // Offsets of the errors that Tomlyn found, in order.
     private int[] _errorOffsets = [];
 
-    // Current nesting by headers, dots and braces.
+    // The current TOML nesting depth, from headers, dotted keys and inline tables.
     private int _depth;
 
     // A damaged line may have thousands of keys, so its start is searched only once.
@@ -62,7 +62,7 @@ internal sealed class TomlReader(string text)
         }
         catch (TomlException)
         {
-            // Only thrown for too much nesting, without a position.
+            // Tomlyn throws this only if the nesting is too deep, and gives no position.
             ReportDepth(TomlMistakes.FirstTooDeep(text));
             return;
         }
@@ -332,7 +332,7 @@ internal sealed class TomlReader(string text)
         var afterBrace = EndOf(syntax.OpenBrace!); // an inline table begins with its brace
         var insertion = new TomlInsertion(TomlInsertionForm.FirstInBraces, afterBrace, Prefix: "");
 
-        // The table gets the origin Inline from Freeze, once it has all its keys.
+        // Freeze marks the table as inline later, once all its keys are added.
         var table = new TomlTable(TomlTableOrigin.Header, span, insertion);
         foreach (var item in syntax.Items)
         {

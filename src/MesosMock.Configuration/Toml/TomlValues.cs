@@ -8,7 +8,7 @@ internal abstract class TomlValue(TomlSpan span)
 {
     public TomlSpan Span { get; protected set; } = span;
 
-    /// <summary>Name of the type with its article, for messages.</summary>
+    /// <summary>The TOML type's name with "a" or "an", for error messages.</summary>
     public abstract string TypeName { get; }
 }
 
@@ -79,7 +79,7 @@ internal enum TomlTableOrigin
     /// <summary>The document itself, a <c>[header]</c>, or a <c>[[header]]</c>.</summary>
     Header,
 
-    /// <summary>The left part of a dotted key.</summary>
+    /// <summary>The table was defined by the left part of a dotted key.</summary>
     DottedKey,
 
     /// <summary>An inline table; nothing can be added.</summary>
@@ -121,7 +121,8 @@ internal sealed class TomlTable(TomlTableOrigin origin, TomlSpan span, TomlInser
         Insertion = insertion;
     }
 
-    /// <summary>Closes the table and the tables of its dotted keys permanently.</summary>
+    /// <summary>Forbids adding keys to this table and to the subtables that its dotted keys
+    /// define.</summary>
     public void Freeze()
     {
         Origin = TomlTableOrigin.Inline;
@@ -156,15 +157,15 @@ internal enum TomlInsertionForm
     /// <summary>The table has no text: add a header at the end of the document.</summary>
     NewHeader,
 
-    /// <summary>On a new line, before the text at the offset.</summary>
+    /// <summary>Insert the key on a new line, before the text at the offset.</summary>
     LineBefore,
 
-    /// <summary>On a new line, after the line that ends at the offset.</summary>
+    /// <summary>Insert the key on a new line, after the line that ends at the offset.</summary>
     LineAfter,
 
-    /// <summary>As the first key in braces.</summary>
+    /// <summary>Insert the key as the first one of an inline table.</summary>
     FirstInBraces,
 
-    /// <summary>As another key in braces.</summary>
+    /// <summary>Append the key to an inline table that already has keys.</summary>
     NextInBraces,
 }

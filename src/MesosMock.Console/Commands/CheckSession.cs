@@ -13,13 +13,14 @@ internal sealed class CheckSession(ConsoleContext context)
     private FrameworkId? _chosenId;
     private (FrameworkId Id, int Tasks, long At)? _lastSurvey;
 
-    /// <summary>The check runs of all consoles, oldest first.</summary>
+    /// <summary>The runs of <c>grade</c> checks that any console has started, oldest
+    /// first.</summary>
     public IReadOnlyList<CheckRun> Runs { get; private set; } = [];
 
-    /// <summary>The running check; null if there is none.</summary>
+    /// <summary>The running <c>grade</c> check; null if there is none.</summary>
     public CheckRun? Playing => Runs is [.., { IsOver: false } run] ? run : null;
 
-    /// <summary>The test that <c>--console</c> runs; null in other runs.</summary>
+    /// <summary>The test that is being run with <c>--console</c>; null without that flag.</summary>
     public CheckRun? Test => Runs is [{ IsOfCommand: true } run, ..] ? run : null;
 
     /// <summary>The last run of a <c>grade</c> check, until another action follows it; else
@@ -39,7 +40,7 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>The frameworks that a check can judge.</summary>
+    /// <summary>The frameworks that a <c>grade</c> check can run against.</summary>
     public IReadOnlyList<FrameworkView> Candidates
     {
         get
@@ -74,7 +75,8 @@ internal sealed class CheckSession(ConsoleContext context)
     public IReadOnlyList<CheckEntry> Entries =>
         Runner?.List is { } list && list.Framework == Framework?.Id ? list.Checks : [];
 
-    /// <summary>The first check that applies and has no verdict; null for none.</summary>
+    /// <summary>The first <c>grade</c> check that applies and has no verdict yet; null for
+    /// none.</summary>
     public CheckEntry? Next => Entries.FirstOrDefault(
         check => check.Obstacle is null && FindVerdict(check) is null);
 
@@ -92,14 +94,16 @@ internal sealed class CheckSession(ConsoleContext context)
         }
     }
 
-    /// <summary>The mock was restarted, and may reuse IDs.</summary>
+    /// <summary>Forgets the chosen framework and its checks, because the restarted mock may reuse
+    /// IDs.</summary>
     public void BeginRun()
     {
         _chosenId = null;
         _lastSurvey = null;
     }
 
-    /// <summary>Asks which checks apply now.</summary>
+    /// <summary>Asks the check runner which <c>grade</c> checks apply to the chosen framework
+    /// now.</summary>
     public void Survey()
     {
         if (Framework is { } framework)
@@ -137,7 +141,7 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>The check that ran the action of a story; null for none.</summary>
     public CheckRun? FindByStory(long sequence) => Runs.LastOrDefault(run => run.Owns(sequence));
 
-    /// <summary>Runs a check, or reports why it cannot run.</summary>
+    /// <summary>Runs a <c>grade</c> check, or reports why it cannot run.</summary>
     public void Play(CheckEntry check)
     {
         if (context.RefusesChanges())
@@ -225,7 +229,8 @@ internal sealed class CheckSession(ConsoleContext context)
     private static ToneText Hint(string keys, string text) =>
         new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
 
-    /// <summary>The next step from a failure to its test; null if there is none.</summary>
+    /// <summary>A hint on the user's next step in turning a framework's failure into a test; null
+    /// for none.</summary>
     private ToneText? SuggestForScheduler()
     {
         if (context.IsReadOnly || context.View is not { Scheduler: { } scheduler } view)
@@ -264,7 +269,7 @@ internal sealed class CheckSession(ConsoleContext context)
         var playingBefore = Playing?.Number;
         Runs = Runner?.Runs ?? [];
 
-        // Another console may have begun the check.
+        // Choose the running check's framework, since another console may have started the check.
         _chosenId = Playing?.FrameworkId ?? _chosenId;
         var awaited = Runs.LastOrDefault(run => run.Number == playingBefore);
         if (awaited is { IsOver: true })

@@ -59,7 +59,8 @@ internal sealed class ConsoleApp
         return successor;
     }
 
-    /// <summary>Handles a key by name; false if a text field should handle it.</summary>
+    /// <summary>Handles a key press, given by the key's name; false if a text field should handle
+    /// it.</summary>
     public bool Press(string key)
     {
         Context.DropRefusal();
@@ -121,10 +122,11 @@ internal sealed class ConsoleApp
         Bindings.FirstOrDefault(binding => binding.Name == name && binding.Applies())?.Run(Context);
     }
 
-    /// <summary>The first key of a binding, for a text that names it.</summary>
+    /// <summary>The first keyboard key of a binding, for use in hints.</summary>
     public string KeyOf(string name) => Context.KeyOf(name, Bindings);
 
-    /// <summary>Opens a pane. Each list takes the board's selection once.</summary>
+    /// <summary>Opens a pane. On its first visit after the board, a list selects what was selected
+    /// on the board.</summary>
     public void Show(Pane pane)
     {
         var isFirstVisit = pane != Deck.Board && !_visitedSinceBoard.Contains(pane);
@@ -135,7 +137,8 @@ internal sealed class ConsoleApp
         }
     }
 
-    /// <summary>Opens a pane with its own selection, as a click on a row does.</summary>
+    /// <summary>Opens a pane without applying the board's selection, as a click on a row
+    /// does.</summary>
     public void Focus(Pane pane)
     {
         if (pane == Deck.Board)

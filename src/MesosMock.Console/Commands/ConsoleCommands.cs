@@ -124,7 +124,8 @@ internal sealed class ConsoleCommands(
         var followsTextOption = info.Parameters.Any(parameter =>
             parameter.Type == ParameterType.Text && words[^1] == $"--{parameter.Name}");
 
-        // If the line is valid with the word itself, it has its targets already.
+        // If the action line is valid with "selected" or "marked" as plain text, it already has its
+        // targets.
         return followsTextOption || ActionCatalogue.Read(before + word, out _) is not null;
     }
 
@@ -318,7 +319,8 @@ internal sealed class ConsoleCommands(
         TaskRows.KeyOf(task),
         $"tasks /{task.Id.Value}");
 
-    /// <summary>An agent, framework or task: Enter shows its row and its menu.</summary>
+    /// <summary>The palette entry for an agent, framework or task: Enter shows its row and its
+    /// menu.</summary>
     private PaletteEntry TargetEntryOf(TargetKind kind, string name, TargetKey key, string line)
     {
         var help = $"{ChaosMenus.NounOf(kind)}: menu of its actions";

@@ -16,7 +16,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     private TypedDialog? _submitted;
     private long? _ignoresSince;
 
-    // The story whose suggestion was run last; a snapshot may still have it.
+    // The story whose suggested action the user ran last; a stale snapshot may still suggest it.
     private long _lastFollowedStory;
 
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
@@ -34,13 +34,14 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>Whether key presses go into the search text of the focused pane.</summary>
     public bool IsFiltering { get; set; }
 
-    /// <summary>The console's own suggestion, until the next key; null for none.</summary>
+    /// <summary>An action that the console itself suggests, until the next key press; null for
+    /// none.</summary>
     public Suggestion? Suggestion { get; set; }
 
     /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
-    /// <summary>The held message that was opened last, which therefore does not reopen
+    /// <summary>The held event or call whose dialog was opened last, and therefore does not reopen
     /// automatically.</summary>
     public int? LastShownMessage { get; set; }
 
@@ -71,7 +72,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public ChaosRequest? LastRequest { get; set; }
 
-    /// <summary>Prefix for the next response; may be empty.</summary>
+    /// <summary>Text to show in front of the next action's result; may be empty.</summary>
     public string Remark { get; set; } = "";
 
     /// <summary>The console's current notification; null once it has expired.</summary>
@@ -167,7 +168,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         Remark = "";
     }
 
-    /// <summary>The first key of a binding; a text with its name if it has no key.</summary>
+    /// <summary>The first keyboard key of a binding; for an unbound one, a text with the binding's
+    /// name.</summary>
     public string KeyOf(string name, IReadOnlyList<KeyBinding> bindings) =>
         bindings.Where(bound => bound.Name == name)
             .SelectMany(bound => Keys.KeysOf(bound, bindings))
@@ -182,8 +184,8 @@ internal sealed class ConsoleContext(TimeProvider time)
             Tone.Changing);
     }
 
-    /// <summary>A suggestion that the user has seen needs no confirmation, unless its action is
-    /// final.</summary>
+    /// <summary>Runs the suggested action. If the user has seen it, only an irreversible one needs
+    /// confirmation.</summary>
     public void RunSuggestion()
     {
         if (Suggestion is { } ownSuggestion)
@@ -233,7 +235,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         Notify("the mock was restarted; earlier actions are gone", Tone.Lost);
     }
 
-    /// <summary>Ignores characters that were typed together with a refused key.</summary>
+    /// <summary>Briefly ignores typed characters after a key press was refused.</summary>
     public void IgnoreTyping() => _ignoresSince = time.GetTimestamp();
 
     public bool IgnoresTyping =>
@@ -281,8 +283,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         _log.Add(line);
     }
 
-    /// <summary>Runs a line. Asks for confirmation if the action is final, or may end more than one
-    /// task.</summary>
+    /// <summary>Runs an action line. Asks for confirmation if the action is irreversible, or may
+    /// end more than one task.</summary>
     public void Act(string line)
     {
         var action = ActionCatalogue.Read(line, out var hitsMany);
@@ -299,8 +301,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
     }
 
-    /// <summary>Runs an action on its targets. Asks for confirmation if the action is final or has
-    /// several targets.</summary>
+    /// <summary>Runs an action on its targets. Asks for confirmation if the action is irreversible
+    /// or has several targets.</summary>
     public void Act(ChaosRequest request)
     {
         var title = request.Title;

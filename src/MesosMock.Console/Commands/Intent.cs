@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>A request from the console to its host.</summary>
+/// <summary>A request from the console's logic to the thread that does its I/O.</summary>
 internal abstract record Intent
 {
     private Intent()
@@ -39,8 +39,7 @@ internal abstract record Intent
     public sealed record UseTheme(string Name) : Intent;
 }
 
-/// <summary>The last action for the line above the footer: what it did, or why it was
-/// refused.</summary>
+/// <summary>The last action's effect, or why it was refused, as shown above the footer.</summary>
 internal sealed record LastAction(string Line, string Effect, string Undo, bool IsRefused)
 {
     /// <summary>The line that undoes this action only, not later actions of other users.</summary>
@@ -52,6 +51,7 @@ internal sealed record LogLine(TimeOnly Time, Tone Tone, string Text);
 /// <summary>A console notification that disappears after some time.</summary>
 internal sealed record Toast(string Text, Tone Tone, long Since)
 {
-    /// <summary>Whether the line of the last action shows the same text.</summary>
+    /// <summary>Whether the notification only repeats the last action's result on the
+    /// screen.</summary>
     public bool IsEcho { get; init; }
 }

@@ -31,7 +31,7 @@ internal abstract class Pane(char number, string title)
 
     public virtual int HiddenMarks => 0;
 
-    /// <summary>The numbers of the journal's entries that are marked here.</summary>
+    /// <summary>The numbers of the journal entries that the user has marked in this pane.</summary>
     public virtual IEnumerable<long> MarkedEntries => [];
 
     /// <summary>Selector that replaces <c>selected</c> in a typed line; null for none.</summary>
@@ -52,7 +52,7 @@ internal abstract class Pane(char number, string title)
     {
     }
 
-    /// <summary>The keys of this pane that work in every pane.</summary>
+    /// <summary>The key bindings that this pane adds to every pane.</summary>
     public virtual IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) => [];
 
     /// <summary>Whether a typed word means this pane.</summary>

@@ -11,7 +11,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
 
-    // The pane and search text that Enter opened; Esc leaves them.
+    // The pane and search text that Enter drilled down to; Esc goes back.
     private (Pane Pane, string? Filter)? _drillDown;
 
     public IReadOnlyList<Pane> Panes => panes;
@@ -88,8 +88,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         return true;
     }
 
-    /// <summary>Takes a new snapshot. Returns the time that background work on the rows took for
-    /// the previous one.</summary>
+    /// <summary>Passes a new snapshot to the panes. Returns how long background work on the rows
+    /// took for the previous one.</summary>
     public TimeSpan Update(ClusterView view)
     {
         var cost = TimeSpan.Zero;

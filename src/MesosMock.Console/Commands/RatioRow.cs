@@ -24,7 +24,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
         OfAgents("agents gone", "agent_gone", "are marked gone"),
     ];
 
-    /// <summary>The six ratios that share 100%.</summary>
+    /// <summary>The six task outcome ratios that share 100%.</summary>
     public static IReadOnlyList<RatioRow> Shares { get; } =
     [
         OfTasks("FAILED", "task_failed", TaskState.Failed),
@@ -90,7 +90,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning)
     /// <summary>The task state whose ratio this row shows; null for other rows.</summary>
     public TaskState? State { get; private init; }
 
-    /// <summary>The row that says how often the random draw for this ratio happens; null for
+    /// <summary>The row with the interval between this ratio's random draws; null for
     /// none.</summary>
     public RatioRow? Interval { get; private init; }
 

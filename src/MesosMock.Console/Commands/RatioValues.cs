@@ -6,13 +6,14 @@ internal sealed class RatioValues(TimeProvider time)
 {
     private const int Whole = RatioShares.Whole;
 
-    // A change needs some time to arrive: an older snapshot must not revert it on the screen.
+    // How long an edited ratio may take to reach the cluster. Meanwhile a stale snapshot must not
+    // revert it on the screen.
     private static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(500);
 
     private readonly Dictionary<string, RatioValue> _values = [];
     private readonly HashSet<RatioRow> _locked = [];
 
-    // The values before the changes since the row was selected.
+    // The values that the ratios had before the user began to edit the selected row.
     private readonly Dictionary<string, RatioValue> _valuesBeforeEdit = [];
     private ClusterView? _view;
     private long? _changeSentAt;
@@ -66,10 +67,12 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
-    /// <summary>Forgets the earlier values, because another row is selected.</summary>
+    /// <summary>Forgets the ratio values from before the edit, because another row is
+    /// selected.</summary>
     public void Leave() => _valuesBeforeEdit.Clear();
 
-    /// <summary>Whether a row needs finite capacity, which this run does not have.</summary>
+    /// <summary>Whether a row's setting needs finite capacity, while the cluster's capacity is
+    /// infinite.</summary>
     public bool LacksCapacity(RatioRow row) =>
         row.IsOfResources && _view?.Options.Capacity == CapacityMode.Infinite;
 
@@ -115,7 +118,7 @@ internal sealed class RatioValues(TimeProvider time)
         return found.Every is { } every ? DurationText.Format(every) : "";
     }
 
-    /// <summary>The permanent value that follows a temporary one.</summary>
+    /// <summary>The permanent value that a ratio gets when its temporary value expires.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
 
     /// <summary>Changes a value by tenths of a percent, of a second or of the row's step; turns a
@@ -241,7 +244,8 @@ internal sealed class RatioValues(TimeProvider time)
         var line = ActionRequest.ToLine("ratio set", targets: null, [new(row.Key, text)]);
         if (span.Length > 0)
         {
-            // Earlier key presses were meant to be temporary, too: restore the value before them.
+            // When the temporary ratio expires, restore the value from before the user's earlier
+            // key presses on this row, too.
             line += $" for {span}";
             var before = BeforeOf(row);
             if (before != _values[row.Key])

@@ -8,7 +8,8 @@ internal static class ScenarioExport
     private const string OneStory = "story";
     private const string WholeRun = "all";
 
-    /// <summary>Runs a typed line; without a file it opens the form.</summary>
+    /// <summary>Runs a typed export command; without a file name it opens the export
+    /// form.</summary>
     /// <param name="rest">The text after the word <c>scenario</c>.</param>
     /// <param name="marked">The numbers of the marked entries; empty for all.</param>
     /// <param name="context">The console.</param>
@@ -61,7 +62,8 @@ internal static class ScenarioExport
         });
     }
 
-    /// <summary>Shows the written file, which begins with instructions for running it.</summary>
+    /// <summary>Shows the exported scenario file, which begins with instructions for running
+    /// it.</summary>
     public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
     {
         context.Show(new LastAction("export", $"✓ {scenario.RunLine}", Undo: "", IsRefused: false)

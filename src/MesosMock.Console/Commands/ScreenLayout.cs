@@ -21,7 +21,7 @@ internal readonly record struct ScreenLayout(
     // Below this height, the pane takes all rows and no story is shown.
     private const int StoriesHeightMin = 14;
 
-    // Below this height, a list leaves only one line to the newest story.
+    // Below this height, the newest story gets only one line while a list is shown.
     private const int ListHeightMin = 28;
 
     // The height of a panel with one line of text inside its frame.

@@ -76,7 +76,8 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
     }
 }
 
-/// <summary>Targets that one condition selects, so that a line need not name each.</summary>
+/// <summary>Targets that one selector condition covers, so that an action line need not name
+/// each.</summary>
 internal sealed class TargetGroup(IList<TargetKey> keys, string condition)
     : ReadOnlyCollection<TargetKey>(keys)
 {

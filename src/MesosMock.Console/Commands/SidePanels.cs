@@ -43,7 +43,8 @@ internal sealed class SidePanels(
         var warningsMax = hasStories ? CountRowsForWarnings(view, size) : size.Height;
         if (IsExitInStory(view))
         {
-            // The stack trace is more useful than the overdue calls of a dead process.
+            // Hide the warnings: a dead framework's stack trace is more useful than its overdue
+            // calls.
             warningsMax = 0;
         }
 
@@ -91,7 +92,8 @@ internal sealed class SidePanels(
     private static bool IsExitInStory(ClusterView view) =>
         view.StoriesByLastAction is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
 
-    /// <summary>The last lines of a process that has exited outside the newest story.</summary>
+    /// <summary>The last output lines of the framework's process, if its exit is not part of the
+    /// newest story.</summary>
     private List<ToneText> WriteExit(SchedulerView scheduler, int height)
     {
         var text = $"the process has exited with code {scheduler.ExitCode}";
@@ -107,8 +109,8 @@ internal sealed class SidePanels(
         return [.. lines.TakeLast(height)];
     }
 
-    /// <summary>If the reasons for missing launches do not fit, the last row says where they are.
-    /// </summary>
+    /// <summary>Fits the warnings into the panel. If the reasons why nothing launches are cut, the
+    /// last row says where to read them.</summary>
     private List<ToneText> FitWarnings(ClusterView view, Size size)
     {
         if (size.Height <= 0)
@@ -211,8 +213,8 @@ internal sealed class SidePanels(
         return steps.Prepend(head).Take(height);
     }
 
-    /// <summary>The number of a story's journal entry; for a check, the number of its failure's
-    /// entry.</summary>
+    /// <summary>The journal number of a story's action; for a <c>grade</c> check, that of the
+    /// action that injected its failure.</summary>
     private long NumberOf(ActionStory story)
     {
         if (Context.Checks.FindByStory(story.Sequence) is not { } run)
@@ -282,8 +284,8 @@ internal sealed class SidePanels(
             .Finish();
     }
 
-    /// <summary>Why frameworks launch nothing, their worst finding and their overdue calls.
-    /// </summary>
+    /// <summary>Writes the warnings: why frameworks launch nothing, their worst lint finding and
+    /// their overdue calls.</summary>
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
         foreach (var line in WriteLaunchReasons(view, width))
@@ -314,7 +316,7 @@ internal sealed class SidePanels(
         {
             yield return ToneText.Of(Tone.Changing, ShortNames.Of(WaitWords.Tell(wait, view.Now)));
 
-            // The advice about the longest wait usually helps most.
+            // Show the advice for the longest overdue call, which usually helps most.
             if (wait == waits[0])
             {
                 foreach (var line in wrap(WaitWords.Advise(wait, view.Now), width - 2))

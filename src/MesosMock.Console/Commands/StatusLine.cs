@@ -53,7 +53,8 @@ internal static class StatusLine
         return true;
     }
 
-    /// <summary>The first part has one space before it, and the others have two.</summary>
+    /// <summary>The width of the status line's parts, with one space before the first and two
+    /// before each other.</summary>
     private static int WidthOf(List<Part> parts) =>
         parts.Sum(part => part.Text.Text.Length + 2) - 1;
 

@@ -56,8 +56,8 @@ internal sealed class TestPanel(
             ? StoryText.Choose(story, height).Select(StoryText.LineOf).Take(height)
             : [];
 
-    /// <summary>The test's state and the key hints. They share a line while the test's steps say
-    /// the rest.</summary>
+    /// <summary>The test panel's footer: the test's state and the key hints. They share one line
+    /// while the test runs without a note.</summary>
     private List<ToneText> WriteFooter(CheckRun run, ClusterView view)
     {
         var hint = context.Checks.Suggest();

@@ -36,7 +36,7 @@ internal static class ActiveChangeText
         _ => item.Text,
     };
 
-    /// <summary>The title with the time that is left.</summary>
+    /// <summary>The title of an active outage, fault or ratio, with its remaining time.</summary>
     public static string LineOf(ActiveChange item, Instant now) =>
         $"{TitleOf(item)} {Countdown(item.Until, now)}".TrimEnd();
 

@@ -14,7 +14,8 @@ internal static class AgentFacts
     public static KeyValuePair<string, string>[] PairsOf(AgentView agent) =>
         Cache.GetValue(agent.Info, ReadPairs);
 
-    /// <summary>Such as <c>rack:r2 zone:a</c>; empty without attributes.</summary>
+    /// <summary>An agent's attributes as text, such as <c>rack:r2 zone:a</c>; empty without
+    /// attributes.</summary>
     public static string AttributesOf(AgentView agent) =>
         string.Join(' ', PairsOf(agent).Select(pair => $"{pair.Key}:{pair.Value}"));
 

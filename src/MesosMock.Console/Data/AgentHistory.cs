@@ -18,7 +18,7 @@ internal sealed class AgentHistory
     private Instant _lastRecordedAt;
     private int _recordedSeconds;
 
-    /// <summary>Records the current states, at most once per second.</summary>
+    /// <summary>Records each agent's worst task state, at most once per second.</summary>
     public void Watch(ClusterView view)
     {
         var elapsed = view.Now - _lastRecordedAt;
@@ -30,7 +30,7 @@ internal sealed class AgentHistory
 
         if (_cells.Count > 2 * AgentsMax)
         {
-            // Most entries belong to removed agents.
+            // Clear the history, since most of its entries now belong to removed agents.
             _cells.Clear();
         }
 
@@ -84,7 +84,8 @@ internal sealed class AgentHistory
         }
     }
 
-    /// <summary>A cell keeps its colour in the selected row.</summary>
+    /// <summary>Writes a cell of an agent's history, which keeps its colour even in the selected
+    /// row.</summary>
     private static void WriteCell(Tone tone, TextLine line) =>
         line.In(tone, RowLook.Normal).Add(tone switch
         {
@@ -113,7 +114,8 @@ internal sealed class AgentHistory
         return tones.DefaultIfEmpty(Tone.Dim).MaxBy(SeverityOf);
     }
 
-    /// <summary>Tones are ordered by severity, except for that of successful outcomes.</summary>
+    /// <summary>Ranks a display tone by severity. That is the enum's order, except that the tone
+    /// for success ranks like plain text.</summary>
     private static Tone SeverityOf(Tone tone) => tone == Tone.Away ? Tone.Text : tone;
 
     /// <summary>Records the agents on which a task failed since the last second.</summary>

@@ -54,6 +54,6 @@ internal sealed class ArmedFaults<TRow>(
         }
     }
 
-    // All kept fault rules have a selector, and came with a snapshot.
+    // The snapshot is not null here: every stored fault rule came with one, and has a selector.
     private bool IsTarget(TRow row, FaultView fault) => isFor(fault, row, _view!);
 }

@@ -31,7 +31,8 @@ internal static class CheckStory
         };
     }
 
-    /// <summary>The story of the failure, else the check's first one; null for none.</summary>
+    /// <summary>The story of the failure that a check injected, else the check's first story; null
+    /// for none.</summary>
     public static ActionStory? FindFailure(CheckRun run, IReadOnlyList<ActionStory> stories)
     {
         var own = stories.Where(story => run.Owns(story.Sequence)).ToList();

@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>Checks as words with tones. The verdicts have the names of <c>grade</c>.</summary>
+/// <summary>Formats <c>grade</c> checks as coloured text, with the verdict names that <c>grade</c>
+/// uses.</summary>
 internal static class CheckText
 {
     public static Tone ToneOf(CheckState state) => state switch

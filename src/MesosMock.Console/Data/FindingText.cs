@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>Findings of the linter in words and tones.</summary>
+/// <summary>Formats lint findings as coloured text.</summary>
 internal static class FindingText
 {
     // The maximum number of findings listed above the explanation of a task or framework.

@@ -49,7 +49,8 @@ internal static class JournalTrail
         {
             var start = Math.Max(0, end - WindowSize);
 
-            // If the journal has dropped entries, it returns some from beyond the window.
+            // If the journal has dropped entries, a read may return some from beyond the requested
+            // range.
             var entries = journal.Read(start, (int)(end - start));
             var newestFirst = entries.Reverse().Where(entry => entry.Sequence <= end);
             var missingCount = countMax - found.Count;
@@ -128,8 +129,10 @@ internal static class JournalTrail
         _ => Tone.Text,
     };
 
-    /// <summary>Leaves out the answers to RECONCILE, which only repeat known states. Only a task
-    /// lists its acknowledgements, and nothing lists heartbeats.</summary>
+    /// <summary>
+    /// Whether a journal entry belongs to the history of a task, agent or framework. Heartbeats and
+    /// answers to RECONCILE, which only repeat states, never do; acknowledgements only for a task.
+    /// </summary>
     private static bool IsAbout(in JournalEntry entry, string name)
     {
         var isRoutine = entry.Type is "ACKNOWLEDGE" or "HEARTBEAT" && entry.Task != name;
@@ -170,8 +173,8 @@ internal static class JournalTrail
             && (char.IsLetterOrDigit(line[at]) || line[at] is '_' or '.' or '-');
     }
 
-    /// <summary>False for a refused action. Its result is in a note that follows before any other
-    /// input.</summary>
+    /// <summary>Whether an action was carried out, not refused. The journal has its result in a
+    /// note before the next input.</summary>
     private static bool IsDone(in JournalEntry entry, IClusterJournal journal)
     {
         if (entry.Kind != JournalKind.Action)
@@ -193,7 +196,8 @@ internal static class JournalTrail
             }
         }
 
-        // If the action's effects fill the window, its note lies beyond it.
+        // If the action's effects fill all entries read, its result note comes later, so assume
+        // success.
         var isAssumedDone = next.Count == WindowSize;
         return isAssumedDone;
     }

@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>Counts the drawn task outcomes since the last change of the ratios. Tasks that a user
-/// ended do not count.</summary>
+/// <summary>Counts the randomly drawn task outcomes since the ratios last changed. Tasks that a
+/// user ended do not count.</summary>
 internal sealed class ObservedOutcomes
 {
     private ClusterView? _view;
@@ -12,7 +12,8 @@ internal sealed class ObservedOutcomes
 
     public long Total { get; private set; }
 
-    /// <summary>Reads the counts, and restarts at 0 when the ratios have changed.</summary>
+    /// <summary>Reads the task outcome counts, and restarts at 0 when the ratios have
+    /// changed.</summary>
     public void Watch(ClusterView view)
     {
         if (_ratios != view.Ratios)

@@ -29,7 +29,7 @@ internal readonly record struct OfferRow(OfferView Offer, EndedOfferView? End = 
         return time.TotalSeconds < 1 ? $"{time.TotalMilliseconds:0} ms" : SpanText.Rough(time);
     }
 
-    /// <summary>Such as <c>declined after 2 ms, 5 s ago</c>.</summary>
+    /// <summary>The offer's state as text, such as <c>declined after 2 ms, 5 s ago</c>.</summary>
     public string Describe(Instant now) => End is null
         ? $"{State} for {DescribeTime(now)}"
         : $"{State} after {DescribeTime(now)}, {SpanText.Rough(now - End.EndedAt)} ago";

@@ -22,7 +22,7 @@ internal static class RatioShares
     /// <summary>Makes all unlocked ratios equal, including FINISHED.</summary>
     public static int[] Even(IReadOnlyList<int> values, IReadOnlyList<bool> isLocked)
     {
-        // FINISHED is not among the values, and gets one more part.
+        // TASK_FINISHED is not in the list of ratios, but gets an equal share, too.
         var parts = isLocked.Count(locked => !locked) + 1;
         var lockedSum = values.Where((_, i) => isLocked[i]).Sum();
         var part = (Whole - lockedSum) / parts;

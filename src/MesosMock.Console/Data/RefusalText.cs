@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>A refusal as the screen shows it. The answer itself keeps its released wording, since
-/// the digests in record files cover it.</summary>
+/// <summary>Rewords an action's refusal for the screen. The cluster's reply keeps its released
+/// wording, since the digests in record files cover it.</summary>
 internal static class RefusalText
 {
     private const string NeedsFile = "saving needs a start with -c FILE, which may be empty";

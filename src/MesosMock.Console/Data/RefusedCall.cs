@@ -22,8 +22,8 @@ internal static class RefusedCall
         return type is { Length: > 0 } ? type : "(unreadable)";
     }
 
-    /// <summary>The framework with the given stream ID or framework ID; if there is none, the ID
-    /// itself.</summary>
+    /// <summary>The framework that sent a refused call, found by stream ID or framework ID; if none
+    /// matches, the ID itself.</summary>
     public static string? SenderOf(TrafficRecord record, ClusterView view)
     {
         var id = ReadFrameworkId(record);

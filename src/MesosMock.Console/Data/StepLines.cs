@@ -3,7 +3,7 @@ namespace MesosMock.Console.Data;
 /// <summary>The steps of a scenario as lines.</summary>
 internal static class StepLines
 {
-    /// <summary>Each step with its detail.</summary>
+    /// <summary>The lines of all scenario steps, each with its detail.</summary>
     public static IEnumerable<ToneText> All(IReadOnlyList<StepView> steps) => steps.Select(LineOf);
 
     /// <summary>The index of the current step, or else of the failed step, or else of the next or

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>Stories as lines with tones.</summary>
+/// <summary>Formats the stories of actions as coloured lines.</summary>
 internal static class StoryText
 {
     public static Tone ToneOf(StoryOutcome outcome) => outcome switch
@@ -54,8 +54,8 @@ internal static class StoryText
         return $"{sign} {story.End}{overlaps}";
     }
 
-    /// <summary>Chooses the steps that fit, preferring the most important and then the
-    /// newest.</summary>
+    /// <summary>Chooses the story steps that fit on the screen, preferring the most important and
+    /// then the newest.</summary>
     public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
     {
         var newestFirst = story.Steps.Index().Reverse().ToList();

@@ -15,7 +15,8 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Minimum width in a narrow terminal; null for the default.</summary>
     public int? WidthMin { get; init; }
 
-    /// <summary>Whether this is the ID: shortened in its middle, but complete in files.</summary>
+    /// <summary>Whether this is the ID column: shortened in its middle on the screen, but complete
+    /// in exported files.</summary>
     public bool IsId { get; init; }
 
     /// <summary>Whether the screen shows short names for the IDs in this column. Files get the IDs,
@@ -28,8 +29,8 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Columns with the highest number are dropped first; 0 is never dropped.</summary>
     public int Priority { get; init; }
 
-    /// <summary>The column's title in files, which contain its numeric value if it has one; null
-    /// for the normal title.</summary>
+    /// <summary>The column's title in exported files, which contain its numeric value if it has
+    /// one; null for the normal title.</summary>
     public string? FileTitle { get; init; }
 
     /// <summary>Whether the numbers are milliseconds, so that filters accept durations.</summary>

@@ -80,7 +80,8 @@ internal sealed class TableFilter<TRow>
             }
         }
 
-        // Addresses and IDs contain colons, too, so this is plain text.
+        // No column has this name. Addresses and IDs contain colons, too, so the word is searched
+        // as plain text.
         if (columnName.All(char.IsAsciiLetterLower))
         {
             var names = _columns.Select(NameOf).ToArray();
@@ -124,7 +125,7 @@ internal sealed class TableFilter<TRow>
     {
         if (word.Bound is { } bound)
         {
-            // Only filter words for numeric columns have a bound.
+            // Not null: only a search word for a numeric column has a bound.
             var readNumber = _columns[word.Column].Number!;
             var number = readNumber(row);
             return word.Text[0] == '>' ? number > bound : number < bound;

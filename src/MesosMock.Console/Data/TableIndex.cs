@@ -48,7 +48,8 @@ internal sealed class TableIndex<TRow>
         }
     }
 
-    /// <summary>The same rows with a different kept row; null keeps none.</summary>
+    /// <summary>A copy with another row that stays shown after it has left the list; null for no
+    /// such row.</summary>
     public TableIndex<TRow> With((TRow Row, int Place)? kept) =>
         new(Rows, Query, _order) { Kept = kept };
 

@@ -79,8 +79,8 @@ internal sealed class TableModel<TRow>(
 
     public int Selected { get; private set; }
 
-    /// <summary>Whether the user last selected the last row, as at the start. Changes of the rows
-    /// do not matter.</summary>
+    /// <summary>Whether the user's latest selection was the bottom row; initially true. Later
+    /// changes of the rows do not affect it.</summary>
     public bool IsAtEnd { get; private set; } = true;
 
     /// <summary>Whether all marked rows have disappeared, and the user has not been notified. An
@@ -112,7 +112,7 @@ internal sealed class TableModel<TRow>(
 
     public bool IsWorking => _work is not null;
 
-    /// <summary>The background work; completed if there is none.</summary>
+    /// <summary>The background filtering and sorting; completed if none is running.</summary>
     public Task Work => _work ?? Task.CompletedTask;
 
     public TRow RowAt(int place) => _index[place];
@@ -237,7 +237,7 @@ internal sealed class TableModel<TRow>(
         return cost;
     }
 
-    /// <summary>Selects a row for the user; does nothing without rows.</summary>
+    /// <summary>Selects a row at the user's request; does nothing without rows.</summary>
     public void Select(int place)
     {
         if (Count > 0)
@@ -401,8 +401,8 @@ internal sealed class TableModel<TRow>(
         }
     }
 
-    /// <summary>Keeps the selected row, which has left the list, unless it has a successor there.
-    /// </summary>
+    /// <summary>Keeps showing the selected row after it has left the list, unless the list has a
+    /// successor for it.</summary>
     /// <returns>The row's position.</returns>
     private int Keep(TRow row)
     {

@@ -4,7 +4,8 @@ namespace MesosMock.Console.Data;
 
 internal static class TaskHistory
 {
-    // The line shows only the latest states; the opened detail shows all.
+    // A task's one-line history shows only this many of its latest states; the opened detail shows
+    // all.
     private const int StatesMax = 6;
     private const int StateColumns = 14;
 
@@ -83,8 +84,8 @@ internal static class TaskHistory
         return true;
     }
 
-    /// <summary>Later lines of a task's status message can be long, such as the statistics of a
-    /// container.</summary>
+    /// <summary>The first line of a task's status message. Later lines can be long, such as a
+    /// container's statistics.</summary>
     private static ReadOnlySpan<char> FirstLineOf(ReadOnlySpan<char> message)
     {
         var end = message.IndexOf('\n');

@@ -108,7 +108,7 @@ internal sealed class FrameworkTasks
 
     private readonly Dictionary<TargetKey, TaskView> _justEnded = [];
 
-    // When each recently ended task leaves its position, or left it.
+    // When each recently ended task loses, or lost, its position in the task list.
     private Dictionary<TaskView, TimeSpan> _leaveAt = [];
     private FrameworkView? _framework;
     private TimeSpan? _nextLeave;
@@ -178,8 +178,8 @@ internal sealed class FrameworkTasks
         Ended = [.. ended];
     }
 
-    /// <summary>Real time since a task ended, at most the time that it keeps its
-    /// position.</summary>
+    /// <summary>Real time since a task ended, capped at how long an ended task keeps its position
+    /// in the list.</summary>
     private static TimeSpan AgeOf(TaskView task, ClusterView view)
     {
         if (task.Statuses.Count == 0)

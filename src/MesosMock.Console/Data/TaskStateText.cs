@@ -19,8 +19,8 @@ internal static class TaskStateText
         _ => Tone.Failed,
     };
 
-    /// <summary>The tone of a state as the journal has it; plain for a state without a problem.
-    /// </summary>
+    /// <summary>The display tone for a task state named in the journal; plain for a state without a
+    /// problem.</summary>
     public static Tone ProblemToneOf(string? state)
     {
         if (state is null || !EnumNames<TaskState>.TryParse(state, out var known))

@@ -26,7 +26,7 @@ internal sealed class TimelineFeed(int rowsMax)
     private readonly Dictionary<(string? Framework, string? Task), (string? State, bool IsDrawn)>
         _states = [];
 
-    // The last action, until a note with its result follows.
+    // The timeline row of the last action, until the journal note with its result arrives.
     private TimelineRow? _pendingAction;
 
     /// <summary>Whether every journal entry gets a row of the timeline.</summary>
@@ -67,8 +67,8 @@ internal sealed class TimelineFeed(int rowsMax)
         }
     }
 
-    /// <summary>Drops old rows. In the older half, frequent entries go first, so that actions stay
-    /// visible.</summary>
+    /// <summary>Drops old timeline rows. In the older half, high-volume entries go first, so that
+    /// actions stay visible.</summary>
     private void MakeRoom()
     {
         if (!IsAll)

@@ -14,7 +14,7 @@ internal sealed class TimelineRow(JournalEntry entry)
     /// <summary>The journal entry, or the first of several.</summary>
     public JournalEntry Entry => entry;
 
-    /// <summary>The first of the counted entries.</summary>
+    /// <summary>The first few of the journal entries that this timeline row stands for.</summary>
     public IReadOnlyList<JournalEntry> Entries => _entries;
 
     public string Id { get; } = $"{entry.Sequence}";
@@ -24,7 +24,8 @@ internal sealed class TimelineRow(JournalEntry entry)
     /// <summary>The subject of the entry; the framework if there are several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
 
-    /// <summary>Adds the result of an action, if the note contains it.</summary>
+    /// <summary>Adds an action's result to its timeline row, if the journal note contains
+    /// it.</summary>
     public bool TryAddEffect(in JournalEntry note)
     {
         if (ActionNote.Read(entry, note) is not { } effect)

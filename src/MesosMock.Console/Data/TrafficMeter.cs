@@ -29,8 +29,8 @@ internal sealed class TrafficMeter(ConsoleSources sources)
         }
     }
 
-    /// <summary>The rates of the last second, for a title; empty until one second has
-    /// passed.</summary>
+    /// <summary>The calls and events in the last second, for a pane's title; empty until one second
+    /// has passed.</summary>
     public string Describe()
     {
         if (_rates is null)

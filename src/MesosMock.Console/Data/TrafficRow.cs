@@ -1,8 +1,10 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>A message and its columns. The texts are created on demand, because most messages of a
-/// busy cluster are never shown. A call that was refused before it was parsed has a
-/// sender.</summary>
+/// <summary>
+/// A call or event in the Traffic pane. Its texts are created on demand, because most rows of a
+/// busy cluster are never shown. The sender is given only for a call that was refused before it was
+/// parsed.
+/// </summary>
 internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 {
     private const string TaskPrefix = "TASK_";

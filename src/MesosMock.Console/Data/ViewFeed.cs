@@ -7,7 +7,8 @@ namespace MesosMock.Console.Data;
 /// </summary>
 internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
 {
-    // Snapshots and rows use at most 1% of a processor, but the pause never exceeds this time.
+    // Snapshots and building their rows use at most 1% of a processor, but the pause between
+    // snapshots is capped.
     private const int PauseFactor = 100;
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 

@@ -83,7 +83,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     public override void Watch(ClusterView view)
     {
-        // In large clusters the history is only recorded while the map is shown.
+        // In large clusters the agents' history is recorded only while the Agents pane shows its
+        // map.
         if (IsMap || view.Frameworks.Sum(framework => framework.LivingTasks) <= WatchedTasksMax)
         {
             _history.Watch(view);

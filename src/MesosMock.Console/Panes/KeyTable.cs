@@ -3,7 +3,8 @@ namespace MesosMock.Console.Panes;
 /// <summary>All keys of the console, for the manual and for checking <c>[keys]</c>.</summary>
 internal static class KeyTable
 {
-    /// <summary>Each binding with the place where it works. Do not run their handlers.</summary>
+    /// <summary>Each key binding with the pane or dialog where it works. Do not run their
+    /// handlers.</summary>
     public static IEnumerable<(string Place, KeyBinding Binding)> Rows()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);

@@ -51,7 +51,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         var count = View?.Lint.Dropped ?? 0;
         var dropped = count > 0 ? $" · {count:N0} dropped" : "";
 
-        // The usual note must leave room for this suffix.
+        // The text in the pane's frame must leave room for the note about dropped findings.
         line.Room -= dropped.Length;
         base.WriteNote(line);
         line.Room += dropped.Length;

@@ -56,7 +56,8 @@ internal sealed class TaskFollower
             .FirstOrDefault(task => IsAlive(task) && LastingNameOf(task) == name);
     }
 
-    /// <summary>A task that is named by its id gets a new suffix with each launch.</summary>
+    /// <summary>A task's name without its per-launch suffix, which a task has if its name equals
+    /// its ID.</summary>
     private static string LastingNameOf(TaskView task)
     {
         var name = task.Info.Name;

@@ -279,10 +279,11 @@ internal sealed class TasksPane : TablePane<TaskView>
             return true;
         }
 
-        // Each section either writes the wanted line, or subtracts its own lines.
+        // Each section of the task's detail either writes the requested line, or subtracts its line
+        // count from the index.
         var remaining = index - 1;
 
-        // A mistake of the framework is the likely reason for all that follows.
+        // Lint findings come first in a task's detail, since they probably explain the rest.
         var findings = _findings.Of(row, View);
         if (findings.Length > 0)
         {

@@ -28,7 +28,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private long _lastShownSequence;
 
-    // New entries while the pane is paused, after the last visible one.
+    // Collects the journal entries that arrive while the timeline is paused.
     private readonly TimelineFeed _unshownFeed = new(RowsMax);
     private long? _unshownStartsAfter;
     private long _lastUnshownSequence;
@@ -286,7 +286,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
             : "actions, faults, findings, and changes of frameworks, agents and tasks");
     }
 
-    /// <summary>Selects the nearest visible cause.</summary>
+    /// <summary>Selects the nearest cause of the row's journal entry that the timeline
+    /// shows.</summary>
     private void ShowCause(TimelineRow row, ConsoleContext context)
     {
         IEnumerable<TimelineRow> causes = sources.Journal is { } journal

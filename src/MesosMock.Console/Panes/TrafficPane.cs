@@ -312,7 +312,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
         ReleaseRow();
     }
 
-    /// <summary>All messages about the same task; without a task only the message itself.</summary>
+    /// <summary>All calls and events about the same task as this one; if it has no task, only
+    /// itself.</summary>
     private IReadOnlyList<TrafficRow> Conversation(TrafficRow row)
     {
         if (_conversation.Row != row || _conversation.Shown != _shown)
@@ -372,8 +373,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
     }
 
-    /// <summary>Drops the messages that the server has dropped, because their total size is
-    /// limited.</summary>
+    /// <summary>Drops the calls and events that the server's size-limited traffic log has
+    /// dropped.</summary>
     private void Forget(long first)
     {
         var count = 0;

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Remote;
 
-/// <summary>The address of a mock, as messages name it.</summary>
+/// <summary>The address of a remote mock, as error messages show it.</summary>
 internal sealed class RemoteAddress(Uri url)
 {
     public string Text { get; } = url.GetLeftPart(UriPartial.Authority);

@@ -5,7 +5,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
-/// <summary>The checks of a mock in another process, which runs them itself.</summary>
+/// <summary>Controls the <c>grade</c> checks of a remote mock, which runs them in its own
+/// process.</summary>
 /// <param name="control">Sends the user's requests.</param>
 /// <param name="address">The mock.</param>
 /// <param name="post">Runs a request after the console's earlier ones.</param>
@@ -39,7 +40,7 @@ internal sealed class RemoteChecks(
         }
         catch (Exception error) when (IsFailedRequest(error))
         {
-            // The framework or the mock has gone, which the snapshots show.
+            // The framework or the mock has gone. Ignore the error, since the snapshots show that.
         }
     });
 
@@ -52,12 +53,14 @@ internal sealed class RemoteChecks(
 
     public string? TakeRefusal() => Interlocked.Exchange(ref _refusal, null);
 
-    /// <summary>Not needed: the control API notes each action that it runs.</summary>
+    /// <summary>Does nothing: the remote mock's control API already records each user
+    /// action.</summary>
     public void NoteUserAction(long sequence)
     {
     }
 
-    /// <summary>The mock was restarted, perhaps in another version.</summary>
+    /// <summary>Resets the check state, because the remote mock was restarted, perhaps in another
+    /// version.</summary>
     public void BeginRun()
     {
         _list = null;
@@ -77,7 +80,8 @@ internal sealed class RemoteChecks(
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(RequestTimeout);
 
-        // The command's run may still change after its end, to name a mistake in its file.
+        // Always fetch the test of --console again: even after its end it may change, to report a
+        // mistake in its file.
         CheckRun[] ended = _runs is [{ IsOfCommand: true }]
             ? []
             : Array.FindAll(_runs, run => run.IsOver);

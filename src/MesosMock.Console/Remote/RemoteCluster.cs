@@ -13,10 +13,11 @@ internal sealed class RemoteCluster
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
 
-    // A suite may start a master for each test, which then lives for a few seconds.
+    // The longest pause between reconnects is short, since a test suite may start a master for each
+    // test that lives only seconds.
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
-    // An action may advance simulated time by a large amount.
+    // The timeout is long, since an action may advance simulated time by a large amount.
     private static readonly TimeSpan ActionTimeout = TimeSpan.FromMinutes(2);
 
     private readonly Lock _lock = new();
@@ -36,7 +37,8 @@ internal sealed class RemoteCluster
     private string _mockRun = "";
     private string _problem = "";
 
-    /// <summary>Creates a cluster; <see cref="Start"/> opens the connection.</summary>
+    /// <summary>Creates the proxy for a remote mock; <see cref="Start"/> opens the
+    /// connection.</summary>
     /// <param name="url">Address of the mock or of its control API.</param>
     /// <param name="access">Token, credential and certificates.</param>
     /// <param name="time">Real time.</param>
@@ -131,7 +133,8 @@ internal sealed class RemoteCluster
             take(answer);
         });
 
-    // Calls run one at a time, so that quick key presses are handled in order.
+    // Requests to the remote mock run one at a time, so that quick key presses are handled in
+    // order.
     private void Enqueue(Func<Task> call)
     {
         lock (_lock)

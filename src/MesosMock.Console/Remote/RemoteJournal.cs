@@ -13,7 +13,7 @@ internal sealed class RemoteJournal : IClusterJournal
 
     public long Last { get; private set; }
 
-    /// <summary>Adds entries, except for known ones.</summary>
+    /// <summary>Adds journal entries, skipping those already received.</summary>
     public void Add(IReadOnlyList<JournalEntry> entries)
     {
         lock (_lock)

@@ -33,7 +33,8 @@ internal sealed class RemoteTraffic : IClusterTraffic
         }
     }
 
-    /// <summary>Not needed: the mock keeps messages while a console is connected.</summary>
+    /// <summary>Does nothing: the remote mock records calls and events whenever a console is
+    /// connected.</summary>
     public void Watch()
     {
     }

@@ -16,7 +16,8 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
     private string _version = "";
     private IReadOnlyList<string> _actions = [];
 
-    /// <summary>ID of the mock's current run; empty before the first snapshot.</summary>
+    /// <summary>An ID that changes each time the mock restarts; empty before the first
+    /// snapshot.</summary>
     public string Run { get; private set; } = "";
 
     /// <inheritdoc cref="IOfferDescriptions.Described"/>
@@ -94,7 +95,8 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         Run = HeaderOf(response, SnapshotHeaders.Run) ?? "";
         _part = HeaderOf(response, SnapshotHeaders.Part) ?? "";
 
-        // The first snapshot on a connection refers to no data that the reader already has.
+        // The first snapshot on a connection is complete, not a delta, so start with a fresh
+        // reader.
         if (_part.EndsWith(".1", StringComparison.Ordinal))
         {
             _reader = new();

@@ -41,7 +41,7 @@ internal sealed class BoardView : FramedView
             .Where(y => hashes[y] != _hashes.ElementAtOrDefault(y))];
         _changedRows = changed;
 
-        // Without a changed row, only the library asks for a draw, and it expects all rows.
+        // If no row has changed, a draw request comes from the UI library, which expects all rows.
         _drawsAllRows = NeedsDraw || changed.Length == 0;
         _hashes = hashes;
         if (changed.Length > 0)
@@ -55,7 +55,7 @@ internal sealed class BoardView : FramedView
     /// <summary>Redraws everything next time, because a dialog covered the board.</summary>
     public void RedrawAll() => _drawsAllRows = true;
 
-    /// <summary>Not needed: each row is cleared when it is drawn.</summary>
+    /// <summary>Skips clearing the viewport: each row is cleared when it is drawn.</summary>
     protected override bool OnClearingViewport() => true;
 
     protected override bool OnDrawingContent(DrawContext? context)

@@ -5,7 +5,8 @@ namespace MesosMock.Console.Shell;
 /// <summary>How the UI library reaches the terminal.</summary>
 internal static class ConsoleDriver
 {
-    /// <summary>The library's driver for a system; null for its default.</summary>
+    /// <summary>The UI library's terminal driver for an operating system; null for its
+    /// default.</summary>
     public static string? Choose(Func<string, bool> isSystem)
     {
         if (isSystem("Windows"))

@@ -11,13 +11,13 @@ internal interface ITerminalKeeper : IDisposable
     /// <summary>How often the UI library checks for key presses.</summary>
     static readonly TimeSpan TurnInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Called before the library takes the terminal.</summary>
+    /// <summary>Called before the UI library takes over the terminal.</summary>
     void Take()
     {
     }
 
-    /// <summary>Waits until there is input, without reading it. Without support it waits for a
-    /// shorter time and returns false.</summary>
+    /// <summary>Waits for terminal input, without reading it. On an unsupported system it sleeps
+    /// briefly and returns false.</summary>
     bool WaitForInput(TimeSpan timeout)
     {
         Thread.Sleep(TurnInterval < timeout ? TurnInterval : timeout);
@@ -36,7 +36,7 @@ internal interface ITerminalKeeper : IDisposable
     {
     }
 
-    /// <summary>Called after the library has returned the terminal.</summary>
+    /// <summary>Called after the UI library has released the terminal.</summary>
     void GiveBack()
     {
     }
@@ -46,8 +46,8 @@ internal interface ITerminalKeeper : IDisposable
     {
     }
 
-    /// <summary>Restores the terminal without the library, because the terminal is not
-    /// reading.</summary>
+    /// <summary>Restores the terminal without the UI library, when the terminal has stopped reading
+    /// output.</summary>
     void Abandon()
     {
     }
@@ -66,7 +66,8 @@ internal sealed class ConsoleHost : IDisposable
 
     private const int CopiedShownMax = 100;
 
-    // The library's own wait is expensive, so the console waits between its loops.
+    // Turns off the UI library's own wait, which is expensive; the console waits between loop
+    // iterations itself.
     private const ushort TurnsPerSecond = ushort.MaxValue;
 
     private static readonly TimeSpan ThemeInterval = TimeSpan.FromSeconds(1);
@@ -132,8 +133,8 @@ internal sealed class ConsoleHost : IDisposable
         IClusterConsole cluster, IClusterTraffic traffic, IClusterJournal journal, string url) =>
         Post(() =>
     {
-        // The guard that restores the terminal starts a shell, which is slow. It comes this late,
-        // so that the first frame and the server do not wait for it.
+        // Start the guard that restores the terminal only now: it spawns a shell, which would delay
+        // the first frame and the server.
         _terminal.Guard();
         _cluster = cluster;
         _views = new ViewFeed(cluster, _time);
@@ -150,14 +151,15 @@ internal sealed class ConsoleHost : IDisposable
         _views = null;
         _app = _app.CreateSuccessor(PaneTable.Create);
 
-        // The UI library's widgets belong to the old panes.
+        // Restart the UI loop, since its widgets belong to the old panes.
         Leave(isSuspended: false);
     });
 
-    /// <summary>Lets a key start the demo framework.</summary>
+    /// <summary>Enables the keyboard shortcut that starts the demo framework.</summary>
     public void OfferDemo(Action start) => Post(() => _app.Context.Sources.StartDemo = start);
 
-    /// <summary>Lets a key list and run the checks of <c>grade</c>.</summary>
+    /// <summary>Enables the keyboard shortcut that lists and runs the checks of
+    /// <c>grade</c>.</summary>
     public void OfferChecks(ICheckRunner runner) =>
         Post(() => _app.Context.Sources.CheckRunner = runner);
 
@@ -521,7 +523,7 @@ internal sealed class ConsoleHost : IDisposable
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or ArgumentException or NotSupportedException)
         {
-            // The user can choose another file.
+            // Only report the write error, since the user can choose another file.
             _app.Context.Refuse($"write {write.Path}", error.Message);
         }
     }
@@ -551,7 +553,7 @@ internal sealed class ConsoleHost : IDisposable
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or ArgumentException or NotSupportedException)
         {
-            // The user can choose another file.
+            // Only report the write error, since the user can choose another file.
             problem = error is UnauthorizedAccessException ? "permission denied" : error.Message;
         }
 

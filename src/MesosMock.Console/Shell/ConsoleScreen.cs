@@ -10,7 +10,8 @@ namespace MesosMock.Console.Shell;
 /// that the console does not use.</summary>
 internal sealed class ConsoleScreen : IDisposable
 {
-    // The library's text fields need minutes for a hundred thousand characters.
+    // Limits pasted text: the UI library's text fields need minutes for a hundred thousand
+    // characters.
     private const int PasteLengthMax = 4096;
 
     private readonly IApplication _gui;
@@ -99,7 +100,8 @@ internal sealed class ConsoleScreen : IDisposable
         Window.Dispose();
     }
 
-    /// <summary>The window is drawn last, after all dialogs.</summary>
+    /// <summary>Runs once a frame is complete, since the main window is drawn after all
+    /// dialogs.</summary>
     private void OnDrawn(object? sender, DrawEventArgs drawing)
     {
         if (_gui.Driver is { } driver)
@@ -108,8 +110,8 @@ internal sealed class ConsoleScreen : IDisposable
         }
     }
 
-    /// <summary>Opens the dialog that the last key requested. The next key may be for it, and may
-    /// arrive before the next frame.</summary>
+    /// <summary>Opens the dialog that the last key press requested, since a key press meant for it
+    /// may arrive before the next frame.</summary>
     private void CatchUp()
     {
         var shownDialogs = _dialogs.Select(open => open.View.Shown);

@@ -6,11 +6,12 @@ using Terminal.Gui.ViewBase;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>Shows a list. The library's table draws each cell four times and in one colour, and
-/// always all rows.</summary>
+/// <summary>A custom table widget. The UI library's own draws each cell four times and in one
+/// colour, and always draws all rows.</summary>
 internal sealed class DataTable : View
 {
-    // The sign of a row comes first, so column n of the model is column n + 1 on the screen.
+    // The row's marker symbol takes the first column, so column n of the model is column n + 1 on
+    // the screen.
     private const int SignColumn = 0;
     private const int WheelRows = 3;
 
@@ -123,7 +124,7 @@ internal sealed class DataTable : View
         return true;
     }
 
-    /// <summary>Not needed: each line is cleared when it is drawn.</summary>
+    /// <summary>Skips clearing the viewport: each line is cleared when it is drawn.</summary>
     protected override bool OnClearingViewport() => true;
 
     protected override bool OnMouseEvent(Mouse mouse)

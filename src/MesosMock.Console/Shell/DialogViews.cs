@@ -4,8 +4,8 @@ using Terminal.Gui.Views;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>Shows one of our dialogs in a dialog of the library. The console opens and closes
-/// it.</summary>
+/// <summary>Shows a console dialog in a dialog widget of the UI library. The console opens and
+/// closes it.</summary>
 internal abstract class DialogView : Dialog
 {
     private const int WidthMax = 78;
@@ -264,7 +264,8 @@ internal sealed class FormView : DialogView
 
     protected override void OnIsRunningChanged(bool newIsRunning)
     {
-        // The library also moves the focus while it opens and closes the dialog.
+        // Track whether the dialog is open, since the UI library also moves the focus while opening
+        // and closing it.
         _isOpen = newIsRunning;
         base.OnIsRunningChanged(newIsRunning);
         if (newIsRunning)

@@ -46,7 +46,8 @@ internal sealed class DraftView : DialogView
 
     protected override void OnIsRunningChanged(bool newIsRunning)
     {
-        // The library also moves the cursor while it opens and closes the dialog.
+        // Mark the dialog as not open, since the UI library also moves the cursor while opening and
+        // closing it.
         _isOpen = false;
         base.OnIsRunningChanged(newIsRunning);
         if (newIsRunning)

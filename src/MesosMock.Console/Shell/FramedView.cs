@@ -51,7 +51,8 @@ internal abstract class FramedView : View
     }
 }
 
-/// <summary>A few lines in a frame. A click runs the key that shows more.</summary>
+/// <summary>A framed panel with a few lines of text. A click runs the key binding that shows
+/// more.</summary>
 internal sealed class PanelView : FramedView
 {
     private readonly LineView _text;

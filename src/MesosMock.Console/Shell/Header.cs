@@ -1,10 +1,10 @@
 namespace MesosMock.Console.Shell;
 
-/// <summary>The lines around the panes: the cluster, the tabs, the last action, and the most
-/// important keys.</summary>
+/// <summary>The screen lines around the panes: the cluster's status, the tabs, the last action, and
+/// the key bar.</summary>
 internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 {
-    // The shortest titles that still differ.
+    // The shortest length at which the tab titles still differ.
     private const int TitleShort = 3;
     private const int TitleMin = 2;
 
@@ -20,10 +20,10 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         new(_ => ""),
     ];
 
-    // No click reaches this column, so no click undoes an action.
+    // A screen column that no click can reach, used while there is no undo to click.
     private const int NoUndo = int.MaxValue;
 
-    // Where each tab and each key ends, and what a click on it does.
+    // The screen column where each tab and each key hint ends, and what a click on it does.
     private readonly List<(int End, Action Click)> _tabs = [];
     private readonly List<(int End, Action Click)> _keys = [];
     private int _undoStart = NoUndo;

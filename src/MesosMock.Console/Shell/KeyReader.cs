@@ -5,8 +5,8 @@ namespace MesosMock.Console.Shell;
 
 internal static class KeyReader
 {
-    /// <summary>A character that no title contains. By default, an underscore would make a hot
-    /// key.</summary>
+    /// <summary>Disables hot keys by marking them with a character that no title contains. The
+    /// default marker is an underscore.</summary>
     public static readonly Rune NoHotKey = new('\xffff');
 
     /// <summary>Name of a key as in <see cref="KeyNames"/>; null for a modifier such as Shift
@@ -27,7 +27,7 @@ internal static class KeyReader
         var code = key.NoAlt.NoCtrl.NoShift.KeyCode;
         var rune = Key.ToRune(code);
 
-        // The library's CursorUp is our Up.
+        // The UI library calls the arrow keys CursorUp and so on; the console drops "Cursor".
         var libraryName = Enum.GetName(code)?.Replace("Cursor", "") ?? "";
         var name = rune.Value > ' ' ? rune.ToString() : KeyNames.Find(libraryName);
         if (name is null)

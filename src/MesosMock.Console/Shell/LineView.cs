@@ -3,8 +3,8 @@ using Terminal.Gui.ViewBase;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>A few lines of text, written again for each frame. A click on a part presses a
-/// key.</summary>
+/// <summary>A widget with a few lines of text, rebuilt for each frame. A click on a part acts as a
+/// key press.</summary>
 internal sealed class LineView : View
 {
     private readonly TextLine _line = new();
@@ -26,7 +26,7 @@ internal sealed class LineView : View
     }
 
     /// <summary>Redraws the lines only if their text has changed, because drawing is much slower
-    /// than writing.</summary>
+    /// than building the text.</summary>
     public void Refresh()
     {
         var hash = default(HashCode);

@@ -11,7 +11,7 @@ namespace MesosMock.Console.Shell;
 internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal = null)
     : OutputBase
 {
-    // The user can change the first 16 colours.
+    // The first palette index with a fixed colour; users can redefine the first 16.
     private const int FixedColorsStart = 16;
 
     private readonly StringBuilder _frame = new();
@@ -32,7 +32,8 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         _sequences.Clear();
     }
 
-    /// <summary>Writes the changes, so that the library has nothing left to write.</summary>
+    /// <summary>Writes the changed cells to the terminal, so that the UI library has nothing left
+    /// to write.</summary>
     public void Write(IDriver driver)
     {
         var buffer = driver.GetOutputBuffer();
@@ -137,7 +138,8 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         var frontIndex = FindPaletteIndex(attribute.Foreground);
         var backIndex = FindPaletteIndex(attribute.Background);
 
-        // The library writes the style and the colours without an index; the others follow below.
+        // The UI library writes the style and the colours that need no palette index; 256-colour
+        // codes are appended below.
         base.AppendOrWriteAttribute(
             text,
             attribute with

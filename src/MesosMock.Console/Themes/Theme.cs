@@ -151,7 +151,7 @@ internal enum RowLook
     Selected,
     Marked,
 
-    /// <summary>The colour of the tone fills the row.</summary>
+    /// <summary>The row is filled with its tone's colour as an alarm.</summary>
     Alarm,
 
     SelectedAlarm,

@@ -86,7 +86,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             or OperationCanceledException)
         {
-            // The other scheduler may still be there. The caller asks again.
+            // The query failed, so assume that the other scheduler is still connected. The caller
+            // asks again.
             return false;
         }
     }
@@ -102,7 +103,8 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         var votes = answers.OfType<Uri>().GroupBy(master => master);
         var namedByOthers = votes.MaxBy(group => group.Count())?.Key;
 
-        // The masters may know our leader by another name than we do, so its own answer counts.
+        // Also compare with the name that our leader reports, since the masters may know it by
+        // another name than we do.
         var namedByLeader = await askingLeader.ConfigureAwait(false);
         var isOurLeader = namedByOthers == namedByLeader || namedByOthers == leader;
         return isOurLeader ? null : namedByOthers;

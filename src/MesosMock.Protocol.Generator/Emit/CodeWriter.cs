@@ -58,13 +58,14 @@ internal sealed class CodeWriter
     public CodeWriter Block(string heading, params string[] lines) =>
         Open(heading).Lines(lines).Close().Line();
 
-    /// <summary>Adds a check that makes the method return false, then an empty line.</summary>
+    /// <summary>Emits an if statement that makes the generated method return false, then an empty
+    /// line.</summary>
     public CodeWriter RefuseIf(string condition) => Block($"if ({condition})", "return false;");
 
     public override string ToString() => text.ToString();
 }
 
-/// <summary>Writes the XML documentation of the types and fields of the field table.</summary>
+/// <summary>Generates the XML documentation for the types and fields of the wire schema.</summary>
 internal static class Docs
 {
     /// <summary>Hides a type from editors, because users of the package never encounter the wire

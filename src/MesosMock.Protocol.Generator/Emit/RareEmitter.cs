@@ -1,7 +1,9 @@
 namespace MesosMock.Protocol.Generator.Emit;
 
-/// <summary>Generates the rare fields of a C# record. They lie in a second object, which exists
-/// only if one of them is set. That saves 160 of the 2,250 bytes of a running task.</summary>
+/// <summary>
+/// Generates the rarely set fields of a C# record. They live in a second object, which exists only
+/// if one of them is set. That saves 160 of the 2,250 bytes of a running task.
+/// </summary>
 internal static class RareEmitter
 {
     public static void EmitProperty(CodeWriter code, WireMessage message, WireField field)

@@ -74,7 +74,8 @@ internal static class ReadEmitter
         "if (reader.TokenType != JsonTokenType.StartObject)",
         "return reader.TokenType == JsonTokenType.Null;");
 
-    /// <summary>Writes the variables of the fields, and the loop that fills them.</summary>
+    /// <summary>Generates a local variable for each field, and the parsing loop that fills
+    /// them.</summary>
     private static void EmitFields(
         CodeWriter code,
         WireMessage message,

@@ -3,7 +3,8 @@ namespace MesosMock.Protocol.Generator.Emit;
 /// <summary>Writes the methods that write a message: as JSON, and in the proto2 encoding.</summary>
 internal static class WriteEmitter
 {
-    /// <summary>Writes the method for JSON: the fields in declaration order.</summary>
+    /// <summary>Generates the method that writes a message as JSON, with the fields in declaration
+    /// order.</summary>
     public static void EmitJson(CodeWriter code, WireMessage message)
     {
         code.Line("public static void WriteJson(")
@@ -111,7 +112,8 @@ internal static class WriteEmitter
         }
     }
 
-    /// <summary>Writes a required field always, and an optional one if it is set.</summary>
+    /// <summary>Generates code that always writes a required field, and an optional one only if it
+    /// is set.</summary>
     private static void EmitIfSet(
         CodeWriter code, WireField field, Func<string, string[]> linesForValue)
     {

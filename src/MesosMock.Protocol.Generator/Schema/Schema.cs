@@ -1,6 +1,6 @@
 namespace MesosMock.Protocol.Generator.Schema;
 
-/// <summary>One package of the field table, read from one file.</summary>
+/// <summary>One protobuf package of the wire schema, read from one file.</summary>
 internal sealed class WirePackage
 {
     /// <summary>The protobuf package, for example <c>mesos.v1.scheduler</c>.</summary>
@@ -55,7 +55,7 @@ internal sealed class WireEnum : WireType
     public List<WireEnumMember> Members { get; } = new();
 }
 
-/// <summary>One field of a message, as the table declares it.</summary>
+/// <summary>One field of a protobuf message, as the wire schema declares it.</summary>
 internal sealed class WireField
 {
     /// <summary>The field's name on the wire.</summary>
@@ -76,7 +76,7 @@ internal sealed class WireField
     /// <value>For a map, the message made of one key and one value.</value>
     public WireType? Type { get; set; }
 
-    /// <summary>The default as written in the table, or null when there is none.</summary>
+    /// <summary>The field's default as written in the wire schema; null if there is none.</summary>
     public string? Default { get; set; }
 
     public bool IsDeprecated { get; set; }
@@ -87,10 +87,8 @@ internal sealed class WireField
     /// </summary>
     public bool IsExplicit { get; set; }
 
-    /// <summary>
-    /// Whether an explicit field has two properties: one that holds the default when it is unset,
-    /// and one that is null.
-    /// </summary>
+    /// <summary>Whether a field that tracks presence gets two C# properties: while it is unset, one
+    /// returns the default and the other null.</summary>
     public bool IsTracked { get; set; }
 
     /// <summary>The property that the codec reads and writes.</summary>
@@ -106,7 +104,7 @@ internal sealed class WireField
     /// <summary>The sentence that documents the field; empty when there is none.</summary>
     public string Doc { get; set; } = "";
 
-    /// <summary>The line of the table that declares the field, for error messages.</summary>
+    /// <summary>The line of the schema file that declares the field, for error messages.</summary>
     public int Line { get; set; }
 
     /// <summary>The variable of the generated methods that holds the field.</summary>

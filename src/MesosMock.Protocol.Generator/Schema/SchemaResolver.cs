@@ -16,7 +16,7 @@ internal sealed class SchemaResolver
             resolver.Register(package);
         }
 
-        // This is a copy, because resolving a map adds the type of its entries.
+        // Iterate over a copy, because resolving a map field adds a type for its entries.
         var messages = packages.SelectMany(package => package.Types).OfType<WireMessage>().ToList();
         foreach (var message in messages)
         {

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace MesosMock.Protocol.Descriptors;
 
-/// <summary>One enum of the field table, for code that works on any message.</summary>
+/// <summary>Describes one protobuf enum, for code that works on any message.</summary>
 internal abstract class EnumDescriptor(string name, (string Name, int Number)[] members)
 {
     private readonly Dictionary<string, int> numbers = members.ToDictionary(

@@ -1,6 +1,6 @@
 namespace MesosMock.Protocol.Descriptors;
 
-/// <summary>One message of the field table, for code that works on any message.</summary>
+/// <summary>Describes one protobuf message type, for code that works on any message.</summary>
 internal sealed class MessageDescriptor(string name, FieldDescriptor[] fields)
 {
     private readonly Dictionary<string, FieldDescriptor> byName =
@@ -12,7 +12,7 @@ internal sealed class MessageDescriptor(string name, FieldDescriptor[] fields)
     /// <summary>The fields in declaration order, which is the order of JSON.</summary>
     public IReadOnlyList<FieldDescriptor> Fields { get; } = fields;
 
-    /// <summary>The fields in the order of protobuf.</summary>
+    /// <summary>The fields by field number, which is the order of the protobuf encoding.</summary>
     public IReadOnlyList<FieldDescriptor> FieldsByNumber { get; } =
         [.. fields.OrderBy(item => item.Number)];
 
@@ -41,7 +41,8 @@ internal sealed record FieldDescriptor(
     bool HasWrittenDefault = false,
     bool IsExplicit = false)
 {
-    /// <summary>The enum. Resolved late, since messages refer to each other.</summary>
+    /// <summary>The field's enum type. Resolved lazily, since message types refer to each
+    /// other.</summary>
     public Func<EnumDescriptor>? Enum { get; init; }
 
     /// <summary>The nested message. For a map, the message of one entry.</summary>

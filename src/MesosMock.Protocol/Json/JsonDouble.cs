@@ -21,7 +21,7 @@ internal static class JsonDouble
 
     private const int Million = 1_000_000;
 
-    /// <summary>Below this, doubles are less than a millionth apart.</summary>
+    /// <summary>Below this magnitude, adjacent doubles are less than a millionth apart.</summary>
     private const double MillionthsMax = 4e9;
 
     /// <summary>Writes the value; the span must hold 40 bytes.</summary>
@@ -64,8 +64,9 @@ internal static class JsonDouble
     }
 
     /// <summary>
-    /// Timestamps and amounts have at most six decimals, and no shorter digits give the same value.
-    /// Searching for the shortest digits took 13 % of the time of a large GET_STATE.
+    /// Fast path for numbers with at most six decimals, such as timestamps and amounts; their
+    /// digits are already the shortest. The general search took 13 % of the time of a large
+    /// GET_STATE.
     /// </summary>
     private static int FormatMillionths(long millionths, Span<byte> output)
     {

@@ -147,10 +147,8 @@ internal static class JsonInput
         return true;
     }
 
-    /// <summary>
-    /// Skips the value of an unknown property. Mesos parses the whole text first and rejects
-    /// numbers that do not fit a double, so a large number is not plain even here.
-    /// </summary>
+    /// <summary>Skips the value of an unknown property. Even there Mesos rejects a number that does
+    /// not fit a double, so a large number is left to the lenient reader.</summary>
     public static bool TrySkip(ref Utf8JsonReader reader, scoped ReadOnlySpan<byte> name)
     {
         if (name.IsEmpty)
@@ -197,7 +195,8 @@ internal static class JsonInput
         _ => true,
     };
 
-    /// <summary>A <c>\u</c> escape may be half a surrogate pair, so it is not plain.</summary>
+    /// <summary>Whether a string has no <c>\u</c> escape. That could be half a surrogate pair, so
+    /// it is left to the lenient reader.</summary>
     private static bool IsPlainString(in Utf8JsonReader reader) =>
         !reader.ValueIsEscaped || reader.ValueSpan.IndexOf("\\u"u8) < 0;
 
@@ -208,7 +207,8 @@ internal static class JsonInput
             reader.ValueSpan, NumberStyles.Float, CultureInfo.InvariantCulture, out number);
 }
 
-/// <summary>Reads one item of a list; false if it is null or not plain.</summary>
+/// <summary>Reads one item of a JSON array; false if it is null or needs the lenient
+/// reader.</summary>
 internal delegate bool JsonItemReader<T>(
     ref Utf8JsonReader reader, [MaybeNullWhen(false)] out T item);
 
@@ -222,6 +222,6 @@ public sealed record JsonProblem(int Line, int Column, string Message)
     /// <summary>The unknown name; null for other mistakes.</summary>
     public string? Given { get; init; }
 
-    /// <summary>The names that are valid there.</summary>
+    /// <summary>The names that would be valid in place of the unknown one.</summary>
     public IReadOnlyList<string> Known { get; init; } = [];
 }

@@ -48,7 +48,8 @@ internal ref struct JsonOutput
         this.isFirst = isFirst;
     }
 
-    /// <summary>Whether unset explicit defaults are left out. A master writes them.</summary>
+    /// <summary>Whether unset fields that track presence are omitted. A real master writes them
+    /// with their defaults.</summary>
     public bool OmitsUnset { get; init; }
 
     /// <summary>Whether the next name or item needs no comma, to continue the text.</summary>
@@ -311,7 +312,7 @@ internal ref struct JsonOutput
 
     private void Raw(ReadOnlySpan<byte> text) => text.CopyTo(Reserve(text.Length));
 
-    /// <summary>The next bytes of the text, which the caller has to fill.</summary>
+    /// <summary>Reserves the next bytes of the JSON output, which the caller must fill.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Span<byte> Reserve(int size)
     {

@@ -160,7 +160,8 @@ internal sealed class LenientConverter
         return null;
     }
 
-    /// <summary>Arrays within arrays are flattened, since the field is the same.</summary>
+    /// <summary>Converts a JSON array to a repeated field. Nested arrays are flattened into the
+    /// same field.</summary>
     private string? WriteArray(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {

@@ -98,7 +98,7 @@ internal ref struct ProtobufOutput
         ArrayPool<byte>.Shared.Return(rented);
     }
 
-    /// <summary>Returns the rented array without handing over any bytes.</summary>
+    /// <summary>Returns the rented array to the pool, and discards the bytes written.</summary>
     public readonly void Abandon() => ReturnRented();
 
     private readonly void ReturnRented()

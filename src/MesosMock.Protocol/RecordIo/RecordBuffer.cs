@@ -14,7 +14,8 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
     private const int FirstSize = 16 * 1024;
     private const int KeptSizeMax = 1024 * 1024;
 
-    // The pool would keep larger arrays for minutes: 48 MB after one event with 40,000 offers.
+    // Larger arrays are not pooled, since the pool would keep them for minutes: 48 MB after one
+    // event with 40,000 offers.
     private const int PooledSizeMax = 8 * 1024 * 1024;
 
     [ThreadStatic]

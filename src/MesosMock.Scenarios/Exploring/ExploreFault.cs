@@ -16,7 +16,7 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
         ["name", "lasts", "timeout", "not_with", "requires", "causes_backoff", "needs_followers"];
 
     /// <summary>Faults not to combine with this one, because even a correct framework would take
-    /// too long.</summary>
+    /// too long to recover.</summary>
     public IReadOnlyList<string> NotWith { get; init; } = [];
 
     /// <summary>The check that the framework must survive before this fault is used; null for
@@ -31,7 +31,8 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
         action.Action.Info.Name == "tasks force"
         && action.Arguments.State("state") == TaskState.Failed);
 
-    /// <summary>Whether the step adds a rule for the catalogue's fault of the same name.</summary>
+    /// <summary>Whether this <c>explore</c> fault is injected by <c>fault add</c> of the catalogue
+    /// fault with the same name.</summary>
     public bool AddsRule => Step.Actions.Any(action => action.AddsFault(Name));
 
     /// <summary>Whether the fault fails so many tasks that a long backoff afterwards is

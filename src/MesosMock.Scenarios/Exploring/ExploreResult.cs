@@ -9,7 +9,7 @@ namespace MesosMock.Scenarios.Exploring;
 internal sealed record ExploreResult(
     FrameworkFacts Facts, int Sequences, IReadOnlyList<ExploreFinding> Findings)
 {
-    /// <summary>How many failed sequences did not fail again.</summary>
+    /// <summary>How many failing fault sequences did not fail again when rerun.</summary>
     public int Unconfirmed { get; init; }
 
     /// <summary>The faults that never had an effect.</summary>

@@ -26,7 +26,8 @@ internal sealed class Explorer(
 
     public int Causes => _failures.Count;
 
-    /// <summary>Gets a finding before it is announced, and whenever it changes.</summary>
+    /// <summary>Called with an <c>explore</c> finding before it is reported, and whenever it
+    /// changes.</summary>
     public Action<ExploreFinding>? OnFound { get; init; }
 
     /// <summary>Called with a finding that turned out to be a false alarm.</summary>
@@ -63,7 +64,8 @@ internal sealed class Explorer(
             .Select(finding => finding with { Sequences = _failures[finding.Result.Symptom] });
         var applicable = ExploreFault.All.Where(fault => fault.Step.Fits(_facts));
 
-        // The step of a fault does not pass if the framework fails during it.
+        // The faults of failing sequences count as having had an effect, too: a fault's step does
+        // not pass if the framework fails during it.
         var failing = findings.SelectMany(finding => finding.Sequence.Faults);
         var reached = _reached.Keys.Concat(failing.Select(fault => fault.Name));
         return new(_facts, _judged, [.. findings])
@@ -165,7 +167,7 @@ internal sealed class Explorer(
         var isNewSymptom = failures == 1;
         if (isNewSymptom)
         {
-            // A failure that is still being shrunk must not be lost if the process exits.
+            // Record the finding before shrinking it, so that it is not lost if this program exits.
             var finding = FindingOf(number, sequence, result);
             Keep(finding);
             listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
@@ -196,14 +198,15 @@ internal sealed class Explorer(
         Keep(finding);
         if (finding.Failures == 0)
         {
-            // A later sequence with this cause may reproduce more reliably.
+            // Drop the finding, which did not reproduce. A later fault sequence with the same cause
+            // may be more reliable.
             Drop(finding);
             _failures.TryRemove(first.Symptom, out _);
             Interlocked.Increment(ref _unconfirmed);
             listener.OnNote($"{first.Check.Id} did not fail again in {runs.Length} runs");
         }
 
-        // The id names the file for the framework's output, which runs must not share.
+        // Each rerun gets its own id, since the id names the framework's log file.
         string NextId()
         {
             tries++;

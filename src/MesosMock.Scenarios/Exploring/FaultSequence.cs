@@ -33,8 +33,8 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
             || Faults.Count(fault => fault.FailsTasks) > 1;
         return new Check(id, Profile.Full, ToString(), [.. steps])
         {
-            // The tasks must be as old as in the scenario file of a finding, which first spends
-            // time learning the number of replicas.
+            // Delay the first fault, so that tasks are as old as in a finding's scenario file,
+            // which first learns the number of replicas.
             Delay = Steadiness.LearningTime - Steadiness.StartTime,
             IsBurst = true,
             MayGiveUp = failsOften,

@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Exploring;
 
-/// <summary>Draws the fault sequences of a seed.</summary>
+/// <summary>Generates random fault sequences from a seed.</summary>
 /// <param name="seed">The seed.</param>
 /// <param name="isAllowed">Selects the faults.</param>
 /// <param name="jobTime">How long a batch job takes; zero for a service.</param>
@@ -14,8 +14,8 @@ internal sealed class FaultSequenceGenerator(
 
     private static readonly double[] PauseSeconds = [0, 0.5, 1, 2, 3, 5, 8];
 
-    // For a shorter job the pauses between faults are shorter, or the job would be over before most
-    // faults.
+    // For a batch job shorter than this, the pauses between faults shrink, or the job would be over
+    // before most faults.
     private static readonly TimeSpan JobTimeOfPauses = TimeSpan.FromSeconds(20);
 
     // Most frameworks have recovered this long after the end of a fault.
@@ -38,7 +38,8 @@ internal sealed class FaultSequenceGenerator(
         var drawn = DrawFaults();
         var faults = drawn.Index();
 
-        // Unshuffled, the first fault leaves something pending, and the second one interrupts it.
+        // Sometimes keep the faults in order: the first then leaves something pending, and the
+        // second interrupts it.
         var isInOrder = Uniform("order") < InOrderRatio;
         if (!isInOrder)
         {
@@ -59,7 +60,7 @@ internal sealed class FaultSequenceGenerator(
     {
         var faults = _groups.Select(NextOfGroup).ToList();
 
-        // This is the only way to get two overlapping interruptions.
+        // Sometimes add an extra fault, which is the only way to get two overlapping interruptions.
         if (Uniform("more") < ExtraFaultRatio)
         {
             // Faults are drawn from the first two groups in turn.

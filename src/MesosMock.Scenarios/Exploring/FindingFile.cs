@@ -52,7 +52,7 @@ internal static class FindingFile
         steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
         if (result.HasRecovered || result.HasFailedLiveness)
         {
-            // The probe's first step is a precondition, which only saves time.
+            // Skip the liveness test's first step, a precondition that only saves time.
             var probeWithoutPrecondition = file.Liveness.Skip(1);
             steps.AddRange(probeWithoutPrecondition);
         }

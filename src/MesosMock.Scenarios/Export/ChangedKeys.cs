@@ -9,8 +9,8 @@ internal static class ChangedKeys
 
     private const string Tls = "tls.";
 
-    // These keys concern the user's terminal, have their own place in a scenario, or only set the
-    // defaults of other keys.
+    // Configuration keys that are not exported: they concern the terminal, have their own place in
+    // a scenario, or only set other keys' defaults.
     private static readonly string[] Unrelated =
         ["seed", "log.", "console.", "keys.", "realistic", SettingsReader.LikeMesosKey];
 
@@ -54,8 +54,8 @@ internal static class ChangedKeys
         return keys;
     }
 
-    /// <summary>The changed keys of a running cluster. Its options are newer than its configuration
-    /// after a reload, and have the text of the ACLs instead of their file.</summary>
+    /// <summary>The non-default settings of a running cluster. Its live options are newer than its
+    /// configuration after a reload, and hold the ACLs' text instead of their file name.</summary>
     public static List<KeyValuePair<string, string>> OfRunningCluster(ClusterView view)
     {
         var options = view.Options;

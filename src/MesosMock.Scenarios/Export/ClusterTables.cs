@@ -28,7 +28,8 @@ internal static class ClusterTables
 
         lines.AddRange(options.Faults.SelectMany(TableOf));
 
-        // Each scenario has the rule that keeps tasks running anyway.
+        // The task rule that keeps tasks running need not be exported, since every scenario gets
+        // it.
         var keepRunning = TableOf(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
         foreach (var table in options.TaskRules.Select(TableOf))
         {

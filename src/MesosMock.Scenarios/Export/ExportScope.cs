@@ -19,10 +19,12 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 
-    /// <summary>Whether an action is exported only because its effect was still active.</summary>
+    /// <summary>Whether an earlier action is exported only because its effect was still active when
+    /// the chosen story began.</summary>
     public bool IsPreparation(long action) => Stories is [var first, ..] && action < first.Sequence;
 
-    /// <summary>Counts the earlier stories that are left out. A bug may still need them.</summary>
+    /// <summary>Counts the earlier actions' stories that the export omits. Reproducing the bug may
+    /// still need them.</summary>
     public int CountEarlierLeftOut(ClusterView view) =>
         view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
 
@@ -44,8 +46,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
         return hitAgents.OfType<string>().FirstOrDefault(agent => !run.FirstAgents.Contains(agent));
     }
 
-    /// <summary>Keeps the findings of the chosen stories, with the times that they had there.
-    /// </summary>
+    /// <summary>Keeps only the lint findings of the exported stories, with their times in those
+    /// stories.</summary>
     public IEnumerable<Finding> Narrow(IEnumerable<Finding> findings)
     {
         if (Stories.Count == 0)

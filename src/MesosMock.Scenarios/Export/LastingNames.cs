@@ -11,7 +11,7 @@ internal sealed partial class LastingNames
 {
     private const string Target = "target";
 
-    // The times of statuses are seconds in a double.
+    // Tolerance for comparing status timestamps, which are seconds in a double.
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
     // These markers replace {framework} and {agent} until the braces in users' texts are doubled.
@@ -148,7 +148,7 @@ internal sealed partial class LastingNames
 
         if (kind == TargetKind.Offer && !selector.Names.Any())
         {
-            // Offers come and go, so the step waits for one.
+            // Offers are short-lived, so the exported step first waits for one.
             found.Awaited = TextOf(selector);
         }
 
@@ -162,7 +162,7 @@ internal sealed partial class LastingNames
             return renamed;
         }
 
-        // Jobs come and go, so the step waits for one.
+        // Batch tasks are short-lived, so the exported step first waits for a running one.
         var running = new FieldCondition(TargetField.State, Key: null, [new Glob("RUNNING")]);
         var hasState = renamed.Fields.Any(field => field.Field == TargetField.State);
         if (!hasState)
@@ -214,7 +214,8 @@ internal sealed partial class LastingNames
         }
     }
 
-    /// <summary>Agents of a saved state have ids that a scenario does not give them.</summary>
+    /// <summary>The exported scenario's name for an agent. IDs from a saved state cannot be used,
+    /// since a scenario's agents get other IDs.</summary>
     private string AgentOf(string name)
     {
         if (ShortId.Shorten(name) == ReplacedAgent)
@@ -297,7 +298,8 @@ internal sealed partial class LastingNames
             found.Step.Notes.Add($"task {id} may have another id next time");
         }
 
-        // A task that was launched during the story may start later in the next run.
+        // A task that was launched during the story may start later when the exported scenario
+        // runs.
         if (_ranLater.Contains(id) && task is not null)
         {
             var isSuccessor = task.Id.Value != id;
@@ -310,8 +312,8 @@ internal sealed partial class LastingNames
         return lastingName;
     }
 
-    /// <summary>A periodic job keeps its name. In the next run, any other job in a stream of jobs
-    /// has already ended or has not started yet.</summary>
+    /// <summary>Chooses how the exported scenario selects a batch task. Only a periodic job keeps
+    /// its name; any other may have ended or not yet started when the scenario runs.</summary>
     /// <returns>Null if no similar task has finished by itself.</returns>
     private string? RenameJob(string id, Targets found)
     {
@@ -367,8 +369,8 @@ internal sealed partial class LastingNames
     private bool EndsBefore(TaskView task, TaskView next) =>
         EndOf(task) is { } end && end <= next.LaunchedAt + Rounding;
 
-    /// <summary>Whether a name identifies the work, rather than being generated for one
-    /// launch.</summary>
+    /// <summary>Whether a task's name stays the same across launches, rather than being generated
+    /// for each.</summary>
     private bool IsLasting(string name, string id)
     {
         var isIdOfSuccessor = !_byId.Contains(id) && _byId.Contains(name);
@@ -443,7 +445,8 @@ internal sealed partial class LastingNames
         /// <summary>How many targets the action line names individually.</summary>
         public int Count { get; set; }
 
-        /// <summary>Whether the new names may select more than the original targets.</summary>
+        /// <summary>Whether the rewritten selectors may match more than the action's original
+        /// targets.</summary>
         public bool AreVague { get; private set; }
 
         /// <summary>Whether one of the targets is a task that ends by itself.</summary>

@@ -4,7 +4,7 @@ using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>The part of a run that is still in the journal: the actions and their
+/// <summary>The mock's history as far as the journal still has it: the actions and their
 /// results.</summary>
 internal sealed class PastRun
 {
@@ -121,7 +121,8 @@ internal sealed class PastRun
 
     private void ObserveUpdate(in JournalEntry entry, string task, string state)
     {
-        // Reconciliation and missing acknowledgements repeat a state.
+        // Compare with the task's previous state, since reconciliation and retried updates repeat
+        // it.
         var before = _states.GetValueOrDefault((entry.Framework, task));
         _states[(entry.Framework, task)] = state;
         var isBeforeFirstAction = _actions.Count == 0 && _pendingAction is null;

@@ -44,7 +44,8 @@ internal static class ScenarioWriter
             : Write(source, ExportScope.Of(story, source.View), StoryChoice.Of(story).Title);
     }
 
-    /// <summary>An integer in TOML is signed, so the highest bit is dropped.</summary>
+    /// <summary>The scenario file's seed line. TOML integers are signed, so the seed's highest bit
+    /// is dropped.</summary>
     public static string SeedLineOf(ClusterView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
 
@@ -252,8 +253,8 @@ internal static class ScenarioWriter
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
-        // A framework that never became steady has failed; a "wait" step would report the test
-        // itself as broken.
+        // Use "expect" if the framework never became steady: that is its failure, and a "wait" step
+        // would report the test itself as broken.
         var verb = bugs.IsFoundAtStart ? "expect" : "wait";
         yield return Table(
             ("after", PauseOf(bugs.FirstPause)),
@@ -271,8 +272,8 @@ internal static class ScenarioWriter
         {
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
-                // An earlier step may justify the same behaviour, so the "never" step follows the
-                // pause.
+                // Start the "never" step after the pause, since the behaviour that it forbids may
+                // be a valid reaction to an earlier step.
                 if (PauseOf(step.After - waited) is { } pause)
                 {
                     yield return Table(("after", pause), ("wait", Connected));
@@ -340,8 +341,10 @@ internal static class ScenarioWriter
         ];
     }
 
-    /// <summary>The actions that let a framework recover. They heal all faults, since a fault may
-    /// have another number next time, and a doubt names only the first obstacle.</summary>
+    /// <summary>
+    /// The actions that remove what blocks a framework's recovery. They heal all faults, since
+    /// fault numbers may differ in the scenario, and only the first blocker is known.
+    /// </summary>
     private static IEnumerable<string> RemediesOf(Doubt obstacle, ClusterView view)
     {
         yield return Doubt.HealAll;
@@ -364,8 +367,8 @@ internal static class ScenarioWriter
         }
     }
 
-    /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> for
-    /// that mistake ends there, since the step may justify the same behaviour.</summary>
+    /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> that
+    /// forbids the mistake ends there, since that step may make the behaviour valid.</summary>
     /// <returns>The id; null without such a step.</returns>
     private static string? AssignIdToNextStep(
         Instant mistakeAt, StepList steps, Dictionary<WrittenStep, string> ids)
@@ -401,7 +404,8 @@ internal static class ScenarioWriter
             ("id", id));
         if (step.Story is { } story)
         {
-            // The file is meant to be committed, and the framework's output may have secrets.
+            // Leave out the framework's output: it may have secrets, and the scenario file is meant
+            // to be committed.
             var ofCluster = story.Steps.Where(seen => seen.Kind != StoryStepKind.Output);
             foreach (var seen in ofCluster.Take(SeenMax))
             {

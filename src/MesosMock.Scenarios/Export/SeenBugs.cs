@@ -6,14 +6,15 @@ namespace MesosMock.Scenarios.Export;
 /// wait and observe to reproduce them. All pauses are in simulated time.</summary>
 internal sealed class SeenBugs
 {
-    // A framework may be slower when the exported scenario runs.
+    // Safety factor for pauses, since the framework may be slower when the exported scenario runs.
     private const double Slowness = 1.1;
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(10);
 
-    // Timers that are due at the same moment may fire in either order.
+    // A small margin, since timers that are due at the same moment may fire in either order.
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
-    // A scenario does not wait for planned changes that come later than this.
+    // The exported scenario does not wait for a fault's scheduled start or end that is further away
+    // than this.
     private static readonly TimeSpan PlannedMax = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(30);
@@ -85,7 +86,8 @@ internal sealed class SeenBugs
 
         if (Obstacle is not null)
         {
-            // The obstacle lasts about as long as the user has watched it.
+            // In the exported scenario, what blocks the recovery lasts about as long as it did
+            // while the user watched.
             var length = Durations.Min(view.Now - lastStepAt, RecoveryTime);
             LastPause = Durations.Max(length, LastPause);
         }
@@ -95,7 +97,8 @@ internal sealed class SeenBugs
     /// none.</summary>
     public Doubt? Obstacle { get; }
 
-    /// <summary>Whether there is anything to test without an action.</summary>
+    /// <summary>Whether the framework has a lint finding or has left, so that even a scenario
+    /// without actions tests something.</summary>
     public bool HasAny => _findings.Length > 0 || _frameworkLeftAt is not null;
 
     /// <summary>The lint rules with a warning or an error, in the order of their
@@ -153,12 +156,13 @@ internal sealed class SeenBugs
     }
 
     /// <summary>
-    /// A problem after a step that the last assertion would miss, because a later step or the
-    /// cluster itself may end it. Its length is the time that a fixed framework gets, in real time.
+    /// A framework problem after a step that the scenario's final assertion would miss, because a
+    /// later step or the cluster may end it. Its length is the real time that a corrected framework
+    /// gets to recover.
     /// </summary>
     public LastingProblem? FindUnrecovered(WrittenStep step)
     {
-        // While services keep failing, even a fixed framework is not steady.
+        // While service tasks keep being failed, even a correct framework is not steady.
         if (EndsServices(step) || FindLasting(step) is not { } problem)
         {
             return null;
@@ -189,7 +193,8 @@ internal sealed class SeenBugs
     private static bool EndsServices(WrittenStep step) =>
         SetRatios.AppliesToServices(step.Action.Parsed);
 
-    /// <summary>An exported ratio that would go on ending services; null for none.</summary>
+    /// <summary>An exported ratio that would keep terminating long-running tasks; null for
+    /// none.</summary>
     private Doubt? FindServiceRatio()
     {
         var step = _written.LastOrDefault(EndsServices);

@@ -6,7 +6,8 @@ internal sealed class StepList
     // The time that a framework gets after an action that only prepares the cluster.
     private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(15);
 
-    // A process that the user has not brought back stays down for at most this time.
+    // If the user never restarted or resumed the framework's process, the scenario keeps it down
+    // for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
     private readonly ExportScope _scope;
@@ -28,7 +29,8 @@ internal sealed class StepList
     // The last time at which a fault of the steps so far starts or ends by itself.
     private Instant _lastPlannedChange;
 
-    // When the preparations will have had their effects; null after any other step.
+    // When the steps that only set up the cluster will have taken effect; null after any other
+    // step.
     private Instant? _preparedAt;
     private long _lastHealAll;
     private long _lastShortage;
@@ -163,7 +165,8 @@ internal sealed class StepList
         ? !_hasPaused
         : action.Parsed.Action.Info.IsDebugging;
 
-    /// <summary>A scenario uses a single step to stop the process and bring it back.</summary>
+    /// <summary>Merges the actions that stop the framework's process and bring it back into one
+    /// scenario step.</summary>
     /// <returns>Whether the action only brings the stopped process back.</returns>
     private bool TryEndStop(DoneAction action, DoneAction? undone)
     {
@@ -295,7 +298,7 @@ internal sealed class StepList
         var due = action.Entry.Time;
         if (_preparedAt is { } preparedAt && preparedAt < due)
         {
-            // The rest of the pause was only the user's idle time.
+            // Pause only until the setup has taken effect; the rest was the user's idle time.
             due = preparedAt;
         }
 
@@ -364,7 +367,8 @@ internal sealed class WrittenStep(DoneAction action)
     /// <summary>How long the framework's process stays killed or paused.</summary>
     public TimeSpan Down { get; set; }
 
-    /// <summary>The condition that must hold first; null for none.</summary>
+    /// <summary>The condition that the exported step waits for before it runs; null for
+    /// none.</summary>
     public string? When { get; set; }
 
     /// <summary>Whether the step waits for a job, which may not start until the next

@@ -7,7 +7,8 @@ internal static class ActionLines
 {
     private const int BadRequest = 400;
 
-    /// <summary>Why a scenario must not run an action line; null if it may.</summary>
+    /// <summary>Why an action line is too dangerous for a scenario to run; null if it is
+    /// allowed.</summary>
     public static string? FindDanger(string line)
     {
         return Parse(line)?.Action.Info is { Role: ActionRole.File } info

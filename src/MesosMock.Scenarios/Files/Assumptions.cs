@@ -11,7 +11,8 @@ internal sealed record Assumptions : Expectation
     /// <summary>The framework's ID; null for any.</summary>
     public FrameworkId? Id { get; init; }
 
-    /// <summary>Whether <c>steady</c> forgets what an earlier scenario has learned.</summary>
+    /// <summary>Whether <c>steady</c> discards the healthy state that an earlier scenario learned,
+    /// and learns it again.</summary>
     public bool LearnsAnew { get; init; }
 
     /// <summary>Tasks restarted for each failure, including the failed task.</summary>
@@ -28,11 +29,11 @@ internal sealed record Assumptions : Expectation
     /// <summary>Whether the framework's process is restarted when it exits.</summary>
     public bool IsSupervised { get; init; }
 
-    /// <summary>Whether a failed <c>expect</c> ends the scenario, and an exit ends any wait.
-    /// </summary>
+    /// <summary>Whether a failed <c>expect</c> ends the scenario, and the framework's exit ends any
+    /// wait.</summary>
     public bool EndsAtFailure { get; init; }
 
-    /// <summary>Whether the scenario's own steps wait for its failures to end, as in a
-    /// check.</summary>
+    /// <summary>Whether the scenario's own steps wait for its injected failures to end, as in a
+    /// <c>grade</c> check.</summary>
     public bool KnowsEndOfFailure { get; init; }
 }

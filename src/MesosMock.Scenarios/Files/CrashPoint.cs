@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>The expression of a step <c>crash</c>.</summary>
+/// <summary>The expression that says at which call or event a <c>crash</c> step kills the
+/// framework.</summary>
 internal static partial class CrashPoint
 {
     private const string CallOrEvent = @"(call|event)\s*\([^()]*\)";

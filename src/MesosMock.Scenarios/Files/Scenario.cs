@@ -52,8 +52,8 @@ internal enum Verb
     Sleep,
 }
 
-/// <summary>One step. Its texts still have their variables; see docs/SCENARIO_FILES.md.
-/// </summary>
+/// <summary>One step of a scenario, with its variables not yet substituted; see
+/// docs/SCENARIO_FILES.md.</summary>
 /// <param name="Verb">What the step does.</param>
 internal sealed record Step(Verb Verb)
 {
@@ -91,7 +91,8 @@ internal sealed record Step(Verb Verb)
     /// <summary>Whether the expression asks for an exit of the framework's process.</summary>
     public bool AwaitsExit { get; init; }
 
-    /// <summary>Names, and the selectors whose targets they count.</summary>
+    /// <summary>The variables that the step defines, each with the selector whose matches it
+    /// counts.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Counts { get; init; } = [];
 
     public IReadOnlyList<Step> Steps { get; init; } = [];
@@ -114,7 +115,8 @@ internal sealed record Step(Verb Verb)
     /// <summary>How long the process stays down or paused.</summary>
     public TimeSpan Down { get; init; }
 
-    /// <summary>What must happen before a crash point counts; null for nothing.</summary>
+    /// <summary>The expression that must hold before a <c>crash</c> step watches for its crash
+    /// point; null for none.</summary>
     public string? Following { get; init; }
 
     /// <summary>Whether the scenario goes on if the step cannot be done.</summary>

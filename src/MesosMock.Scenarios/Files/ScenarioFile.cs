@@ -14,7 +14,7 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
     public IEnumerable<string> FindNamesWithoutValue(string text) =>
         Template.NamesIn(text).Where(name => !Variables.ContainsKey(name));
 
-    /// <summary>Why a new name is not allowed; null if it is.</summary>
+    /// <summary>Why a name cannot be used for a new variable or step ID; null if it can.</summary>
     public string? FindNameProblem(string name)
     {
         if (!Template.IsName(name))
@@ -22,7 +22,8 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
             return $"\"{name}\" is no name; allowed: letters, digits, _ and -";
         }
 
-        // Files that are older than the built-in {replicas} may have their own, which then wins.
+        // A scenario file from before the built-in {replicas} may define that variable itself, and
+        // its definition wins.
         if (Template.BuiltIn.Contains(name) && name != Template.Replicas)
         {
             return $"{{{name}}} is built in; choose another name";

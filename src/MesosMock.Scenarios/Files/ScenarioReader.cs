@@ -127,7 +127,8 @@ internal static class ScenarioReader
         };
     }
 
-    /// <summary>The mock of a scenario: it is confined, and its tasks keep running.</summary>
+    /// <summary>Adapts the mock's options for a scenario: no outside addresses or files, and tasks
+    /// keep running.</summary>
     public static MasterServerOptions Prepare(MasterServerOptions server) =>
         Confine(server with { Cluster = server.Cluster.KeepingTasksRunning() });
 
@@ -292,13 +293,15 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
     /// </summary>
     public string? ConfigFile { get; init; }
 
-    /// <summary>The keys of the cluster that other options override.</summary>
+    /// <summary>The cluster's configuration keys that other command-line options
+    /// override.</summary>
     public IReadOnlyList<FlagValue> Flags { get; init; } = [];
 
     /// <summary>The variable that <c>--set NAME</c> replaces; null if there is none.</summary>
     public static string? FindVariable(string name, IEnumerable<string> variables)
     {
-        // The files of grade --show were released with "patience" for "timeout".
+        // Accept "patience" for the variable "timeout", its name in the files that earlier releases
+        // of grade --show wrote.
         string[] candidates = name == "patience" ? [name, "timeout"] : [name];
         return candidates.Intersect(variables).FirstOrDefault();
     }

@@ -125,7 +125,7 @@ internal sealed class StepReader(
         step = ReadLinks(table, step);
         if (verbs.Length != 1)
         {
-            // The step is invalid, but others may refer to its id.
+            // Register the id even of an invalid step, since other steps may refer to it.
             RegisterId(table, step);
             return null;
         }
@@ -380,7 +380,7 @@ internal sealed class StepReader(
             return $"{name} must be a count, such as \"count(task(state=RUNNING))\"";
         }
 
-        // A count is not an expression until it is compared with something.
+        // Append a comparison, so that the count can be parsed as an expression.
         if (!WaitExpression.TryParse($"{filled} > 0", out _, out var expressionError))
         {
             return expressionError;

@@ -2,8 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>Tasks that look alike on the wire. A framework may have other code for each sort.
-/// </summary>
+/// <summary>A category of tasks that look alike on the wire. A framework may handle each category
+/// with different code.</summary>
 /// <param name="Name">The tasks' name, with <c>*</c> for numbers and IDs.</param>
 /// <param name="IsJob">Whether the tasks end by themselves.</param>
 /// <param name="IsInPod">Whether the tasks run in a task group.</param>
@@ -14,7 +14,7 @@ internal sealed partial record TaskSort(
 {
     private const int NameLengthMax = 200;
 
-    /// <summary>For example <c>backup-* (job, volume)</c>.</summary>
+    /// <summary>The task category as text, such as <c>backup-* (job, volume)</c>.</summary>
     public string Text
     {
         get

@@ -40,7 +40,7 @@ internal static partial class Template
         return values.Sum(value => (long)value.Length) <= FilledLengthMax;
     }
 
-    /// <summary>Fills in values, which are not searched for names themselves.</summary>
+    /// <summary>Substitutes the variables in a text. Their values are not expanded again.</summary>
     /// <param name="text">The text.</param>
     /// <param name="valueOf">The value of a name; null leaves the name as it is.</param>
     public static string Fill(string text, Func<string, string?> valueOf) =>

@@ -63,13 +63,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private static readonly PosixSignal[] Endings =
         [PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
 
-    // .NET cannot give a child a process group, by which its orphans could be found.
+    // The path of setsid. .NET cannot itself give a child the process group by which its orphans
+    // are found.
     private static readonly string? SetsidPath = OperatingSystem.IsWindows()
         ? null
         : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
-    // This script kills the process group $0 when its input ends. The input ends with this
-    // process, even after a SIGKILL.
+    // A watchdog script that kills the process group $0 when its stdin closes. That happens when
+    // the mock's process ends, even by SIGKILL.
     private const string Guard = "read line || kill -9 -$0";
 
     private readonly bool _hasGroup;
@@ -153,8 +154,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         if (_hasGroup)
         {
-            // This takes setsid out again. The caller may reuse the start info, and a second
-            // setsid would fork and exit.
+            // Remove setsid from the start info: the caller may reuse it, and a second setsid would
+            // fork and exit.
             start.FileName = program;
             start.ArgumentList.Remove("--");
             start.ArgumentList.Remove(program);

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>The plan that a <see cref="Supervisor"/> runs. Only a command line or test code creates
-/// a plan, never a file or a request.</summary>
+/// <summary>The framework's commands that a <see cref="Supervisor"/> runs. They come only from the
+/// command line or test code, never from a file or a request.</summary>
 internal sealed record FrameworkPlan
 {
     /// <summary>The limit for a command where no scenario's timeout sets one.</summary>
@@ -42,7 +42,8 @@ internal sealed record FrameworkPlan
     /// <summary>Receives the command's output in chunks; null for no callback.</summary>
     public Action<string>? OnOutput { get; init; }
 
-    /// <summary>Whether the plan's commands show that no state outlives a mock.</summary>
+    /// <summary>Whether the commands use <c>--reset</c> or the state folder, so that the framework
+    /// starts fresh with each mock.</summary>
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
 
     public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])

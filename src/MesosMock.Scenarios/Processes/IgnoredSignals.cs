@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>.NET ignores SIGPIPE, and a shell makes a job in the background ignore SIGINT and
-/// SIGQUIT. A child inherits an ignored signal, but gets the default for a handled one.</summary>
+/// <summary>Keeps child processes from inheriting ignored signals: .NET ignores SIGPIPE, and a
+/// background job SIGINT and SIGQUIT. For a handled signal a child gets the default.</summary>
 internal static partial class IgnoredSignals
 {
     private const nint Ignore = 1; // SIG_IGN
@@ -17,7 +17,7 @@ internal static partial class IgnoredSignals
     /// <summary>Gives each ignored signal a handler that does nothing.</summary>
     public static void HideFromChildren()
     {
-        // Managed code must not run in a signal handler, and getpid is safe there.
+        // Use getpid as the no-op handler: it is signal-safe, and managed code is not.
         var program = NativeLibrary.GetMainProgramHandle();
         if (OperatingSystem.IsWindows()
             || !NativeLibrary.TryGetExport(program, "getpid", out var emptyHandler))

@@ -23,7 +23,7 @@ internal static class OwnProgram
     /// <summary>Replaces the name of this program at the start of a command by its path.</summary>
     public static IReadOnlyList<string> Resolve(IReadOnlyList<string> words)
     {
-        // The test library runs in the process of another program.
+        // Check the entry assembly, since the test library runs inside another program.
         var isOwn = words[0] == Name && Assembly.GetEntryAssembly()?.GetName().Name == Name;
         return isOwn ? [.. Command, .. words.Skip(1)] : words;
     }

@@ -1,12 +1,12 @@
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>Runs a probe once.</summary>
+/// <summary>Runs the framework's health probe once.</summary>
 /// <param name="output">Receives the probe's output.</param>
 /// <param name="cancellationToken">Ends the probe with <see cref="ProbeState.TimedOut"/>.</param>
 internal delegate Task<(ProbeState State, int ExitCode)> ProbeRun(
     OutputLog output, CancellationToken cancellationToken);
 
-/// <summary>Runs a probe again and again, one run at a time.</summary>
+/// <summary>Runs the framework's health probe repeatedly, one run at a time.</summary>
 internal sealed class ProbeLoop(ProbeRun run, TimeProvider time)
 {
     /// <summary>A result includes at most this many of the last output lines.</summary>

@@ -31,8 +31,8 @@ internal static class ProcessTable
         return [.. found];
     }
 
-    /// <summary>On Linux the wait also ends if no parent reaps the process, as in a
-    /// container.</summary>
+    /// <summary>Waits for a process to end. On Linux that includes a zombie that no parent reaps,
+    /// as in a container.</summary>
     public static async Task WaitForEndAsync(Process process, CancellationToken cancellationToken)
     {
         var id = $"{process.Id}";
@@ -108,7 +108,8 @@ internal static class ProcessTable
         }
         catch (Win32Exception)
         {
-            // No further process can start. The framework's first process still gets its signal.
+            // The program that lists processes could not start. The framework's first process still
+            // gets its signal.
             return "";
         }
     }

@@ -3,8 +3,8 @@ using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>Finds out beforehand why a program cannot be started. Afterwards there is only an exit
-/// code, which the program itself could have chosen.</summary>
+/// <summary>Diagnoses why a program cannot be started, before trying. Afterwards there is only an
+/// exit code, which the program itself could have chosen.</summary>
 internal static class ProgramCheck
 {
     // Linux reads at most this much of a script's first line.
@@ -59,7 +59,7 @@ internal static class ProgramCheck
         }
         catch (UnauthorizedAccessException)
         {
-            // A program may be executable without being readable.
+            // Not an error: a program may be executable without being readable.
             return null;
         }
     }

@@ -14,7 +14,7 @@ internal static partial class ProgramStart
         return SocketThreads.HideFrom(new(ProgramFinder.Complete(command[0]), command.Skip(1)));
     }
 
-    /// <summary>A line for the system's shell.</summary>
+    /// <summary>The start info that runs a command line in the system's shell.</summary>
     /// <param name="line">The line, with placeholders such as <c>{ca_file}</c>.</param>
     /// <param name="fill">Returns a placeholder's value, which the shell must treat as literal
     /// text.</param>
@@ -71,7 +71,7 @@ internal static partial class ProgramStart
     /// <summary>Follows which quote is open while a line is read from left to right.</summary>
     private sealed class QuoteTracker(bool isOfWindows)
     {
-        // Inside $(…) the quotes begin anew.
+        // The quotes open outside each $(…), inside which shell quoting starts afresh.
         private readonly Stack<char?> _outer = new();
 
         /// <summary>The quote character that is open; null outside quotes.</summary>

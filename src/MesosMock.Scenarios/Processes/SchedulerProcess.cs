@@ -13,10 +13,10 @@ internal delegate IFrameworkProcess FrameworkStarter(Action<string, bool> onOutp
 internal sealed class SchedulerProcess(
     string commandLine, FrameworkStarter start, TimeProvider time) : IAsyncDisposable
 {
-    // A report gets at most this many of the last lines.
+    // A report includes at most this many of the framework's last output lines.
     private const int ReportedLinesMax = 20;
 
-    // A story gets at most this many of the lines before an exit.
+    // An action's story includes at most this many output lines from before the framework's exit.
     private const int StoryLinesMax = 12;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -90,7 +90,8 @@ internal sealed class SchedulerProcess(
         StartIfDue();
     }
 
-    /// <summary>Begins the loop. The process starts with the first restart.</summary>
+    /// <summary>Starts the supervision loop. The framework's process starts only when a restart is
+    /// first requested.</summary>
     /// <param name="onChange">Gets the view whenever it has changed.</param>
     public void Begin(Action<SchedulerView> onChange) => Loop = Task.Run(() => RunAsync(onChange));
 
@@ -104,7 +105,8 @@ internal sealed class SchedulerProcess(
                 return refusal;
             }
 
-            // A process that is to be killed must do nothing until the loop gets to it.
+            // Suspend a process that is to be killed, so that it does nothing until the supervision
+            // loop kills it.
             var hasSignals = _child?.TrySuspend(isSuspended: change != SchedulerChange.Resume);
             if (change == SchedulerChange.Pause && hasSignals == false)
             {
@@ -114,7 +116,7 @@ internal sealed class SchedulerProcess(
             _view = _view with { State = StateAfter(change), ExitCode = null, LastLines = [] };
             if (_view.Played is { } played)
             {
-                // The next exit is that of another process.
+                // Reset the flag: the next exit will be that of a new framework process.
                 _view = _view with { Played = played with { HasSeenExit = false } };
             }
 
@@ -158,7 +160,8 @@ internal sealed class SchedulerProcess(
         return child?.TypeAsync(line) ?? Task.CompletedTask;
     }
 
-    /// <summary>Completes when the loop has made all changes so far, or has ended.</summary>
+    /// <summary>Completes when the supervision loop has carried out all requested process changes,
+    /// or has ended.</summary>
     public Task SettleAsync()
     {
         lock (_lock)
@@ -282,8 +285,8 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>A script that exits successfully may have left the framework running in the
-    /// background.</summary>
+    /// <summary>The exit code; null after exit code 0 while children remain, since a script may
+    /// have left the framework running in the background.</summary>
     private static int? FindFinalExitCode(IFrameworkProcess child)
     {
         var code = child.ExitCode;
@@ -303,8 +306,8 @@ internal sealed class SchedulerProcess(
             _lastExitCode = null;
         }
 
-        // A turn of the cluster's loop may need the lock, and the start may be a test's code that
-        // waits for a turn.
+        // Start the framework outside the lock: a test's start code may wait for the cluster's
+        // loop, which may need the lock.
         _startLine = _output.Note($"started: {commandLine}");
         var child = start(_output.Append);
         lock (_lock)
@@ -343,8 +346,8 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>Leaves out lines such as Python's <c>^^^^</c>, since a story has little room.
-    /// </summary>
+    /// <summary>The output lines for an action's story. Space is short, so lines such as Python's
+    /// <c>^^^^</c> are left out.</summary>
     private string[] FindLinesForStory()
     {
         var last = _output.WrittenAfter(_startLine)

@@ -45,7 +45,8 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
         return code == 0 ? null : $"the command of {option} exited with code {code}{output}";
     }
 
-    /// <summary>A <see cref="ProbeRun"/>. No child of the command outlives it.</summary>
+    /// <summary>Runs the <c>--probe</c> command once, as a <see cref="ProbeRun"/>. No child of the
+    /// command outlives it.</summary>
     public async Task<(ProbeState State, int ExitCode)> ProbeAsync(
         string line, OutputLog output, CancellationToken cancellationToken)
     {

@@ -10,8 +10,8 @@ internal sealed class StarvationMeter(string root = "/proc")
     // Beyond this many threads, further processes are ignored.
     private const int ThreadsMax = 1000;
 
-    // Every process of a busy computer waits a little for a processor. That must not extend a time
-    // limit.
+    // Waiting for a processor extends a time limit only above this share of the time, since every
+    // process on a busy computer waits a little.
     private const double ShareMin = 0.5;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -73,7 +73,8 @@ internal sealed class StarvationMeter(string root = "/proc")
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The process has ended, or the kernel keeps no such numbers. No time is excused then.
+            // The process has ended, or the kernel has no scheduler statistics. No time limit is
+            // extended then.
         }
     }
 

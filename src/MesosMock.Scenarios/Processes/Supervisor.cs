@@ -22,7 +22,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private readonly ShellCommands _shell;
     private readonly ProbeLoop? _probe;
 
-    // The process of the plan; null if a person or a test starts the framework.
+    // The framework process that this supervisor starts; null if a person or a test starts the
+    // framework.
     private readonly SchedulerProcess? _own;
     private volatile SchedulerProcess[] _processes = [];
     private Func<FrameworkSettings> _settings = null!; // set by Attach
@@ -84,8 +85,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         _tick = tick;
     }
 
-    /// <summary>Runs the command of <c>--reset</c>, and begins to probe. The framework starts with
-    /// its first restart.</summary>
+    /// <summary>Runs the <c>--reset</c> command, and starts the health probe. The framework starts
+    /// only when a restart is first requested.</summary>
     /// <exception cref="IOException">The <c>--reset</c> command failed, or a file cannot be
     /// created.</exception>
     public async Task BeginAsync(CancellationToken cancellationToken)
@@ -110,12 +111,14 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         }
     }
 
-    /// <summary>Takes on a process that a test has started, and that the test ends.</summary>
+    /// <summary>Supervises a framework process that a test has started and will end
+    /// itself.</summary>
     public void Supervise(SchedulerProcess process)
     {
         lock (_lock)
         {
-            // In a scenario, the adopted process is one start of the plan's process.
+            // In a scenario, do not list the test's process again: the supervisor's own process
+            // entry already stands for it.
             if (_own is null)
             {
                 _processes = [.. _processes.Where(other => !other.IsDisposed), process];
@@ -127,8 +130,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public SchedulerView? BeginTurn(SchedulerWatch watch)
     {
-        // The process's state is read first, so that no observer sees an exit that a restart
-        // follows.
+        // Read the process's state before deciding on a restart, so that observers never see an
+        // exit that is about to be followed by one.
         var current = Process;
         var view = current?.View;
         foreach (var process in _processes)
@@ -140,7 +143,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             }
         }
 
-        // A test may also start helpers and standby schedulers, so their exits decide nothing.
+        // Hide the exit of a process that a test started, since it may be only a helper or a
+        // standby scheduler.
         return _own is null && view?.ExitCode is not null ? null : view;
     }
 
@@ -175,7 +179,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         return process.Loop.Exception?.InnerException?.Message;
     }
 
-    /// <summary>Gives the framework its work.</summary>
+    /// <summary>Submits work to the framework, as <c>--work</c> specifies.</summary>
     /// <returns>Why submitting the work failed; null on success.</returns>
     public async Task<string?> WorkAsync(CancellationToken cancellationToken)
     {
@@ -212,7 +216,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         }
         catch (IOException) when (!_plan.MentionsStateFolder)
         {
-            // A read-only system can still run a framework that stores nothing.
+            // Go on without a state folder: a read-only file system can still run a framework that
+            // stores nothing.
             return null;
         }
     }

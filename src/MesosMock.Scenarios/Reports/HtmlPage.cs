@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>A report as one page: no script, and nothing that is loaded from elsewhere.</summary>
+/// <summary>A report as one self-contained HTML page, without scripts or external
+/// resources.</summary>
 internal static class HtmlPage
 {
     private const int FindingsMax = 5;
@@ -51,7 +52,8 @@ internal static class HtmlPage
         stream.Write(Encoding.UTF8.GetBytes($"{html}"));
     }
 
-    /// <summary>The sections of a group share a row of the table.</summary>
+    /// <summary>The rows of the HTML report's table. Checks with the same cause share a
+    /// row.</summary>
     private static IEnumerable<(int Index, HtmlSection Item)[]> RowsOf(
         IReadOnlyList<HtmlSection> sections) => sections.Index()
         .GroupBy(section => (section.Item.Group, section.Item.Group is null ? section.Index : 0))
@@ -213,7 +215,7 @@ internal static class HtmlPage
     };
 }
 
-/// <summary>The cause that some checks share.</summary>
+/// <summary>A failure cause that several checks in the HTML report share.</summary>
 internal sealed record HtmlGroup(int Number, string Title, string Remedy);
 
 /// <summary>A check or a scenario in the HTML report.</summary>
@@ -226,7 +228,8 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     /// <summary>A description of the test.</summary>
     public string Description { get; init; } = "";
 
-    /// <summary>Null if the section has no cause to report.</summary>
+    /// <summary>The failure cause under which this report section is grouped; null for
+    /// none.</summary>
     public HtmlGroup? Group { get; init; }
 
     public TimeSpan Duration { get; init; }
@@ -239,7 +242,7 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
 
     public IReadOnlyList<ProvenFinding> Findings { get; init; } = [];
 
-    /// <summary>The last lines of the framework's process.</summary>
+    /// <summary>The last output lines of the framework's process.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
     /// <summary>The words of the command that repeats the check or scenario.</summary>

@@ -4,10 +4,10 @@ using System.Text;
 
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>HTML in which every value is text, whatever a framework has sent.</summary>
+/// <summary>Builds HTML with every value escaped, whatever a framework has sent.</summary>
 internal sealed class HtmlText
 {
-    // Keeps the page small, whatever the length of ids and messages.
+    // Values are cut at this length, so that long ids and messages do not bloat the HTML report.
     private const int ValueLengthMax = 400;
 
     private readonly StringBuilder _html = new();
@@ -37,10 +37,10 @@ internal sealed class HtmlText
         _html.AppendFormat(CultureInfo.InvariantCulture, markup.Format, values).Append('\n');
     }
 
-    /// <summary>Adds markup of this program, which has no values.</summary>
+    /// <summary>Adds constant markup without escaping it.</summary>
     public void AddMarkup(string markup) => _html.Append(markup).Append('\n');
 
-    /// <summary>Adds a text of any length.</summary>
+    /// <summary>Adds escaped text without truncating it.</summary>
     public void AddWhole(string text) => _html.Append(WebUtility.HtmlEncode(SafeText.Of(text)));
 
     public override string ToString() => _html.ToString();

@@ -90,7 +90,8 @@ internal static class JUnitFile
         }
     }
 
-    /// <summary>XML has no way to write control characters, U+FFFE or U+FFFF.</summary>
+    /// <summary>Cleans text of what XML cannot hold: control characters, U+FFFE and
+    /// U+FFFF.</summary>
     private static string Clean(IEnumerable<string> lines) =>
         string.Join('\n', lines.Select(SafeText.Of))
             .Replace('\uFFFE', '\uFFFD').Replace('\uFFFF', '\uFFFD');
@@ -123,7 +124,8 @@ internal sealed record JUnitCase(
     public IReadOnlyList<string> Lines { get; init; } = [];
 }
 
-/// <summary>All members but the first are names of XML elements.</summary>
+/// <summary>The outcome of a JUnit test case. All members but the first are names of XML
+/// elements.</summary>
 internal enum JUnitOutcome
 {
     Passed,

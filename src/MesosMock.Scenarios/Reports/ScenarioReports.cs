@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>The reports of scenarios for files.</summary>
+/// <summary>Writes the report files for scenario results.</summary>
 /// <param name="results">The results of the scenarios.</param>
 /// <param name="commandFor">The words of the command that repeats a scenario.</param>
 internal sealed class ScenarioReports(
@@ -69,7 +69,8 @@ internal sealed class ScenarioReports(
         Cases: [.. CasesOf(result)],
         Output: TextReport.End(result, commandFor(result.Scenario)));
 
-    /// <summary>GitLab keeps only one of two cases with the same names.</summary>
+    /// <summary>A scenario's name in the JUnit report. It must be unique, since GitLab keeps only
+    /// one of two cases with the same names.</summary>
     private string NameOf(Scenario scenario)
     {
         var isAmbiguous = results.Any(
@@ -119,7 +120,7 @@ internal sealed class ScenarioReports(
         }
         else if (!steps.Any())
         {
-            // Jenkins fails a build whose report has no case.
+            // Add a passing test case, since Jenkins fails a build whose report has none.
             yield return new(className, "run", result.Duration, JUnitOutcome.Passed);
         }
     }

@@ -116,8 +116,8 @@ internal static partial class TerminalLines
         .. FormatCommand(indent, "console", InConsole(words)),
     ];
 
-    /// <summary>A backslash ends each line but the last, so that the command can be pasted. Windows
-    /// shells have no common continuation character, so there the command is one line.</summary>
+    /// <summary>Wraps a command with trailing backslashes, so that it can be pasted. Windows shells
+    /// have no common continuation character, so there it stays on one line.</summary>
     private static List<string> FormatCommand(
         string indent, string label, IEnumerable<string> words)
     {
@@ -139,7 +139,8 @@ internal static partial class TerminalLines
         return lines;
     }
 
-    /// <summary>The last space that fits, or else the end of the last whole character.</summary>
+    /// <summary>Where to wrap a line: at the last space that fits, or else after the last whole
+    /// character.</summary>
     private static int FindBreak(string text, int width)
     {
         var space = text.LastIndexOf(' ', width);
@@ -172,8 +173,8 @@ internal static partial class TerminalLines
         return $"'{escaped}'";
     }
 
-    /// <summary>Double quotes suit cmd.exe too, but PowerShell expands some characters in
-    /// them.</summary>
+    /// <summary>Quotes a word for Windows. Double quotes suit cmd.exe too, but PowerShell expands
+    /// some characters in them.</summary>
     private static string QuoteForWindows(string word)
     {
         var needsSingleQuotes = word.AsSpan().ContainsAny('$', '`', '"');

@@ -8,7 +8,7 @@ internal static class TextReport
     public static IEnumerable<string> Begin(Scenario scenario) =>
         Wrap("", $"{scenario.Name} ({scenario.File}, seed {scenario.Server.Cluster.Seed})");
 
-    /// <summary>The line of a step as soon as it has a verdict.</summary>
+    /// <summary>The progress line printed as soon as a scenario step has a verdict.</summary>
     public static IEnumerable<string> Progress(StepResult step) => Wrap(
         $"  {ScenarioResult.WordOf(step.Verdict),-6} {Watch.Text(step.Duration),8}  ",
         $"{step.Step.Number}. {step.Text}");

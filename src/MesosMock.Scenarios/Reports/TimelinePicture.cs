@@ -43,7 +43,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     private static readonly int[] Ticks = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600];
 
-    /// <summary>Explains all pictures of a page, and defines their patterns.</summary>
+    /// <summary>Writes the legend for all timeline pictures of the HTML report, and defines their
+    /// fill patterns.</summary>
     public static void WriteLegend(HtmlText html) => html.AddMarkup("""
         <svg class="legend" viewBox="0 0 960 84" role="img"><title>How to read the pictures</title>
         <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse"
@@ -141,7 +142,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         return (rows, calm, tasksLeftOut + agentsLeftOut);
     }
 
-    /// <summary>An undisturbed task is of interest if another task did the same work.</summary>
+    /// <summary>The tasks of one piece of work that the timeline shows. An undisturbed task appears
+    /// only if another task did the same work.</summary>
     private static IEnumerable<Lane> ShownOf(IGrouping<string, Lane> tasksOfWork)
     {
         var disturbed = tasksOfWork.Where(lane => !IsCalm(lane));
@@ -230,7 +232,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             var shownDamage = stretch == lane.Stretches[^1] ? lane.Damage : null;
             if (shownDamage is { } damage)
             {
-                // After a task ends, the damage is the time in which its work does not run.
+                // For an ended task, the damage bar covers the time afterwards, in which its work
+                // does not run.
                 if (stretch.Phase == Phase.Ended)
                 {
                     from += GapBeforeDamage;
@@ -273,7 +276,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
                 html.Add($"""<path class="many" d="M{x} {y + 20}h8v-{height}h-8z"/>""");
             }
 
-            // Letters move up to two slots to the right, so that they do not cover earlier ones.
+            // The letters that mark calls shift up to two slots to the right, so that they do not
+            // cover earlier ones.
             var lettersX = Math.Max(x, firstFreeX);
             var isNearItsSlot = lettersX - x <= 2 * SlotWidth;
             if (letters.Length > 0 && isNearItsSlot)

@@ -7,7 +7,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
-    // Gives each step with "every" random numbers of its own.
+    // A counter that gives each step with "every" its own random numbers.
     private ulong _periodicStepCount;
 
     public IEnumerable<bool> Do(Step step)
@@ -41,7 +41,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         run.Variables.ForgetVictim();
         if (step.Every is { } every)
         {
-            // Inside a repeat, the new rounds replace those that the step has started before.
+            // When a repeat runs this periodic step again, cancel the rounds that it started
+            // before.
             run.BackgroundSteps.RemoveAll(part => ReferenceEquals(part.Step, step));
             var rounds = PlayLaterRounds(step, every, run.Cluster.Now).GetEnumerator();
             run.BackgroundSteps.Add((step, rounds));
@@ -50,15 +51,16 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Crash(Step step)
     {
-        // The crash watch may run an action line with {framework}, even if the step has no such
-        // variable.
+        // Resolve {framework} even if the step does not use it, since the crash step's helper
+        // action may.
         run.Variables.TryResolve(Template.Framework);
         var watch = new CrashWatch(
             step,
             text => run.StartWatch(step with { Expression = text }, run.Journal.Last),
             line => StartLine(step, line));
 
-        // The lines of the trigger run alongside the wait: each MoveNext gives them one turn.
+        // The trigger's action lines run while the crash point is awaited: each MoveNext advances
+        // them by one turn of the cluster.
         using var trigger = RunLines(step, step.Lines).GetEnumerator();
         trigger.MoveNext();
         while (!watch.AdvanceToCrash(run.Facts, run.Cluster.Now))
@@ -199,7 +201,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
     }
 
-    /// <summary>An action on the process is judged like the step <c>restart</c>.</summary>
+    /// <summary>Records that an action line has disturbed the framework. An action on its process
+    /// counts as the step <c>restart</c>.</summary>
     private void Disturb(string line)
     {
         var changesProcess = ActionLines.ChangesProcess(run.Variables.Fill(line));

@@ -1,15 +1,16 @@
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>
-/// Waits for the point of a step <c>crash</c>. The loop shows each turn to the interpreter before
-/// the reply leaves, so a process that is stopped in that turn never learns that its call arrived.
+/// Waits for the call or event at which a <c>crash</c> step kills the framework. The scenario sees
+/// each call before the reply is sent, so the killed process never learns that its call arrived.
 /// </summary>
 /// <param name="step">The step.</param>
 /// <param name="startWatch">Watches an expression from now on; null if it is invalid.</param>
 /// <param name="act">Runs a line that may have variables.</param>
 internal sealed class CrashWatch(Step step, Func<string, Watch?> startWatch, Action<string> act)
 {
-    // After an event the framework may store something and then call. That call is not applied.
+    // Hangs the framework's next call, so that it crashes after it may have stored an event, but
+    // before its call is applied.
     private const string DropNextCall =
         "fault add call.hang --target framework({framework}) --max 1 --for 1s parameters.for=2m";
 

@@ -54,7 +54,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// blame.</summary>
     public Doubt? Doubt => _judge?.Doubt;
 
-    /// <summary>Whether the judge could compare only the framework's task counts.</summary>
+    /// <summary>Whether the framework's health could be judged only by the number of its tasks, not
+    /// by their names.</summary>
     public bool IsByNumber
     {
         get
@@ -102,7 +103,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>Whether the process has exited with 0 and left the framework running.</summary>
     public bool IsDetached { get; private set; }
 
-    /// <summary>Whether the framework ended when its process exited.</summary>
+    /// <summary>Whether the framework's process has exited without leaving the framework running in
+    /// the background.</summary>
     public bool HasExited
     {
         get
@@ -124,7 +126,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         RepeatsAllowed = RepeatsAllowed,
     };
 
-    /// <summary>With each lost task, a gang also loses the work of its other members.</summary>
+    /// <summary>How much work a gang-scheduled framework may repeat: each lost task also costs the
+    /// work of the gang's other tasks.</summary>
     private int RepeatsAllowed => _recorder.LostTasks * (Assumptions.GangSize - 1);
 
     private Framework? Record =>
@@ -163,7 +166,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _blamelessAt += span;
     }
 
-    /// <summary>Looks at the cluster after a turn.</summary>
+    /// <summary>Updates what is known about the framework after a turn of the cluster's
+    /// loop.</summary>
     /// <param name="isDown">Whether the scenario has killed or paused the framework's
     /// process.</param>
     /// <param name="skipsStop">Whether the user has stopped the cluster.</param>
@@ -213,12 +217,14 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         }
     }
 
-    /// <summary>Records that an action line was run, so the calm time must begin again.</summary>
+    /// <summary>Records that an action line was run, which restarts the quiet period that
+    /// <c>steady</c> requires.</summary>
     public void Disturb(string line)
     {
         if (line is Step.Restart or Step.Pause)
         {
-            // These lines are not actions, so the observers have not been notified of them.
+            // The "restart" and "pause" steps are not cluster actions, so the health observer must
+            // be told directly.
             _simulator.Observers.Health?.RestartCounts();
         }
 
@@ -229,7 +235,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _wasStopped |= line is Step.Restart or Step.Pause;
     }
 
-    /// <summary>A steady framework that has just got more work may want other tasks.</summary>
+    /// <summary>Learns the steady state again after new work was submitted, since the framework may
+    /// now want other tasks.</summary>
     public void ForgetBaselineAfterWork()
     {
         if (_hasNewWork && Replicas is not null)
@@ -242,7 +249,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _hasNewWork = false;
     }
 
-    /// <summary>Also learns the replicas, the first time that the framework is steady.</summary>
+    /// <summary>Evaluates whether the framework is steady. The first time that it is, also learns
+    /// its number of replicas.</summary>
     /// <returns>Unknown if it is too late to learn the replicas.</returns>
     public Truth EvaluateSteady(out string whyNot)
     {
@@ -270,15 +278,15 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         return Truth.True;
     }
 
-    /// <summary>Whether failures were injected after a journal entry, and none has hit
-    /// anything.</summary>
+    /// <summary>Whether failures were injected after the given journal entry, but none of them had
+    /// any effect.</summary>
     public bool IsUntested(long entry) =>
         !_wasStopped && _simulator.Observers.Stories.HasOnlyMissed(entry);
 
     /// <summary>
     /// Makes a bad result unclear if the mock has stalled, since the framework may have reacted to
-    /// that, as by a new SUBSCRIBE. A crash and a lint error still count. So does a verdict of the
-    /// judge, which leaves the stalled time out.
+    /// that, as by a new SUBSCRIBE. Crashes and lint errors still count, as do recovery verdicts,
+    /// which exclude the stalled time.
     /// </summary>
     public StepResult Weigh(StepResult result)
     {
@@ -376,7 +384,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             : Running.Where(task => SortOf(task) == sort)
                 .DistinctBy(task => task.Group?[0] ?? task);
 
-        // The oldest job may end before the action comes.
+        // Among batch tasks target the newest, since the oldest may end before the action runs.
         var wantsJob = Replicas == 0 || sort is { IsJob: true };
         return wantsJob ? candidates.LastOrDefault() : candidates.FirstOrDefault();
     }
@@ -399,8 +407,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         return agent is null ? null : SelectorMatcher.ShortIdOf(agent);
     }
 
-    /// <summary>Before the first task runs, an operation may wait for an agent that is cut off.
-    /// </summary>
+    /// <summary>The agent with the most running tasks. If none runs yet, an unreachable agent on
+    /// which the framework has an operation.</summary>
     private Agent? FindBusiestAgent()
     {
         var withTasks = Running
@@ -448,13 +456,15 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
         if (entry.Kind == JournalKind.Call && !_hasCalled)
         {
-            // The first call is a SUBSCRIBE, whose detail is the id that it asks for.
+            // The framework's first call is a SUBSCRIBE, whose journal entry has the requested
+            // framework ID as its detail.
             _hasCalled = true;
             _firstId = entry.Detail;
         }
     }
 
-    /// <summary>A batch job that has succeeded is not started again.</summary>
+    /// <summary>Whether the framework is restarted after this exit code. A batch job that has
+    /// succeeded is not.</summary>
     public bool IsRestartedAfter(int code)
     {
         var isFinishedJob = code == 0 && Assumptions.Kind == FrameworkKind.Batch;

@@ -1,6 +1,7 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>What a scenario needs from outside the cluster's turn. No call blocks.</summary>
+/// <summary>The services that a scenario needs outside the cluster's loop, such as process control.
+/// No method blocks.</summary>
 internal interface IScenarioHost
 {
     /// <summary>Whether the framework's process was started.</summary>
@@ -20,20 +21,21 @@ internal interface IScenarioHost
     /// <summary>Whether a user is watching, who may stop the cluster to inspect it.</summary>
     bool IsWatched => false;
 
-    /// <summary>The cluster is ready for the framework. Called once.</summary>
+    /// <summary>Starts the framework, now that the cluster is ready for it. Called once.</summary>
     void StartFramework();
 
     /// <summary>Runs a line of the action language, or <c>work</c>.</summary>
     Task<LineOutcome> DoAsync(string line);
 
-    /// <summary>Kills or pauses the process before the reply of this turn can reach it.</summary>
+    /// <summary>Kills or pauses the framework's process before the master's pending reply can reach
+    /// it.</summary>
     /// <returns>Why the process cannot be stopped; null on success.</returns>
     string? Stop(bool isPause);
 
     /// <summary>Starts the killed process again, or resumes the paused one.</summary>
     Task ContinueAsync();
 
-    /// <summary>A step has a verdict.</summary>
+    /// <summary>Reports the verdict of a scenario step.</summary>
     void Report(StepResult result);
 }
 

@@ -45,7 +45,8 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         }
     }
 
-    /// <summary>The first, the last and the decisive ones of the new entries.</summary>
+    /// <summary>Picks from the unread journal entries the first ones, the last ones, and those that
+    /// explain the verdict.</summary>
     /// <param name="tasks">The ids of the tasks that the verdict is about.</param>
     public IReadOnlyList<Evidence> ReadEvidence(IReadOnlyList<string> tasks)
     {
@@ -79,7 +80,8 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         return evidence;
     }
 
-    /// <summary>The findings that were made or repeated in the time of the new entries.</summary>
+    /// <summary>The lint findings that occurred or recurred during the time that the unread journal
+    /// entries cover.</summary>
     /// <param name="findings">All findings.</param>
     /// <param name="before">All findings as they were before the new entries.</param>
     public IReadOnlyList<ProvenFinding> Prove(IEnumerable<Finding> findings, LintView before)
@@ -147,12 +149,14 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
         JournalKind.Action or JournalKind.Fault or JournalKind.Refusal
             or JournalKind.End or JournalKind.Lint => true,
 
-        // The status update of a real task does not say why its process has failed.
+        // Include warnings, since the status update of a real task does not say why its process
+        // failed.
         JournalKind.Note => entry is { Type: "warning", Framework: not null },
         _ => false,
     };
 
-    /// <summary>The arrows show the framework's point of view: calls go out.</summary>
+    /// <summary>The prefix of a journal entry in a report. Arrows show the framework's point of
+    /// view: calls go out.</summary>
     private static string PrefixOf(JournalKind kind) => kind switch
     {
         JournalKind.Call => "-> ",

@@ -33,8 +33,8 @@ internal sealed class ScenarioInterpreter
     /// point.</summary>
     public bool IsUrgent => _run.CurrentStep?.Verb == Verb.Crash;
 
-    /// <summary>An exit of the framework decides a check's verdict, so the rest of a pause would
-    /// change nothing.</summary>
+    /// <summary>Whether the framework's exit has already decided the check's verdict, so that the
+    /// rest of a pause can be skipped.</summary>
     private bool IsDecidedByExit =>
         _run.Scenario.Assumptions.EndsAtFailure && _run.Subject.HasExited;
 
@@ -121,8 +121,8 @@ internal sealed class ScenarioInterpreter
     {
         foreach (var step in steps)
         {
-            // Each part begins only when the previous part has ended, and no part begins after the
-            // scenario ends.
+            // The phases of a step run one after the other, and none begins after the scenario has
+            // ended.
             Func<Step, IEnumerable<bool>>[] parts = [Prepare, Pause, AwaitVariables, Perform];
             foreach (var part in parts)
             {
@@ -144,7 +144,8 @@ internal sealed class ScenarioInterpreter
         }
     }
 
-    /// <summary>The first steps prepare the cluster; the framework begins after them.</summary>
+    /// <summary>Starts the framework once the scenario's first steps have prepared the
+    /// cluster.</summary>
     private IEnumerable<bool> Prepare(Step step)
     {
         var isTimed = step.After is not null || step.At is not null;
@@ -229,7 +230,8 @@ internal sealed class ScenarioInterpreter
         }
     }
 
-    /// <summary>A <c>do</c> resolves the variables of its lines after its <c>when</c>.</summary>
+    /// <summary>Waits until a step's variables have values. A <c>do</c> resolves those of its
+    /// action lines later, after its <c>when</c>.</summary>
     private IEnumerable<bool> AwaitVariables(Step step) =>
         _waits.AwaitVariables(step, withLines: step.Verb != Verb.Do);
 
@@ -273,7 +275,8 @@ internal sealed class ScenarioInterpreter
                 yield break;
             }
 
-            // A round of a repeat step that waits for nothing must not hold up the cluster.
+            // Yield in each round, so that a repeat step that waits for nothing does not block the
+            // cluster's loop.
             yield return true;
         }
 

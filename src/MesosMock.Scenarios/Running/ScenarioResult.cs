@@ -110,13 +110,15 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// blocking it.</summary>
     public TimeSpan DeadFor { get; init; }
 
-    /// <summary>Whether only the framework's task counts could be compared.</summary>
+    /// <summary>Whether the framework's health could be judged only by the number of its tasks, not
+    /// by their names.</summary>
     public bool IsByNumber { get; init; }
 
     /// <summary>The exit code of a process that exited by itself; otherwise null.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>Whether the framework ended when its process exited.</summary>
+    /// <summary>Whether the framework's process has exited without leaving the framework running in
+    /// the background.</summary>
     public bool HasExited { get; init; }
 
     /// <summary>Whether the framework's lifetime is tied to the process that was started.</summary>
@@ -151,7 +153,8 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>The sorts of task that the framework ran before the first failure.</summary>
     public IReadOnlyList<TaskSort> Sorts { get; init; } = [];
 
-    /// <summary>The sorts of <c>{task}</c>, and of the tasks on <c>{agent}</c>.</summary>
+    /// <summary>The task categories that the scenario targeted: that of <c>{task}</c>, and those on
+    /// <c>{agent}</c>.</summary>
     public IReadOnlyList<TaskSort> HitSorts { get; init; } = [];
 
     /// <summary>The work that has finished, if the framework is a batch job.</summary>
@@ -161,7 +164,8 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     public IReadOnlyList<string> Others { get; init; } = [];
 }
 
-/// <summary>A finding, with those of its entries that the journal still had.</summary>
+/// <summary>A lint finding, with those of its evidence entries that the journal still
+/// had.</summary>
 internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Evidence)
 {
     /// <summary>Whether the finding is a late result of events before the scenario.</summary>
@@ -193,7 +197,8 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>Why the step's <c>steady</c> never held; null for other steps.</summary>
     public Problem? Problem { get; init; }
 
-    /// <summary>Why nobody is to blame; null for no such reason.</summary>
+    /// <summary>Why the step's result cannot be blamed on the framework; null for no such
+    /// reason.</summary>
     public Doubt? Doubt { get; init; }
 
     /// <inheritdoc cref="Judgement.Unverified"/>

@@ -34,7 +34,8 @@ internal sealed class ScenarioRun(
 
     public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
 
-    /// <summary>Real time since the scenario began, without the user's stops.</summary>
+    /// <summary>Real time since the scenario began, excluding the time in which the user had paused
+    /// the cluster.</summary>
     public TimeSpan Now { get; private set; }
 
     /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
@@ -55,7 +56,8 @@ internal sealed class ScenarioRun(
     /// <summary>Further details for the result of the current step.</summary>
     public StepNotes Notes { get; } = new();
 
-    /// <summary>The journal's entry of the newest <c>do</c>, after which events count.</summary>
+    /// <summary>The journal entry of the latest <c>do</c> step; expressions count only events after
+    /// it.</summary>
     public long NewestDo { get; set; }
 
     /// <summary>The journal's last entry when the newest wait ended.</summary>
@@ -204,8 +206,8 @@ internal sealed class ScenarioRun(
         };
     }
 
-    /// <summary>Whether an optional step has a problem, or as many failures as it has action
-    /// lines.</summary>
+    /// <summary>Whether an optional step achieved nothing: it has a problem, or each of its action
+    /// lines failed.</summary>
     private bool HasDoneNothing(Step step, IReadOnlyList<string> problems)
     {
         if (problems.Count > 0)
@@ -230,7 +232,8 @@ internal sealed class StepNotes
 
     public IReadOnlyList<string> Texts => _texts;
 
-    /// <summary>The lines that were refused, and the waits that were given up.</summary>
+    /// <summary>How many of the step's action lines were refused, plus how many of its waits were
+    /// given up.</summary>
     public int FailureCount { get; private set; }
 
     public void Add(string text) => _texts.Add(text);

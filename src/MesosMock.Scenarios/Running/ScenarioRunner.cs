@@ -19,7 +19,8 @@ internal interface IScenarioRunner : IAsyncDisposable
 /// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
 internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 {
-    // The interpreter pauses this many times as long as it took, so that a large cluster can go on.
+    // After each evaluation the scenario interpreter rests this many times as long, so that it does
+    // not starve a large cluster.
     private const int PauseFactor = 4;
 
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
@@ -122,8 +123,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _interpreter = new ScenarioInterpreter(scenario, this, _server.Journal, _subject);
         using var ticks = new PeriodicTimer(TickInterval, _time);
 
-        // Only a turn ends the scenario, and no turn happens during a long step; a shared mock
-        // keeps running.
+        // On cancellation, cut time jumps short, since the scenario cannot end during one. A shared
+        // mock is left running.
         await using var ending = cancellationToken.Register(() => OwnMock?.Server.EndJumps());
         while (_result is null && !_server.Fault.IsCompleted)
         {
@@ -210,14 +211,16 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             return "restart, pause and crash need the framework's command after --";
         }
 
-        // A process that is about to start stays down for the time of the pause.
+        // A process that has yet to start cannot be paused, so it is kept down for the pause
+        // instead.
         if (!isPause || process.View.State == SchedulerState.Starting)
         {
             process.Kill();
             return null;
         }
 
-        // The next expectation finds an exit, which a refusal would hide.
+        // If the process has already exited, report no refusal, so that the next "expect" step
+        // reports the exit.
         var refusal = process.Change(SchedulerChange.Pause);
         return IsStopped || ExitCode is not null ? null : refusal;
     }
@@ -338,7 +341,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     }
 }
 
-/// <summary>The programs of a run, and its progress callbacks.</summary>
+/// <summary>The programs to start when scenarios are run, and the progress callbacks.</summary>
 internal sealed record RunPlan
 {
     /// <summary>The framework that each new mock runs.</summary>
@@ -355,10 +358,10 @@ internal sealed record RunPlan
     /// <summary>The token of the control API, unless the mock has one; null for none.</summary>
     public string? Token { get; init; }
 
-    /// <summary>Gets the mock's URLs when it is ready for the framework.</summary>
+    /// <summary>Called with the mock's URLs when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };
 
-    /// <summary>Gets each verdict of a step as it comes.</summary>
+    /// <summary>Called with each scenario step's verdict as soon as it is known.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };
 
     /// <summary>Receives the sequence number and the line of each action that was run, on any

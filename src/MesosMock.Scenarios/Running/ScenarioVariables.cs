@@ -12,8 +12,8 @@ internal sealed partial class ScenarioVariables(
 
     public void Set(string name, long number) => _values[name] = $"{number}";
 
-    /// <summary>Forgets the chosen task, so that a check that aims at a sort of task hits the
-    /// replacement next.</summary>
+    /// <summary>Forgets the chosen target task, so that a check that targets a task category hits
+    /// the replacement next.</summary>
     public void ForgetVictim()
     {
         if (subject.Assumptions.Victim is not null)
@@ -47,7 +47,8 @@ internal sealed partial class ScenarioVariables(
         return true;
     }
 
-    /// <summary>Gives a built-in variable its value for the rest of the run.</summary>
+    /// <summary>Resolves a built-in variable, which then keeps its value for the rest of the
+    /// scenario.</summary>
     /// <returns>Whether this call gave the variable a value.</returns>
     public bool TryResolve(string name)
     {

@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>The sorts of task that a framework has run on one mock.</summary>
 internal sealed class TaskSorts
 {
-    // A framework may give each task a name of its own.
+    // Limits the task categories, since a framework may give each task a unique name.
     private const int SortsMax = 100;
 
     private readonly List<TaskSort> _seen = [];
@@ -15,7 +15,8 @@ internal sealed class TaskSorts
     /// <summary>The sorts of task, in the order in which they first ran.</summary>
     public IReadOnlyList<TaskSort> Seen => [.. _seen];
 
-    /// <summary>A pod is of one sort, since a master loses it only as a whole.</summary>
+    /// <summary>A task's category. All tasks of a pod share one, since a master loses a pod only as
+    /// a whole.</summary>
     public static TaskSort Of(ClusterTask task, Simulator simulator)
     {
         var members = task.Group ?? [task];

@@ -32,7 +32,8 @@ internal sealed record Timeline(
 
     private double FirstMark => Marks is [var first, ..] ? first.At : double.MaxValue;
 
-    /// <summary>How many messages of a type there were after the first action.</summary>
+    /// <summary>How many calls or events of a type there were after the scenario's first
+    /// action.</summary>
     public int Count(string type) =>
         Messages.Count(call => call.At >= FirstMark && call.Text == type);
 
@@ -42,7 +43,8 @@ internal sealed record Timeline(
         && other.Stretches[0].From < task.Stretches[0].From);
 }
 
-/// <summary>The states of one stream, agent or task.</summary>
+/// <summary>A row of the timeline: the states of one event stream, agent or task over
+/// time.</summary>
 /// <param name="Kind">Whether the lane is for a stream, an agent or a task.</param>
 /// <param name="Name">The ID of the stream, agent or task.</param>
 /// <param name="Work">The piece of work of a task; else empty.</param>
@@ -54,12 +56,13 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     /// <summary>Whether the lane is for a task that did not exist at the start.</summary>
     public bool IsLaunch { get; init; }
 
-    /// <summary>Each stretch lasts until the next one begins.</summary>
+    /// <summary>The periods that this timeline row spent in each state. Each lasts until the next
+    /// begins.</summary>
     public List<Stretch> Stretches { get; } = [];
 
     public bool HasEnded { get; set; }
 
-    /// <summary>The damage that the lane's last stretch shows; null for none.</summary>
+    /// <summary>The damage shown by the last state of this timeline row; null for none.</summary>
     public Damage? Damage { get; set; }
 
     /// <summary>Whether the master has ever given up on the task along with its agent.</summary>
@@ -92,10 +95,10 @@ internal enum Phase
     /// task.</summary>
     Well,
 
-    /// <summary>Starting, or being killed.</summary>
+    /// <summary>The timeline phase of a task that is starting or being killed.</summary>
     Changing,
 
-    /// <summary>Unreachable, or out of service.</summary>
+    /// <summary>The timeline phase of something that is unreachable or out of service.</summary>
     Away,
     Ended,
 }

@@ -31,10 +31,12 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private readonly List<Moment> _marks = [];
     private readonly List<Moment> _messages = [];
 
-    // A real executor may miss the KILL of a task that the mock has ended, and do its work.
+    // The real tasks that the mock has failed. Their executor may miss the KILL, and still do the
+    // work.
     private readonly HashSet<ClusterTask> _failedRealTasks = [];
 
-    // A finished task whose update was not acknowledged is reported again to a new master.
+    // Keyed so that each finished task counts once: an unacknowledged update is reported again to a
+    // new master.
     private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
     private readonly HashSet<string> _lostLaunches = [];
     private double _now;
@@ -46,7 +48,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     /// <summary>How many tasks have failed, become unreachable, or never started.</summary>
     public int LostTasks { get; private set; }
 
-    /// <summary>Looks at the cluster after a turn.</summary>
+    /// <summary>Records the current states for the timeline after a turn of the cluster's
+    /// loop.</summary>
     /// <param name="simulator">The cluster.</param>
     /// <param name="frameworks">The framework under test, and other frameworks with the same
     /// name.</param>
@@ -118,7 +121,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         }
     }
 
-    /// <summary>Marks an action line that has no journal entry in the timeline.</summary>
+    /// <summary>Adds a timeline mark for an action line that has no journal entry.</summary>
     public void Mark(string line, bool givesWork) =>
         AddUpTo(_marks, new Moment(_now, line) { GivesWork = givesWork }, MarksMax);
 
@@ -154,8 +157,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
     }
 
-    /// <summary>A launch that the master never accepted has no lane, and appears only in an
-    /// update.</summary>
+    /// <summary>Counts a launch that the master never accepted. It has no timeline row, and appears
+    /// only in a status update.</summary>
     private void NoteLostLaunch(string task, string? state)
     {
         TaskState[] losses =

@@ -2,8 +2,8 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Measures how long the user has stopped the cluster. A scenario continues during its own
-/// stops, since one of its later steps must end them.</summary>
+/// <summary>Measures how long the user has paused the cluster. A pause by the scenario itself does
+/// not halt the scenario, since a later step must end it.</summary>
 internal sealed class UserStops
 {
     private readonly HashSet<string> _ownBreakpoints = [];

@@ -68,7 +68,8 @@ internal sealed class WaitSteps(ScenarioRun run)
 
     private Recovery StartRecovery(Step step, Watch watch)
     {
-        // A step's limits already allow for the default calm time.
+        // Add only the excess over the default quiet period, which a step's time limits already
+        // include.
         var simulator = run.Cluster.Simulator;
         var longerCalm = simulator.Options.Design.CalmTime - FrameworkDesign.CalmTimeDefault;
         var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;
@@ -96,8 +97,11 @@ internal sealed class WaitSteps(ScenarioRun run)
         };
     }
 
-    /// <summary>Other steps may apply only while the failure lasts, such as a <c>never</c> for a
-    /// KILL that becomes correct once an agent has returned.</summary>
+    /// <summary>
+    /// Whether the final wait may go on after the injected failure ends. Other steps may be valid
+    /// only while it lasts, such as a <c>never</c> for a KILL that is correct once an agent
+    /// returns.
+    /// </summary>
     private bool MayOutlastFailure(Step closing)
     {
         var later = run.Scenario.Steps.SkipWhile(step => !ReferenceEquals(step, closing)).Skip(1);

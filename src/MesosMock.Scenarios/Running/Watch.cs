@@ -26,8 +26,8 @@ internal sealed class Watch(
 
     public TimeSpan Began => began;
 
-    /// <summary>The journal entry up to which only findings count, and no events or
-    /// calls.</summary>
+    /// <summary>Up to this journal entry the expression ignores events and calls, and counts only
+    /// lint findings.</summary>
     public long SkippedUpTo { get; init; }
 
     /// <summary>Whether the last poll needed entries that the journal has dropped.</summary>
@@ -39,10 +39,11 @@ internal sealed class Watch(
     /// <summary>The reasons for the verdict.</summary>
     public IReadOnlyList<string> Details { get; private set; } = [];
 
-    /// <summary>Why a <c>steady</c> that stands alone never held; else null.</summary>
+    /// <summary>Why the framework never became steady, if the expression is just <c>steady</c>;
+    /// else null.</summary>
     public Problem? Problem { get; private set; }
 
-    /// <summary>Why nobody is to blame that the expression never held; null for no such
+    /// <summary>Why the unmet expression cannot be blamed on the framework; null for no such
     /// reason.</summary>
     public Doubt? Doubt { get; private set; }
 
@@ -106,7 +107,8 @@ internal sealed class Watch(
         return verdict;
     }
 
-    /// <summary>False if the judge has found another problem than missing work.</summary>
+    /// <summary>Whether a lack of offers could explain the failure; false if the framework's
+    /// problem is not missing work.</summary>
     private bool MayLackOffers() =>
         Doubt is null && !expression.NeedsLinter && Problem is null or { MayNeedOffer: true };
 
@@ -133,7 +135,7 @@ internal sealed class Watch(
         Doubt = judgement.Doubt;
         if (isDecidedByExit && Doubt is { IsFinal: false })
         {
-            // Only a final doubt excuses an exit.
+            // The framework's exit counts against it, unless the reason to excuse it is final.
             Doubt = null;
         }
 

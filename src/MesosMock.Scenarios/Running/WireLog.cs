@@ -13,7 +13,8 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
 {
     private const int EntriesMax = 20_000;
 
-    // If the cause differs between agents, the first cause in this list is reported.
+    // The ways in which a framework blocks its own offers. If they differ between agents, the first
+    // in this list is reported.
     private static readonly NoOfferCause?[] OwnObstacles =
     [
         NoOfferCause.Filtered, NoOfferCause.Suppressed, NoOfferCause.Unanswered,
@@ -29,7 +30,8 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
     /// <summary>Whether a REVIVE would remove the framework's own obstacle to offers.</summary>
     public bool NeedsRevive => OwnObstacle is NoOfferCause.Filtered or NoOfferCause.Suppressed;
 
-    /// <summary>The last fault that had a rule, even if it never fired; may be empty.</summary>
+    /// <summary>The last fault for which a fault rule was added, even if it never fired; may be
+    /// empty.</summary>
     public string LastFault { get; init; } = "";
 
     public static WireLog Read(JournalCursor cursor, Simulator simulator, ScenarioResult result)
@@ -71,7 +73,8 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
         JournalKind.Call or JournalKind.Refusal or JournalKind.Event or JournalKind.Stream
             or JournalKind.End => entry.Framework is null || entry.Framework == name,
 
-        // The status update of a real task does not say why its process has failed.
+        // Include warnings, since the status update of a real task does not say why its process
+        // failed.
         JournalKind.Note => entry.Type == "warning" && entry.Framework == name,
         _ => false,
     };

@@ -15,9 +15,8 @@ namespace MesosMock.Server.Agents;
 internal sealed class AgentListeners(ILogger logger)
     : IConnectionListenerFactory, IConnectionListener
 {
-    /// <summary>
-    /// Connections that wait for the web server. Further ones wait in the system's own queue.
-    /// </summary>
+    /// <summary>The most accepted connections queued for the web server. Further ones wait in the
+    /// kernel's backlog.</summary>
     private const int AcceptedMax = 64;
 
     private readonly ConcurrentDictionary<AgentEndPoint, AgentListener> _open = new();

@@ -28,7 +28,8 @@ internal static class AgentPorts
 
         var count = options.Agents.Sum(group => group.Count) + SparePorts;
 
-        // Agents of real tasks have their own addresses. Probing the wildcard covers all of them.
+        // Agents that run real tasks have their own addresses. Testing for free ports on the
+        // wildcard address covers them all.
         var probed = options.RunsTasks ? IPAddress.Any : listening;
         var picksFreePorts = port == 0;
         return options with
@@ -40,8 +41,8 @@ internal static class AgentPorts
     }
 
     /// <summary>
-    /// Others cannot connect to a wildcard address. Like an agent, this uses the address of
-    /// the host's name (3rdparty/libprocess/src/process.cpp, initialize).
+    /// The address to advertise in place of a wildcard, to which nobody can connect. Like an agent,
+    /// this resolves the host's name (3rdparty/libprocess/src/process.cpp, initialize).
     /// </summary>
     /// <returns>Null if the mock listens on one address.</returns>
     public static IPAddress? FindAdvertised(IPAddress listening, string hostname)

@@ -6,9 +6,9 @@ using System.Text.Json.Serialization;
 namespace MesosMock.Server.Agents;
 
 /// <summary>
-/// The connection between the stand-ins for an agent and its master: an upgraded HTTP connection
-/// with one line of JSON for each message. When the connection closes, the master knows that the
-/// agent has died.
+/// The link between the mock processes that stand in for an agent and its master: an upgraded HTTP
+/// connection with one JSON line per message. When it closes, the master knows that the agent has
+/// died.
 /// </summary>
 internal sealed class StandInLink(Stream stream)
 {
@@ -91,7 +91,8 @@ internal enum StandInMessageKind
     Refused,
 }
 
-/// <summary>The flags of a stand-in for an agent, as far as its master uses them.</summary>
+/// <summary>The flags of a process that stands in for a Mesos agent, as far as its master uses
+/// them.</summary>
 /// <param name="Settings">The agent.</param>
 /// <param name="Ip">A loopback address; null for the address of the master.</param>
 /// <param name="Port">The agent's port; 0 picks a free one.</param>

@@ -14,7 +14,7 @@ internal sealed class LineFile : IDisposable
 
     private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    // These are the Linux values.
+    // The errno and fcntl constants of Linux.
     private const int Locked = 11; // EAGAIN
     private const int SetFlags = 4; // F_SETFL
     private const int AppendFlag = 0x400; // O_APPEND
@@ -25,8 +25,8 @@ internal sealed class LineFile : IDisposable
     private bool _isClosed;
     private bool _keepsOldContent;
 
-    /// <summary>Opens a file. With <see cref="FileMode.Create"/>, lines wait and the old content
-    /// stays until <see cref="Replace"/>.</summary>
+    /// <summary>Opens a file. With <see cref="FileMode.Create"/>, new lines are buffered and the
+    /// old content stays until <see cref="Replace"/>.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public LineFile(string path, FileMode mode, Action<string> warn)
@@ -128,7 +128,8 @@ internal sealed class LineFile : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The file belongs to another user, who has chosen its mode.
+            // The permissions cannot be changed: the file belongs to another user, who has chosen
+            // them.
         }
     }
 
@@ -144,11 +145,12 @@ internal sealed class LineFile : IDisposable
         }
         catch (IOException)
         {
-            // No harm done: a reader skips half a line at the end.
+            // A failed truncation is harmless: a reader skips half a line at the end.
         }
     }
 
-    /// <summary>Opens the file without a buffer, which might write half a line.</summary>
+    /// <summary>Opens the file unbuffered, since a stream's buffer might flush half a
+    /// line.</summary>
     private static FileStream Open(string path, FileMode mode)
     {
         // A killed process or an editor may have left the last line without its end.
@@ -206,7 +208,7 @@ internal sealed class LineFile : IDisposable
         }
         catch (IOException)
         {
-            // The file system has no locks.
+            // The file system does not support locks, so go on without one.
         }
     }
 
@@ -227,7 +229,7 @@ internal sealed class LineFile : IDisposable
         }
         catch (UnauthorizedAccessException)
         {
-            // The file may be writable and not readable.
+            // The file may be write-only, so assume that its last line is complete.
             return true;
         }
     }

@@ -2,9 +2,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server;
 
-/// <summary>
-/// For a run without a log: keeps only why a client was last refused before the cluster saw it.
-/// </summary>
+/// <summary>A logger for a mock without a log. It keeps only the reason why a client was last
+/// refused before reaching the cluster.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RefusalLog : ILoggerFactory, ILogger
 {

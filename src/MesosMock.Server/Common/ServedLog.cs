@@ -2,16 +2,14 @@ using System.Text;
 
 namespace MesosMock.Server.Common;
 
-/// <summary>
-/// The log that Mesos's endpoints serve in place of the log file. Any web page can read them, and
-/// the file also holds the user's commands and their output, of this run and of others.
-/// </summary>
+/// <summary>The filtered log that the Mesos endpoints serve. Any web page can read those, and the
+/// real log file also holds the user's commands and their output, even from other runs.</summary>
 /// <param name="bytesMax">The size at which the log starts over, like a file that rolls
 /// over.</param>
 internal sealed class ServedLog(int bytesMax = 16 * 1024 * 1024)
 {
-    /// <summary>The only logger whose lines are served. Never give it a user's command or its
-    /// output, nor a story or a verdict, which quote them.</summary>
+    /// <summary>The only logger category that is served over HTTP. Never log a user's command or
+    /// its output there, nor a story or a verdict, which quote them.</summary>
     public const string Category = "MesosMock.Server";
 
     private readonly Lock _lock = new();

@@ -11,8 +11,8 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
     /// <summary>The time between two tries.</summary>
     public static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(20);
 
-    // A client may be gone already, and a child process that is starting holds an old socket for a
-    // moment. Neither is an error.
+    // This many socket errors pass without a warning: a client may be gone already, or a starting
+    // child process may briefly hold an old socket.
     private const int QuietErrorsMax = 50;
 
     private const int SpareDescriptorsMax = 256;
@@ -38,7 +38,8 @@ internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
     {
         _count = 0;
 
-        // A new descriptor has the lowest free number.
+        // A new file descriptor gets the lowest free number, so a high number means that few are
+        // left.
         if (accepted.SafeHandle.DangerousGetHandle() <= DescriptorMax)
         {
             return true;

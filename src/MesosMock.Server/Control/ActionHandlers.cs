@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>actions</c> and <c>check</c>: lists, runs and checks actions.</summary>
+/// <summary>The control API routes <c>actions</c> and <c>check</c>, which list, run and dry-run
+/// actions.</summary>
 internal sealed class ActionHandlers(EndpointServices services)
 {
     public static Task<ControlAnswer?> ListAsync(HttpContext context)
@@ -31,7 +32,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
-        // The client's next request must see the effect.
+        // Reply only after the action has run, so that the client's next request sees its effect.
         var reply = await RunAsync(line);
         if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
             && services.Options.Scheduler is { } supervisor

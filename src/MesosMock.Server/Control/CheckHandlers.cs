@@ -24,7 +24,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         IReadOnlyList<CheckEntry> checks = [];
         if (host is not null && name is not null)
         {
-            // This may run on a socket's thread, which loading the catalogue would block.
+            // Leave the socket's thread, which loading the check catalogue would block.
             await Task.Yield();
             var found = FindFrameworks(await services.Loop.TakeViewAsync(), name);
             if (found is not [var framework])
@@ -124,7 +124,8 @@ internal sealed class CheckHandlers(EndpointServices services)
 
     private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
     {
-        // This is tested first, since a running check may have disconnected the framework.
+        // Look for a running check before looking up the framework, which that check may have
+        // disconnected.
         if (host.Runs is [.., var lastRun] && !lastRun.IsOver)
         {
             return Conflict($"check {lastRun.Entry.Id} still plays; wait for it, or cancel it");

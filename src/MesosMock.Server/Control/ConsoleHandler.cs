@@ -78,7 +78,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
     private static string? LastPartReceived(HttpContext context) =>
         RequestQuery.Of(context)["after"];
 
-    /// <summary>Counts a console until its connection closes, unless there are too many.</summary>
+    /// <summary>Counts a remote console as attached until its connection closes; fails if there are
+    /// too many.</summary>
     private bool TryAttach(HttpContext context)
     {
         var consoleCount = Interlocked.Increment(ref _consoleCount);

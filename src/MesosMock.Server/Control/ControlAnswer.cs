@@ -7,7 +7,7 @@ namespace MesosMock.Server.Control;
 /// <summary>An answer of the control API: a JSON object.</summary>
 internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
 {
-    /// <summary>Makes an answer whose members a function writes.</summary>
+    /// <summary>Builds a JSON response whose members a callback writes.</summary>
     public static ControlAnswer Create(
         Action<Utf8JsonWriter> write, int status = StatusCodes.Status200OK)
     {

@@ -8,7 +8,7 @@ internal static class ControlBody
 {
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 8 };
 
-    /// <summary>Reads an object with the given keys.</summary>
+    /// <summary>Reads a request body as a JSON object that may have only the given keys.</summary>
     /// <returns>The object, or what is wrong with the request.</returns>
     public static async Task<(JsonElement Body, ControlAnswer? Refusal)> ReadAsync(
         HttpContext context, RequestBodyReader bodies, params string[] known)
@@ -16,7 +16,8 @@ internal static class ControlBody
         var contentType = context.Request.ContentType?.Split(';')[0].Trim();
         if (!string.Equals(contentType, MediaType.Json, StringComparison.OrdinalIgnoreCase))
         {
-            // A form of a web page can send plain text to any site, but not JSON.
+            // Require JSON against cross-site requests: a web form can send plain text to any site,
+            // but not JSON.
             return (default, ControlAnswer.Refuse(
                 StatusCodes.Status415UnsupportedMediaType,
                 $"Content-Type must be {MediaType.Json}"));
@@ -26,7 +27,7 @@ internal static class ControlBody
         {
             using var body = await bodies.ReadAsync(context);
 
-            // This may run on a socket's thread, which a long action would block.
+            // Leave the socket's thread, which a long action would block.
             await Task.Yield();
             return Parse(body.Body.ToArray(), known);
         }
@@ -81,7 +82,8 @@ internal static class ControlBody
         return (default, ControlAnswer.BadRequest(error, NearestName.FindAll(unknown, known)));
     }
 
-    /// <summary>Valid JSON may hold strings that are not Unicode.</summary>
+    /// <summary>Throws if a string is not valid Unicode, which can happen even in valid
+    /// JSON.</summary>
     private static void ThrowIfNotUnicode(byte[] json)
     {
         var reader = new Utf8JsonReader(json);

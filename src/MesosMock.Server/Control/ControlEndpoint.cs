@@ -100,8 +100,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         if (rest != EvidencePath)
         {
-            // A test that sends another request has caught the last failure, so nobody reads that
-            // failure's report.
+            // Forget which output the last failure report showed: a test that sends another request
+            // has caught that failure, so nobody reads the report.
             services.Evidence.ReportedOutput = [];
         }
 

@@ -167,7 +167,8 @@ internal static partial class FailureText
         return text.ToString().TrimEnd();
     }
 
-    /// <summary>From a position on, adds the name to each random task id that lacks it.</summary>
+    /// <summary>Adds the task's name to each random task ID in the report that lacks it, from the
+    /// given position on.</summary>
     private static void NameTasks(StringBuilder text, int start, ReportedTask[] tasks)
     {
         var named = RandomId().Replace(text.ToString(start, text.Length - start), match =>
@@ -193,7 +194,8 @@ internal static partial class FailureText
         return found is [var only] ? only : null;
     }
 
-    /// <summary>Adds the last entries of a kind, which routine messages would crowd out.</summary>
+    /// <summary>Adds the last journal entries of one kind to the report, where routine calls and
+    /// events would crowd them out.</summary>
     private static void AddLast(
         StringBuilder text, string title, IEnumerable<ReportedEntry> entries)
     {
@@ -268,7 +270,7 @@ internal static partial class FailureText
         _ => "  ",
     };
 
-    /// <summary>Only the first line has the title.</summary>
+    /// <summary>Adds lines to the report, with the title in front of the first one only.</summary>
     private static void AddLines(StringBuilder text, string title, IEnumerable<string> lines)
     {
         foreach (var (i, line) in lines.Index())
@@ -285,8 +287,8 @@ internal static partial class FailureText
         text.Append(Printable(content)).Append('\n');
     }
 
-    /// <summary>A framework's output and names must not control the terminal, or break an XML
-    /// report.</summary>
+    /// <summary>Sanitizes a framework's output and names, so that they cannot control the terminal
+    /// or break an XML report.</summary>
     public static string Printable(string text)
     {
         var plain = Colour().Replace(text, "").Replace('\t', ' ');

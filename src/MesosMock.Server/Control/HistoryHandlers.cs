@@ -7,7 +7,8 @@ using CallType = MesosMock.Protocol.V1.Scheduler.CallType;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>tasks</c> and <c>calls</c>: what schedulers have sent, as data for a test.</summary>
+/// <summary>The control API routes <c>tasks</c> and <c>calls</c>, which return what schedulers have
+/// sent, for a test to inspect.</summary>
 internal sealed class HistoryHandlers(EndpointServices services)
 {
     public async Task<ControlAnswer?> TasksAsync(HttpContext context)
@@ -23,7 +24,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
             return ControlAnswer.BadRequest($"\"{text}\" selects no tasks; write task(…)");
         }
 
-        // This may run on a socket's thread, which a long list would block.
+        // Leave the socket's thread, which writing a long list would block.
         await Task.Yield();
         var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator, selector));
         return ControlAnswer.Create(

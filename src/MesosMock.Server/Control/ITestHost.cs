@@ -28,7 +28,8 @@ internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentenc
     /// <summary>Whether no check has the requested name.</summary>
     public bool IsUnknown { get; init; }
 
-    /// <summary>Whether the verdict covers an exit of the framework's process.</summary>
+    /// <summary>Whether the verdict already accounts for an exit of the framework's
+    /// process.</summary>
     public bool CoversExit { get; init; }
 
     /// <summary>The cluster on which the check or scenario ran; null for the cluster that received

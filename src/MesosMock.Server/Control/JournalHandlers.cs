@@ -12,7 +12,7 @@ internal sealed class JournalHandlers(EndpointServices services)
     private const int LimitDefault = 1000;
     private const int LimitMax = 100_000;
 
-    // Entries in one write to a client.
+    // The most journal entries in one write to a client.
     private const int BatchMax = 256;
 
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(15);
@@ -22,7 +22,7 @@ internal sealed class JournalHandlers(EndpointServices services)
     private static readonly string[] KindNames =
         [.. Enum.GetValues<JournalKind>().Select(JournalJson.NameOf)];
 
-    /// <summary>Sends entries that exist already.</summary>
+    /// <summary>Sends the existing journal entries, without waiting for new ones.</summary>
     public async Task<ControlAnswer?> ReadAsync(HttpContext context)
     {
         if (ReadQuery(context, out var after, out var limit, out var query) is { } problem)

@@ -7,8 +7,8 @@ namespace MesosMock.Server.Control;
 /// <summary><c>lint</c>: the linter's findings and its rules.</summary>
 internal sealed class LintHandlers(EndpointServices services)
 {
-    /// <summary>The answer without a linter. An empty list would suggest a flawless framework.
-    /// </summary>
+    /// <summary>The response when the linter is off. An empty list of findings would suggest a
+    /// flawless framework.</summary>
     public static ControlAnswer Off { get; } = ControlAnswer.Refuse(
         StatusCodes.Status409Conflict, "the linter is switched off: [lint] enabled");
 

@@ -14,10 +14,8 @@ internal static class OpenApiDocument
     private static readonly string BeforeOrigin = Halves[0] + UrlStart;
     private static readonly string AfterOrigin = Halves[1];
 
-    /// <summary>
-    /// Sends the document. Its server is the address that the client used, since most
-    /// generators turn a relative URL into a client that has no address.
-    /// </summary>
+    /// <summary>Sends the OpenAPI document. Its server URL is the address that the client used,
+    /// since most code generators cannot use a relative URL.</summary>
     public static async Task<ControlAnswer?> SendAsync(HttpContext context)
     {
         var host = context.Request.Host;

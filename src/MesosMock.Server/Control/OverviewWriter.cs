@@ -160,7 +160,8 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         WriteList("agents", shown, agents.Length, Write);
     }
 
-    /// <summary>Lists unreachable tasks, the others, and then those that ended last.</summary>
+    /// <summary>Lists unreachable tasks first, then other active tasks, then the most recently
+    /// ended ones.</summary>
     private void WriteTasks()
     {
         var tasks = view.Frameworks.SelectMany(framework => framework.UnreachableTasks)

@@ -59,7 +59,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
         }
     }
 
-    /// <summary>A mistyped action is refused before the first wait.</summary>
+    /// <summary>Validates the action line, so that a typo is refused before the wait for a steady
+    /// framework.</summary>
     private ControlAnswer? Refuse(string? line)
     {
         if (line is null)
@@ -135,7 +136,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
         }
     }
 
-    /// <summary>A framework with jobs is also steady between two jobs.</summary>
+    /// <summary>Runs the action once it has a target. A framework with batch tasks is also steady
+    /// between two tasks, when there is none.</summary>
     private async Task<CallReply> RunOnTargetAsync(
         string line, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -213,7 +215,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
     private async Task<int?> AwaitVerdictAsync(
         PendingWait wait, CancellationToken cancellationToken)
     {
-        // This empty turn makes the loop evaluate the wait.
+        // This no-op read makes the cluster's loop evaluate the wait's condition.
         await services.Loop.ReadAsync(static _ => true);
         var decided = Task.WhenAny(wait.Met, wait.Failed).WaitAsync(cancellationToken);
         var exitCode = await _answers.WaitForExitAsync(decided);

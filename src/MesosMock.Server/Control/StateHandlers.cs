@@ -77,8 +77,8 @@ internal sealed class StateHandlers(EndpointServices services)
         });
     }
 
-    /// <summary>Programs poll the whole state, so a large cluster is examined only when the
-    /// no-offer reasons are requested on their own.</summary>
+    /// <summary>Finds why frameworks get no offer. Programs poll the whole state, so a large
+    /// cluster is examined only if just these reasons are requested.</summary>
     private ValueTask<OfferReason[]> FindReasonsAsync(string[] parts)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;

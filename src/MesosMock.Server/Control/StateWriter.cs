@@ -8,7 +8,8 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
 {
     public const string NoOffers = "no_offers";
 
-    /// <summary>The part <see cref="NoOffers"/>, which no snapshot has.</summary>
+    /// <summary>Why frameworks get no offer: the data for <see cref="NoOffers"/>, which snapshots
+    /// lack.</summary>
     public IReadOnlyList<OfferReason> Reasons { get; init; } = [];
 
     public static string StateOf(FrameworkView framework) =>
@@ -57,7 +58,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         }
     }
 
-    /// <summary>Writes the members of a rule for a fault.</summary>
+    /// <summary>Writes the JSON members of a fault rule.</summary>
     public void Write(FaultView fault)
     {
         json.WriteNumber("number"u8, fault.Number);

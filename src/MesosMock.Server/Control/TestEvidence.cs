@@ -10,10 +10,11 @@ internal sealed class TestEvidence
     private readonly Lock _lock = new();
     private string? _path;
 
-    /// <summary>The cluster of the last report; null for the test's own.</summary>
+    /// <summary>The separate cluster that the last failure report is about; null if it is about the
+    /// test's own.</summary>
     public OtherCluster? OtherCluster { get; set; }
 
-    /// <summary>The framework's output lines in the report that has answered the last
+    /// <summary>The framework's output lines already shown in the failure report sent for the last
     /// request.</summary>
     public IReadOnlyList<string> ReportedOutput { get; set; } = [];
 
@@ -33,7 +34,7 @@ internal sealed class TestEvidence
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // The test's failure matters more than its journal.
+                // Do not throw: reporting the test's failure matters more than saving its journal.
                 return new(Path: null, error.Message);
             }
         }
@@ -66,5 +67,6 @@ internal readonly record struct SavedJournal(string? Path, string? Problem)
     public string Text => Path ?? $"not written: {Problem}";
 }
 
-/// <summary>A cluster that a check has started for itself, as it was at the end.</summary>
+/// <summary>The final state of a separate cluster that was started for a <c>grade</c>
+/// check.</summary>
 internal sealed record OtherCluster(ClusterView View, IClusterJournal Journal);

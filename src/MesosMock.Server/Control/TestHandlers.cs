@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>checks/run</c>, <c>scenario</c>, <c>wait/exit</c>, <c>evidence</c> and <c>stop</c>:
-/// each is one call of a test.</summary>
+/// <summary>The control API routes for tests: <c>checks/run</c>, <c>scenario</c>, <c>wait/exit</c>,
+/// <c>evidence</c> and <c>stop</c>. Each takes one request.</summary>
 internal sealed class TestHandlers(EndpointServices services)
 {
     private const int OutputLinesMax = 200;
@@ -105,7 +105,8 @@ internal sealed class TestHandlers(EndpointServices services)
 
         if (services.Options.Scheduler is { } supervisor)
         {
-            // The supervisor publishes the framework's output only in its next round.
+            // Wait for the supervisor's next loop iteration, which publishes the framework's
+            // output.
             await supervisor.SettleAsync(ActionFacts.None, context.RequestAborted);
         }
 
@@ -126,7 +127,7 @@ internal sealed class TestHandlers(EndpointServices services)
         return ControlAnswer.Create(json => json.WriteString("text"u8, text));
     }
 
-    /// <summary>Does what SIGTERM does, which Windows does not have.</summary>
+    /// <summary>Shuts the mock down as SIGTERM does, since Windows has no SIGTERM.</summary>
     public async Task<ControlAnswer?> StopAsync(HttpContext context)
     {
         var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);

@@ -6,7 +6,8 @@ namespace MesosMock.Server.Control;
 /// <summary>The final responses of the routes <c>wait</c> and <c>recovery</c>.</summary>
 internal sealed class WaitAnswers(EndpointServices services)
 {
-    // A journal may keep millions of entries, and reading them blocks the cluster.
+    // Limits the journal entries read for a failure report. There may be millions, and reading them
+    // blocks the cluster.
     private const int ReportedEntriesMax = 100_000;
 
     private static readonly TimeSpan ExitInterval = TimeSpan.FromMilliseconds(100);

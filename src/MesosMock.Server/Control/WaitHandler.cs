@@ -7,7 +7,8 @@ namespace MesosMock.Server.Control;
 /// <summary><c>wait</c>: answers when an expression becomes true.</summary>
 internal sealed class WaitHandler(EndpointServices services)
 {
-    /// <summary>Stands for the newest action's number, so that its effects count.</summary>
+    /// <summary>A keyword for the newest action's journal number, so that a wait also counts that
+    /// action's effects.</summary>
     public const string LastAction = "last-action";
 
     private const string Never = "never";
@@ -83,7 +84,8 @@ internal sealed class WaitHandler(EndpointServices services)
     {
         try
         {
-            // This empty turn makes the loop check the expression once before the timeout starts.
+            // This no-op read makes the cluster's loop evaluate the expression once before the
+            // timeout starts.
             await services.Loop.ReadAsync(static _ => true);
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
@@ -91,7 +93,8 @@ internal sealed class WaitHandler(EndpointServices services)
             var over = decided.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
 
-            // A batch job exits with 0 when it is done, and a test then looks at what it did.
+            // An expected exit need not fail the wait: a batch job exits with 0 when it is done,
+            // and a test then inspects what it did.
             var needsNoMoreCalls = asked.IsNever || wait.Met.IsCompleted;
             if (exitCode is { } code && needsNoMoreCalls && await IsExpectedAsync(code))
             {
@@ -108,7 +111,8 @@ internal sealed class WaitHandler(EndpointServices services)
                 stop.Token.ThrowIfCancellationRequested();
             }
 
-            // The loop must not change the expression while it is described.
+            // Unregister the wait first, so that the cluster's loop does not change the expression
+            // while it is being described.
             services.Waits.Remove(wait);
             await stop.CancelAsync();
             return await AnswerAsync(context, wait, asked, exitCode);

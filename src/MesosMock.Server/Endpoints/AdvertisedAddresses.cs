@@ -15,7 +15,7 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
 
     private static readonly ClusterOptions Defaults = new();
 
-    /// <summary>The address for the client of a request.</summary>
+    /// <summary>The master's address to advertise to the client of a request.</summary>
     /// <returns>The address; null if the configured address applies.</returns>
     public ClientAddress? Of(HttpContext context)
     {
@@ -30,8 +30,8 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         var port = ChoosePort(hostHeader, isOutside);
         var host = hostHeader.Host.Trim('[', ']');
 
-        // Like a master, the mock reports a host name that the user has set. A client that came
-        // through a mapped port cannot know that name, and so keeps its own.
+        // Like a master, the mock advertises a configured host name. A client that came through a
+        // mapped port cannot know that name, and so gets the one that it used.
         var isForwardedLoopback = isOutside && IsLoopback(host);
         var isMapped = port != options.Port || isForwardedLoopback;
         var hasConfiguredHostname = options.Hostname != Defaults.Hostname;
@@ -44,7 +44,8 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         return new ClientAddress(host, $"{ip}", port, options.AgentAdvertiseIp);
     }
 
-    /// <summary>Puts the client's address into a snapshot.</summary>
+    /// <summary>Rewrites a snapshot with the advertised addresses that this client can
+    /// reach.</summary>
     public ClusterView Adapt(HttpContext context, ClusterView view)
     {
         if (Of(context) is not { } address)

@@ -61,8 +61,8 @@ internal sealed class EndpointMap
             return _unknown;
         }
 
-        // A master skips slashes before an endpoint's name, but not before that of a process.
-        // It decodes the name of a process, and nothing else.
+        // A master skips slashes before an endpoint's name, but not before a libprocess process
+        // name. It percent-decodes only the process name.
         var first = FirstSegment(path);
         var process = first.Contains('%') ? Uri.UnescapeDataString(first) : first;
         if (!_processLookup.Contains(process))
@@ -97,8 +97,8 @@ internal sealed class EndpointMap
         return _unknown;
     }
 
-    /// <summary>Mesos CHANGELOG, 1.8.0: the endpoint names that end in <c>.json</c> are
-    /// removed.</summary>
+    /// <summary>Whether this Mesos version still has the endpoint names that end in <c>.json</c>
+    /// (removed in 1.8.0, see Mesos CHANGELOG).</summary>
     private static bool HasOldNames(string version)
     {
         // .NET cannot parse a single number such as "1" as a version.

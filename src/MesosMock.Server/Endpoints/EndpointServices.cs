@@ -62,8 +62,8 @@ internal sealed record EndpointServices
     public bool IsAtDeposed(HttpContext context) => Options.Cluster.FollowerPorts.Count > 0
         && context.Features.Get<MasterStatus>()?.State == MasterState.Deposed;
 
-    /// <summary>Posts a request's command. If its master has ended, the connection breaks instead.
-    /// </summary>
+    /// <summary>Posts a request's command to the cluster's loop. If the master that got the request
+    /// has ended, the connection breaks instead.</summary>
     public async ValueTask<CallReply> PostAsync(HttpContext context, Command command)
     {
         var reply = await Loop.PostAsync(command, MasterLifetime.Of(context));

@@ -11,7 +11,7 @@ internal static class EndpointTable
     // An endpoint that lists no methods allows any HTTP method.
     private static readonly string[] Any = [];
 
-    /// <summary>The endpoints that a master has.</summary>
+    /// <summary>The endpoints that a real Mesos master has, too.</summary>
     public static readonly IReadOnlyList<EndpointRow> OfMaster =
     [
         .. Shared(services => new FilesEndpoint(services)),
@@ -84,7 +84,7 @@ internal static class EndpointTable
             services => new PrometheusEndpoint(services).HandleAsync),
     ];
 
-    /// <summary>Stands for all paths without an endpoint.</summary>
+    /// <summary>The fallback entry for all paths without an endpoint.</summary>
     public static readonly EndpointRow Unknown =
         new("", Any, "", services => new UnknownPathEndpoint(services.Logger).HandleAsync);
 
@@ -135,7 +135,8 @@ internal static class EndpointTable
     public static Task SendHealthyAsync(HttpContext context) =>
         PlainResponse.SendEmpty(context, StatusCodes.Status200OK);
 
-    /// <summary>An endpoint that only turns posted bodies into calls.</summary>
+    /// <summary>An older operator endpoint that only turns the posted body into a v1 operator
+    /// call.</summary>
     private static EndpointRow Form(string path, string help, BodyParser read)
     {
         return new EndpointRow(path, [Post], help, CreateHandler) { IgnoresMethodCase = true };
@@ -171,7 +172,7 @@ internal sealed record EndpointRow(
     /// <summary>Whether the endpoint may answer on the thread that received the request.</summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>Whether a GET may change something, too.</summary>
+    /// <summary>Whether even a GET request to the endpoint may change the mock's state.</summary>
     public bool ChangesByGet { get; init; }
 
     /// <summary>Whether a browser can follow a link to the endpoint.</summary>

@@ -16,13 +16,14 @@ internal sealed class FilesEndpoint(Func<HttpContext, ValueTask<IFiles>> findFil
 {
     private const string NoPath = "Expecting 'path=value' in query.\n";
 
-    // An offset or a length that is not given. The web interface also sends this number.
+    // Means that a request to read a file gives no offset or no length. The Mesos web interface
+    // also sends this number.
     private const long NotGiven = -1;
 
     // Applies the master's ACLs; null for the files of an agent.
     private readonly AccessGuard? _access;
 
-    /// <summary>The files of the master.</summary>
+    /// <summary>Creates the <c>/files</c> endpoint for the master's files.</summary>
     public FilesEndpoint(EndpointServices services)
         : this(_ => ValueTask.FromResult<IFiles>(services.Files))
     {
@@ -215,7 +216,7 @@ internal sealed class FileCalls(IFiles files)
     private const uint RegularFile = 0x8000;
     private const uint Folder = 0x4000;
 
-    /// <summary>Answers a call about files.</summary>
+    /// <summary>Answers a LIST_FILES or READ_FILE call.</summary>
     /// <returns>The answer; null for any other call.</returns>
     public CallReply? Answer(Call call) => call switch
     {
@@ -290,7 +291,8 @@ internal sealed class FileCalls(IFiles files)
         Gid = FileEntry.Owner,
     };
 
-    /// <summary>Converts kind and permissions, as <c>ls</c> prints them, to a number.</summary>
+    /// <summary>Converts a file's type and permissions, as <c>ls</c> prints them, to a numeric
+    /// mode.</summary>
     private static uint ModeOf(string permissions)
     {
         var mode = 0u;

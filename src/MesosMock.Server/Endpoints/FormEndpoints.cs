@@ -152,7 +152,8 @@ internal static class OperatorForms
     private const string FrameworkKey = "frameworkId";
     private const string InBody = "query parameter in the request body";
 
-    /// <summary><c>/machine/down</c>: a list of machines.</summary>
+    /// <summary>Turns the list of machines posted to <c>/machine/down</c> into an operator
+    /// call.</summary>
     public static Call? MachinesDown(string body, out string problem)
     {
         var machines = FormJson.Read<StartMaintenanceCall>(body, "machines", out problem);
@@ -164,7 +165,8 @@ internal static class OperatorForms
         return new Call { Type = CallType.StartMaintenance, StartMaintenance = machines };
     }
 
-    /// <summary><c>/machine/up</c>: a list of machines.</summary>
+    /// <summary>Turns the list of machines posted to <c>/machine/up</c> into an operator
+    /// call.</summary>
     public static Call? MachinesUp(string body, out string problem)
     {
         var machines = FormJson.Read<StopMaintenanceCall>(body, "machines", out problem);
@@ -271,7 +273,8 @@ internal static class OperatorForms
         };
     }
 
-    /// <summary>Reads a form with an agent, and with resources under the given key.</summary>
+    /// <summary>Parses a form body that has an agent id, and resources in the given
+    /// parameter.</summary>
     private static bool TryReadOperation(
         string body,
         string key,
@@ -296,7 +299,7 @@ internal static class OperatorForms
         return true;
     }
 
-    /// <summary>Reads a form that must have some keys.</summary>
+    /// <summary>Parses a form body and checks that it has the required parameters.</summary>
     private static Dictionary<string, string>? ReadForm(
         string body, out string problem, params ReadOnlySpan<string> keys)
     {
@@ -320,7 +323,8 @@ internal static class OperatorForms
         return form;
     }
 
-    /// <summary>Reads a list of resources, as a message that has no other field.</summary>
+    /// <summary>Parses a JSON list of resources by wrapping it in a protobuf message with no other
+    /// field.</summary>
     private static Repeated<Resource>? ReadResources(
         Dictionary<string, string> form, string key, string errorStart, out string problem)
     {

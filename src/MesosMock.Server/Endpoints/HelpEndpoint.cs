@@ -12,7 +12,7 @@ internal sealed class HelpEndpoint
 {
     private const string Markdown = "text/x-markdown";
 
-    // Help texts by process, then by the rest of the path.
+    // Help texts by libprocess process, such as "master", then by the rest of the endpoint's path.
     private readonly SortedDictionary<string, SortedDictionary<string, string>> _helps =
         new(StringComparer.Ordinal);
 

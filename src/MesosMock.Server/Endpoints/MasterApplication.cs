@@ -78,10 +78,8 @@ internal sealed class MasterApplication(
             : pages.RefuseChange(context);
     }
 
-    /// <summary>
-    /// Keeps the thread that received the request free for calls of schedulers, since showing a
-    /// large cluster takes long.
-    /// </summary>
+    /// <summary>Handles the request in the thread pool. Serializing a large cluster takes long, and
+    /// the receiving thread must stay free for scheduler calls.</summary>
     private static async Task HandleInPoolAsync(ServedEndpoint endpoint, HttpContext context)
     {
         await Task.Yield();
@@ -92,7 +90,7 @@ internal sealed class MasterApplication(
 /// <summary>Handles a request before it reaches its endpoint.</summary>
 internal interface IRequestGate
 {
-    /// <summary>Answers a request that does not go straight to its endpoint.</summary>
+    /// <summary>Answers a request that is intercepted before it reaches its endpoint.</summary>
     /// <returns>The answer; null if the endpoint gives it.</returns>
     Task? Answer(ServedEndpoint endpoint, HttpContext context);
 }

@@ -32,8 +32,8 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         var isAway = self.State == MasterState.Down || faults.PortOutages > 0;
         if (isAway && !IsMockPath(path))
         {
-            // Differs from Mesos, where the port of a master that is down is closed: the control
-            // API is at this port, too.
+            // A master that is down aborts the connection. Differs from Mesos, where its port is
+            // closed: the mock serves the control API at this port, too.
             context.Abort();
             return Task.CompletedTask;
         }
@@ -129,7 +129,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         }
         catch (Exception error) when (error is InvalidDataException or IOException)
         {
-            // A follower gives the same answer to any body.
+            // A non-leading master gives the same response whatever the request's body is.
             return null;
         }
     }

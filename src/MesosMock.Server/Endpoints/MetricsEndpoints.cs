@@ -44,7 +44,8 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
         });
     }
 
-    /// <summary>What is wrong with the timeout; null if nothing is.</summary>
+    /// <summary>The error in the request's <c>timeout</c> parameter; null if there is
+    /// none.</summary>
     public static string? FindProblem(HttpContext context)
     {
         if (RequestQuery.Of(context)["timeout"] is not { } timeout)
@@ -63,7 +64,8 @@ internal sealed class MetricsSnapshotEndpoint(EndpointServices services)
 /// </summary>
 internal sealed class PrometheusEndpoint(EndpointServices services)
 {
-    /// <summary>The endpoint's path. Paths below it are a master's or unknown.</summary>
+    /// <summary>The path of the Prometheus endpoint. Paths below it are Mesos endpoints or
+    /// unknown.</summary>
     public const string Path = "/metrics";
 
     public async Task HandleAsync(HttpContext context)
@@ -96,7 +98,7 @@ internal sealed class PrometheusEndpoint(EndpointServices services)
 /// </summary>
 internal static class HostMetrics
 {
-    /// <summary>The metrics that are available now.</summary>
+    /// <summary>Reads those system metrics of this computer that are currently available.</summary>
     public static IEnumerable<MetricGroup> Read()
     {
         var host = HostProbe.Read();

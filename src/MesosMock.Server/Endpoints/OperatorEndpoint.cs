@@ -44,7 +44,8 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         }
     }
 
-    /// <summary>Sends an answer that grows with the cluster, item by item.</summary>
+    /// <summary>Streams an operator API response whose size depends on the cluster's, item by
+    /// item.</summary>
     public static Task SendAsync(
         HttpContext context, CallType asked, AnswerPart.Message body, WireFormat format)
     {

@@ -23,7 +23,8 @@ internal sealed class OperatorRelay(EndpointServices services)
     public bool IsWhitelisted(string role) =>
         RoleWhitelist.Contains(services.Options.Cluster, role);
 
-    /// <summary>Turns the body into a call, and answers with the reply's text.</summary>
+    /// <summary>Turns the request's body into a v1 operator call, and responds with the text of the
+    /// simulator's reply.</summary>
     public async Task RelayBodyAsync(HttpContext context, BodyParser read)
     {
         var body = await ReadBodyAsync(context);
@@ -43,7 +44,8 @@ internal sealed class OperatorRelay(EndpointServices services)
         await PlainResponse.SendReply(context, reply);
     }
 
-    /// <summary>Makes a call that only has a type, and writes its answer.</summary>
+    /// <summary>Makes an operator call without arguments, and writes its response as
+    /// JSON.</summary>
     public async Task ShowAsync(HttpContext context, CallType type, JsonWriter<Response> write)
     {
         var reply = await AskAsync(context, new() { Type = type });
@@ -76,10 +78,10 @@ internal sealed class OperatorRelay(EndpointServices services)
     }
 }
 
-/// <summary>Reads messages from JSON in a body or in a form's value.</summary>
+/// <summary>Parses protobuf messages from JSON in a request body or a form parameter.</summary>
 internal static class FormJson
 {
-    /// <summary>Reads a message.</summary>
+    /// <summary>Parses a protobuf message from JSON.</summary>
     /// <param name="text">The JSON: an object, or the list that is the message's one field.</param>
     /// <param name="list">The name of the list field; null for an object.</param>
     /// <param name="problem">The error as a real master words it, if there is no message.</param>

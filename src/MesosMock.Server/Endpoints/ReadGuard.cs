@@ -81,7 +81,7 @@ internal sealed class ReadGuard(EndpointServices services)
     }
 }
 
-/// <summary>Sends the beginning of an answer.</summary>
+/// <summary>Sends only the beginning of an HTTP response, for a fault that truncates it.</summary>
 internal static class CutResponse
 {
     // At most this much of a response is buffered. A longer response is cut within this prefix.

@@ -80,7 +80,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
     }
 
-    /// <summary>The reply with which a fault refuses a SUBSCRIBE; null if none does.</summary>
+    /// <summary>The reply with which an injected fault refuses a SUBSCRIBE; null if no fault
+    /// applies.</summary>
     private async ValueTask<CallReply?> FindFaultReplyAsync(HttpContext context, Call call)
     {
         if (!services.Hub.AsksBeforeSubscribe || services.IsAtDeposed(context))
@@ -113,7 +114,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var reply = await services.Loop.PostAsync(command, MasterLifetime.Of(context));
         if (reply.Status == StatusCodes.Status307TemporaryRedirect)
         {
-            // A fault asks for a redirect, and only the server knows the address.
+            // An injected fault asks for a redirect. It is built here because the simulator does
+            // not know the URL.
             reply = new RedirectEndpoint(services).Redirect(context);
         }
 

@@ -80,7 +80,8 @@ internal sealed class StandInEndpoint(EndpointServices services)
         }
     }
 
-    /// <summary>With port 0, an agent that comes back gets the port that it had.</summary>
+    /// <summary>Chooses a stand-in agent's address. With port 0, a restarted agent gets its
+    /// previous port.</summary>
     private async Task<AgentEndPoint> ChooseAddressAsync(StandInFlags flags, SavedAgentState saved)
     {
         var ip = flags.Ip ?? $"{services.Options.Address}";
@@ -108,7 +109,8 @@ internal sealed class StandInEndpoint(EndpointServices services)
         return (isOpenHere || AgentPorts.IsFree(address)) && _processes.TryAdd(listener, ended);
     }
 
-    /// <summary>Answers the agent until it ends, or until the master has removed it.</summary>
+    /// <summary>Answers a stand-in agent's messages until its process ends or the master removes
+    /// the agent.</summary>
     private async Task FollowAsync(StandInLink link, AgentEndPoint listener)
     {
         while (await services.Loop.ReadAsync(cluster => FindId(cluster, listener)) is { } id)
@@ -131,7 +133,8 @@ internal sealed class StandInEndpoint(EndpointServices services)
         await link.SendAsync(new(StandInMessageKind.Shutdown));
     }
 
-    /// <summary>Reads the next message, and treats a long silence as SIGSTOP.</summary>
+    /// <summary>Reads a stand-in agent's next message. After a long silence the agent counts as
+    /// suspended by SIGSTOP.</summary>
     private async Task<StandInMessage?> ReceiveAsync(StandInLink link, AgentEndPoint listener)
     {
         var receiving = link.ReceiveAsync(services.Stopping);

@@ -19,7 +19,8 @@ internal sealed class ViewEndpoint(EndpointServices services, ViewWriter write)
     }
 }
 
-/// <summary>Writes the members of an answer that shows the cluster.</summary>
+/// <summary>Writes the JSON properties of a state endpoint's response from a cluster
+/// snapshot.</summary>
 internal delegate Task ViewWriter(ClusterView view, RequestQuery query, JsonStream stream);
 
 /// <summary>
@@ -228,7 +229,8 @@ internal static class TasksEndpoint
         await stream.WriteViewsAsync("tasks", sorted.Take(start..end), TaskModel.Write);
     }
 
-    /// <summary>A task without a status comes before all others.</summary>
+    /// <summary>The time of a task's first status, for sorting. A task without a status sorts
+    /// first.</summary>
     private static double FirstStatusTime(TaskView task)
     {
         if (task.Statuses.IsEmpty)

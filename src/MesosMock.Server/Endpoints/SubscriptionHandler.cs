@@ -39,7 +39,8 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             opening);
     }
 
-    /// <summary>Opens an operator's stream and waits for its end. Its id is not sent.</summary>
+    /// <summary>Opens an operator's event stream and waits for its end. The stream id is not sent
+    /// to the client.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
     public async Task ServeOperatorAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
@@ -140,7 +141,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
                 break;
             case StreamEnd.ByMaster
                 when stream is OperatorStream && MasterLifetime.Of(context) is { IsOver: true }:
-                // A master that has failed sends no last chunk.
+                // A crashed master closes the event stream without the terminating HTTP chunk.
                 await BrokenConnection.CloseAsync(context, services.Streams.Time);
                 break;
             default:

@@ -58,7 +58,8 @@ internal sealed partial class VirtualFiles : IFiles
         }
     }
 
-    /// <summary>Finds the real path of a virtual one. A log in memory has none.</summary>
+    /// <summary>Resolves a virtual path to a path on disk. A log that is served from memory has
+    /// none.</summary>
     public bool TryResolve(string virtualPath, [NotNullWhen(true)] out string? path)
     {
         var name = virtualPath.TrimEnd('/');
@@ -126,9 +127,8 @@ internal sealed partial class VirtualFiles : IFiles
         return rest.Length == 0 ? NewestPart(root) : null;
     }
 
-    /// <summary>
-    /// A log that rolls over adds a date and a number to its name; the newest part counts.
-    /// </summary>
+    /// <summary>Finds the newest file of a rolling log, whose file names have a date and a number
+    /// added.</summary>
     private static string? NewestPart(string path)
     {
         if (File.Exists(path))
@@ -225,7 +225,7 @@ internal abstract record FoundFile(string Name, bool IsDirectory)
     }
 }
 
-/// <summary>A file of this computer.</summary>
+/// <summary>A file that is served from this computer's disk.</summary>
 internal sealed record RealFile(string RealPath)
     : FoundFile(Path.GetFileName(RealPath), Directory.Exists(RealPath))
 {
@@ -244,10 +244,11 @@ internal sealed record LogInMemory(string Name, ServedLog Log) : FoundFile(Name,
 /// <param name="Mode">Kind and permissions as <c>ls</c> prints them.</param>
 internal sealed record FileEntry(string Path, long Size, DateTimeOffset Modified, string Mode)
 {
-    /// <summary>Number of hard links; always 1, as it cannot be read here.</summary>
+    /// <summary>The number of hard links in a file listing; always 1, as the mock cannot read
+    /// it.</summary>
     public const int Links = 1;
 
-    /// <summary>Owner and group; always that of the process.</summary>
+    /// <summary>The owner and group in a file listing: always the user who runs the mock.</summary>
     public static string Owner => Environment.UserName;
 }
 

@@ -69,8 +69,8 @@ internal static class AcceptHeader
         return null;
     }
 
-    // Several quality values count as none. A quality value that is not a number above zero rejects
-    // the entry.
+    // An accept header's entry with several q values is treated as having none. A q value that is
+    // not a number above zero rejects the entry.
     private static bool HasAcceptedQuality(string[] parts)
     {
         const string Prefix = "q=";
@@ -96,7 +96,8 @@ internal static class AcceptedFormat
         StatusCodes.Status406NotAcceptable,
         $"Expecting 'Accept' to allow '{MediaType.Protobuf}' or '{MediaType.Json}'");
 
-    /// <summary>JSON wherever it is acceptable, whatever quality the client gives it.</summary>
+    /// <summary>Chooses JSON over protobuf whenever the Accept header allows JSON, whatever the q
+    /// values.</summary>
     /// <returns>The format; null if the client accepts neither JSON nor protobuf.</returns>
     public static WireFormat? Negotiate(HttpContext context)
     {
@@ -115,7 +116,8 @@ internal static class AcceptedFormat
 /// <summary>Reads a header as libprocess does.</summary>
 internal static class RequestHeader
 {
-    /// <summary>Limits all headers: twice the size seen from a Java client with tokens.</summary>
+    /// <summary>The limit on the total size of a request's headers: twice the size seen from a Java
+    /// client with tokens.</summary>
     public const int BytesMax = 64 * 1024;
 
     /// <summary>A header's value; empty if it is missing. If the header is repeated, the last line

@@ -78,8 +78,8 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
     }
 
     /// <summary>
-    /// Waits until the system has taken the last piece. Kestrel itself would buffer up to the limit
-    /// of an event stream: by default 256 MiB for each slow reader.
+    /// Waits until the operating system has accepted the response's previous chunk. Kestrel itself
+    /// would buffer up to the limit of an event stream: by default 256 MiB for each slow reader.
     /// </summary>
     private async ValueTask WaitForClientAsync()
     {
@@ -119,7 +119,7 @@ internal interface IChunkWriter
 {
     IBufferWriter<byte> Buffer { get; }
 
-    /// <summary>Passes on the buffered bytes, if there are many.</summary>
+    /// <summary>Flushes the buffered output once enough bytes have accumulated.</summary>
     /// <exception cref="OperationCanceledException">The client is gone.</exception>
     ValueTask FlushAsync();
 }
@@ -131,7 +131,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 {
     private ItemPages Pages => field ??= new(pieces, separator: [(byte)',']);
 
-    /// <summary>Answers a query with an object.</summary>
+    /// <summary>Responds to a request with a streamed JSON object.</summary>
     public static Task SendObjectAsync(
         HttpContext context, Func<RequestQuery, JsonStream, Task> writeMembers)
     {
@@ -150,7 +150,8 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
             });
     }
 
-    /// <summary>Writes the next part; brackets may stay open.</summary>
+    /// <summary>Writes the next fragment of the JSON document, which may leave objects and arrays
+    /// open.</summary>
     public void Write(JsonWriter write)
     {
         var json = new JsonOutput(pieces.Buffer, isFirst);
@@ -159,7 +160,7 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         json.Flush();
     }
 
-    /// <summary>Writes a list as a member, and sends it in parts.</summary>
+    /// <summary>Writes a JSON array property, and sends it in chunks.</summary>
     public async Task WriteListAsync<T>(string name, IEnumerable<T> values, JsonWriter<T> write)
     {
         StartList(name);
@@ -172,7 +173,8 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         EndList();
     }
 
-    /// <summary>Writes a list of snapshots as a member, encoded on several threads.</summary>
+    /// <summary>Writes immutable snapshots as a JSON array property, encoded on several
+    /// threads.</summary>
     public Task WriteViewsAsync<T>(string name, IEnumerable<T> views, JsonWriter<T> write)
         where T : class
     {
@@ -186,7 +188,8 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
         }
     }
 
-    /// <summary>Writes a list as a member; see <see cref="ItemPages.WriteAsync"/>.</summary>
+    /// <summary>Writes a JSON array property in batches; see
+    /// <see cref="ItemPages.WriteAsync"/>.</summary>
     public async Task WritePagesAsync(string name, IEnumerable<object> items, ItemWriter write)
     {
         StartList(name);
@@ -202,10 +205,10 @@ internal sealed class JsonStream(IChunkWriter pieces, bool isFirst = true)
 
     public void EndList() => Write(static (ref json) => json.EndArray());
 
-    /// <summary>Sends the buffered bytes, if there are many.</summary>
+    /// <summary>Sends the buffered JSON once enough bytes have accumulated.</summary>
     public ValueTask FlushAsync() => pieces.FlushAsync();
 
-    // This repeats Write, which would need a closure for each item.
+    // Duplicates the code of Write, since calling it would allocate a closure for each item.
     private void WriteItem<T>(T value, JsonWriter<T> write)
     {
         var json = new JsonOutput(pieces.Buffer, isFirst);

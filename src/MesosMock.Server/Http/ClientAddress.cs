@@ -4,7 +4,7 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>Where one client reaches the mock.</summary>
+/// <summary>The address at which a particular client reaches the mock.</summary>
 /// <param name="Host">The name or address.</param>
 /// <param name="Ip">The IP address that the host resolves to.</param>
 /// <param name="Port">The master's port.</param>

@@ -5,10 +5,8 @@ namespace MesosMock.Server.Http;
 /// <summary>Writes one immutable item of a list. Any thread may call it.</summary>
 internal delegate void ItemWriter(object item, IBufferWriter<byte> output);
 
-/// <summary>
-/// Writes the long lists of one response. Pages of their items are encoded on several processors,
-/// ahead of the page that is sent; docs/PERFORMANCE.md has the gain, under Cores.
-/// </summary>
+/// <summary>Writes the long lists of one response. Batches of items are encoded in parallel, ahead
+/// of the batch being sent; docs/PERFORMANCE.md has the gain, under Cores.</summary>
 /// <param name="pieces">The writer that receives the lists.</param>
 /// <param name="separator">The bytes between two items.</param>
 internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
@@ -70,7 +68,8 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         _spare.Push(bytes);
         await pieces.FlushAsync();
 
-        // A batch of large items was encoded only in part.
+        // If a batch's items are large, only the first ones were encoded in advance. Write the rest
+        // one by one.
         await WriteSinglyAsync(page, first: encodedCount);
     }
 
@@ -87,10 +86,11 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
         ItemPage Page, ArrayBufferWriter<byte> Bytes, Task<int> EncodedCount);
 }
 
-/// <summary>Some items of a list, and how they are written.</summary>
+/// <summary>A batch of items from a long list in a response, with the function that encodes
+/// them.</summary>
 internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separator)
 {
-    /// <summary>After this many bytes no further item is encoded ahead.</summary>
+    /// <summary>Encoding a batch of items in advance stops after this many bytes.</summary>
     public const int BytesMax = 512 * 1024;
 
     public int Count => items.Length;
@@ -106,7 +106,7 @@ internal sealed class ItemPage(object[] items, ItemWriter write, byte[] separato
         write(items[index], output);
     }
 
-    /// <summary>Writes the page's first items into an empty buffer.</summary>
+    /// <summary>Encodes the batch's first items into an empty buffer.</summary>
     /// <returns>The number of items written: all, unless they are large.</returns>
     public int Encode(ArrayBufferWriter<byte> output)
     {

@@ -13,10 +13,10 @@ internal static class JsonResponse
 {
     private const string JavaScript = "text/javascript";
 
-    /// <summary>The parameter that names a function to call with the answer.</summary>
+    /// <summary>The query parameter that names the JSONP callback.</summary>
     public const string Callback = "jsonp";
 
-    /// <summary>Answers 200 with a small value.</summary>
+    /// <summary>Responds with 200 and a small JSON value.</summary>
     public static Task SendAsync(HttpContext context, JsonWriter write)
     {
         var query = RequestQuery.Of(context);
@@ -96,7 +96,8 @@ internal delegate void JsonWriter<in T>(T value, ref JsonOutput json);
 /// </summary>
 internal static class SortedJson
 {
-    /// <summary>Writes a message; an empty object if there is none.</summary>
+    /// <summary>Writes a protobuf message as JSON with sorted keys, or an empty object for
+    /// null.</summary>
     public static void Write<T>(T? message, ref JsonOutput json)
         where T : class, IWireMessage<T>
     {

@@ -2,7 +2,8 @@ using System.Buffers;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>Writes a message that grows with the cluster in JSON, item by item.</summary>
+/// <summary>Streams an API message whose size depends on the cluster's as JSON, item by
+/// item.</summary>
 internal static class LargeJsonWriter
 {
     /// <summary>Writes a whole message: its small leading fields, and then its last

@@ -70,7 +70,8 @@ internal sealed class LargeProtobufWriter
         }
     }
 
-    /// <summary>The length of a part with its tags.</summary>
+    /// <summary>The protobuf-encoded length of a part of the response, including its field
+    /// tags.</summary>
     private async Task<long> MeasurePartAsync(AnswerPart part, MessageDescriptor parent)
     {
         if (part is AnswerPart.Message nested)

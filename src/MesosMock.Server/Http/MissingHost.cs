@@ -104,8 +104,8 @@ internal static partial class MissingHost
     private static bool HasHost(string head) =>
         head.Contains("\nHost:", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>After a chunked body, whose end is unknown here, the rest is copied as it is.
-    /// </summary>
+    /// <summary>Copies a connection's requests, adding missing Host headers. From the first chunked
+    /// body on, whose end is unknown here, all bytes are copied unchanged.</summary>
     private static async Task CopyRequestsAsync(
         PipeReader input, PipeWriter output, CancellationToken cancellationToken)
     {

@@ -31,7 +31,8 @@ internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJs
             return $"web pages of {page} change nothing here";
         }
 
-        // A page can have its own name resolve to this machine, but it does not know the token.
+        // With DNS rebinding a web page can make its host name resolve to this computer, but it
+        // does not know the control token.
         return hosts.IsOwnHost(context) || access.IsGrantedTo(context)
             ? null
             : HostCheck.Refusal(context);

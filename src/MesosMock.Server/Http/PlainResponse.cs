@@ -97,7 +97,8 @@ internal static class PlainResponse
 /// <summary>Sends responses that a fault has corrupted.</summary>
 internal static class CorruptedResponse
 {
-    /// <summary>Answers late, in another format, or with a reset of the connection.</summary>
+    /// <summary>Applies an injected fault to a response: sends it late or in another format, or
+    /// resets the connection.</summary>
     public static async Task SendAsync(
         HttpContext context, CallReply reply, ReplyContent.Spoilt spoilt, TimeProvider time)
     {
@@ -120,7 +121,7 @@ internal static class CorruptedResponse
                 Math.Ceiling(pause.TotalSeconds).ToString(CultureInfo.InvariantCulture);
         }
 
-        // Proxies answer with HTML, and masters do not.
+        // An HTML body imitates a proxy's error page; masters send none.
         if (spoilt.IsHtml)
         {
             var html = Encoding.UTF8.GetBytes(reply.Body);
@@ -131,7 +132,7 @@ internal static class CorruptedResponse
         await PlainResponse.SendReply(context, reply);
     }
 
-    /// <summary>Waits before an answer.</summary>
+    /// <summary>Delays a response for an injected fault.</summary>
     /// <returns>Whether the client is still connected.</returns>
     public static async Task<bool> WaitAsync(
         HttpContext context, TimeSpan span, TimeProvider time)

@@ -34,7 +34,8 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
             throw new IOException("The master has ended while the body arrived.");
         }
 
-        // 3rdparty/libprocess/src/decoder.hpp: only this one coding, spelled like this.
+        // 3rdparty/libprocess/src/decoder.hpp: a body is decompressed only if Content-Encoding is
+        // exactly "gzip".
         if (context.Request.Headers.ContentEncoding != "gzip")
         {
             return body;
@@ -71,7 +72,8 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         var awaitsContinue = context.Request.Headers.Expect.Count > 0;
         if (announced > bytesMax && awaitsContinue)
         {
-            // The client waits for "100 Continue" before it sends the body.
+            // The oversized request is refused at once, since the client waits for "100 Continue"
+            // before it sends the body.
             throw TooLarge(context);
         }
 
@@ -200,7 +202,8 @@ internal sealed class RequestQuery
     {
     }
 
-    /// <summary>The value of a key: empty if it has none, null if the key is missing.</summary>
+    /// <summary>The value of a query parameter: empty if it has no value, null if it is
+    /// missing.</summary>
     public string? this[string key] => _pairs.GetValueOrDefault(key);
 
     /// <summary>Reads the query of a request whose escapes are known to be valid.</summary>
@@ -239,7 +242,7 @@ internal sealed class RequestQuery
 /// </summary>
 internal static class QueryText
 {
-    /// <summary>Reads the pairs from a text.</summary>
+    /// <summary>Parses the key-value pairs of a query string or a form body.</summary>
     /// <returns>Null, or libprocess's error for an invalid escape.</returns>
     public static string? Read(string text, Dictionary<string, string> pairs)
     {
@@ -260,7 +263,7 @@ internal static class QueryText
         return null;
     }
 
-    /// <summary>Replaces a text with its decoded form.</summary>
+    /// <summary>URL-decodes a string in place.</summary>
     /// <returns>Null, or libprocess's error for an invalid escape.</returns>
     private static string? Decode(ref string text)
     {

@@ -6,17 +6,18 @@ namespace MesosMock.Server.Journal;
 
 internal static class JournalJson
 {
-    /// <summary>One line per entry, without escapes for characters outside ASCII.</summary>
+    /// <summary>JSON options for the journal: one line per entry, and no escapes for characters
+    /// outside ASCII.</summary>
     public static readonly JsonWriterOptions Options = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>The name of an enum's value in answers and queries.</summary>
+    /// <summary>The name of an enum value in the journal's JSON and in journal queries.</summary>
     public static string NameOf<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 
-    /// <summary>The text of a moment in answers.</summary>
+    /// <summary>Formats a timestamp for the journal's JSON.</summary>
     public static string TimeOf(Instant moment)
     {
         // The limit keeps a time in the far future within the range of DateTime.

@@ -58,16 +58,19 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
     }
 
-    /// <summary>Receives new entries, within the loop's turn; null for none.</summary>
+    /// <summary>The callback for each new journal entry, called within the cluster loop's turn;
+    /// null for none.</summary>
     public Action<JournalEntry>? Watcher { get; set; }
 
-    /// <summary>The number of the newest entry; 0 before the first.</summary>
+    /// <summary>The sequence number of the newest journal entry; 0 if there is none.</summary>
     public long Last { get; private set; }
 
-    /// <summary>The number of the newest action; 0 before the first.</summary>
+    /// <summary>The sequence number of the newest action entry in the journal; 0 if there is
+    /// none.</summary>
     public long LastAction { get; private set; }
 
-    /// <summary>Whether a file could not be written completely.</summary>
+    /// <summary>Whether the journal's file or a journal recording could not be written
+    /// completely.</summary>
     public bool IsFileBroken => _hasBrokenRecord || _file?.IsBroken == true;
 
     public void Add(in JournalEntry entry)
@@ -97,7 +100,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     {
         lock (_lock)
         {
-            // The lock blocks new entries, so the ring is copied in two pieces, not one by one.
+            // Holding the lock blocks new journal entries, so the ring buffer is copied as two
+            // slices, not entry by entry.
             var ring = CollectionsMarshal.AsSpan(_entries);
             var olderPart = ring[_oldestIndex..];
             var newerPart = ring[.._oldestIndex];
@@ -133,7 +137,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         return found;
     }
 
-    /// <summary>Completes when there is an entry with a higher number.</summary>
+    /// <summary>Completes when the journal has an entry after the given sequence number.</summary>
     public Task WaitAsync(long after)
     {
         lock (_lock)
@@ -216,9 +220,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         return count;
     }
 
-    /// <summary>
-    /// Counts the kept entries up to and including a number. Numbers have no gaps.
-    /// </summary>
+    /// <summary>Counts the journal entries in memory up to and including a sequence number.
+    /// Sequence numbers have no gaps.</summary>
     private int CountUpTo(long sequence)
     {
         if (_entries.Count == 0)

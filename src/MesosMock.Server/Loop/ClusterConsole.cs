@@ -1,6 +1,6 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>Gives a console in this process access to the loop.</summary>
+/// <summary>Gives the terminal console in this process access to the cluster loop.</summary>
 internal sealed class ClusterConsole(ClusterLoop loop)
     : IClusterConsole, ITaskOutputs, IOfferDescriptions
 {
@@ -40,8 +40,8 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         }
     }
 
-    // The thread that posts to an idle loop runs it, so this must not be the thread that draws. A
-    // simulator that fails reports that itself and ends the run.
+    // Posts from another thread than the console's drawing thread, since a thread that posts to an
+    // idle loop runs the loop. A simulator that fails reports that itself and stops the mock.
     private static async Task PostAfterAsync<T>(
         Task previous, Func<ValueTask<T>> post, Action<T> onResult)
     {

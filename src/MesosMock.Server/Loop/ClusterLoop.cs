@@ -85,7 +85,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     public MasterWatch Masters { get; }
 
-    /// <summary>Carries out effects that need a file; null to ignore them.</summary>
+    /// <summary>Carries out the simulator's effects that need file I/O; null to ignore
+    /// them.</summary>
     public FileEffects? Files { get; init; }
 
     /// <summary>The sockets of agents; null if agents do not listen.</summary>
@@ -126,7 +127,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public ValueTask<CallReply> PostAsync(Command command, MasterLifetime? master = null) =>
         EnterAsync(new MailboxEntry { Command = command, Master = master });
 
-    /// <summary>Reads the cluster in a turn of its own, after the timers that are due.</summary>
+    /// <summary>Reads the cluster's state in a separate turn of the loop, after due timers have
+    /// fired.</summary>
     /// <param name="read">Must be quick, change nothing and return an immutable value.</param>
     public async ValueTask<T> ReadAsync<T>(Func<Cluster, T> read)
     {
@@ -208,7 +210,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         for (var turn = 0; turn < TurnsPerRunMax; turn++)
         {
-            // This cannot fail, since an entry is queued before _unfinished counts it.
+            // The mailbox cannot be empty here, since an entry is queued before _unfinished counts
+            // it.
             _mailbox.TryDequeue(out var posted);
             TakeTurn(posted);
             var streamWrite = _hub.EndTurn();
@@ -220,7 +223,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
                 return;
             }
 
-            // This thread takes the next turn, so the pool writes the stream.
+            // This thread runs the loop's next turn, so it leaves the event stream's write to the
+            // thread pool.
             if (streamWrite is not null)
             {
                 ThreadPool.UnsafeQueueUserWorkItem(streamWrite, preferLocal: true);
@@ -231,7 +235,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
-    /// <summary>No command waits, so writing here costs less than waking a thread.</summary>
+    /// <summary>Writes an event stream on this thread after the loop's last turn. With no command
+    /// waiting, that is cheaper than waking another thread.</summary>
     private static void WriteAfterLastTurn(IThreadPoolWorkItem? streamWrite)
     {
         if (streamWrite is null)
@@ -239,7 +244,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             return;
         }
 
-        // The awaits of a stream must not capture the context of a library's caller.
+        // The event stream's awaits must not capture the synchronization context of a program that
+        // uses the mock as a library.
         var hasCallerContext = SynchronizationContext.Current is not null
             || TaskScheduler.Current != TaskScheduler.Default;
         if (hasCallerContext)
@@ -363,7 +369,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             return CallReply.Done;
         }
 
-        // A timer of this very turn may have ended the master.
+        // Refresh the masters' states, since a timer in this turn may have stopped a master.
         Masters.Update();
         if (posted.Master is { IsOver: true })
         {
@@ -397,8 +403,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
         finally
         {
-            // A command that breaks the simulator is the one that a replay of the record file needs
-            // most.
+            // The command is recorded even if it crashed the simulator, since a replay needs it to
+            // reproduce the crash.
             log.Write(now, command, _hostFailure);
         }
 
@@ -472,8 +478,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         }
     }
 
-    /// <summary>A command or a read. The poster's continuation must not run inside the
-    /// turn.</summary>
+    /// <summary>A command or a state query in the loop's mailbox. The posting caller's continuation
+    /// must not run inside the loop's turn.</summary>
     private sealed class MailboxEntry()
         : TaskCompletionSource<CallReply>(TaskCreationOptions.RunContinuationsAsynchronously)
     {

@@ -1,9 +1,7 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>
-/// Carries out effects that need a file. This runs in the loop's turn, since it is rare and short,
-/// so that the action can be refused if it fails.
-/// </summary>
+/// <summary>Carries out the simulator's effects that need file I/O. This rare, short work runs
+/// within the loop's turn, so that the user's action can be refused if it fails.</summary>
 /// <param name="save">Writes settings into the configuration file; null without one.</param>
 /// <param name="journal">The journal, which can also be written to a file.</param>
 internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, JournalStore journal)
@@ -29,7 +27,7 @@ internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, Journ
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A problem with the file is for the user to solve; the run continues.
+            // A file error is reported to the user, and the mock keeps running.
             return error.Message;
         }
     }

@@ -6,14 +6,15 @@ internal interface ISchedulerHost
 {
     FrameworkFlags Flags { get; }
 
-    /// <summary>The newest result of the probe; null without one.</summary>
+    /// <summary>The newest result of probing the framework; null if there is none.</summary>
     ProbeResult? NewestProbe { get; }
 
     /// <summary>Restarts a supervised process that has exited.</summary>
     /// <returns>The process as the observers are to see it; null for none.</returns>
     SchedulerView? BeginTurn(SchedulerWatch watch);
 
-    /// <summary>How long the process has waited for a processor since the last call.</summary>
+    /// <summary>How long the framework's process has waited for a CPU since this method was last
+    /// called.</summary>
     TimeSpan TakeStarvedTime();
 
     /// <returns>Why the change is not possible now; null if it has begun.</returns>
@@ -25,7 +26,8 @@ internal interface ISchedulerHost
     /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, IClusterJournal journal, long? story);
 
-    /// <summary>Waits until an action is done. Call this outside a turn.</summary>
+    /// <summary>Waits until an action on the framework's process is done. Call this outside the
+    /// loop's turn.</summary>
     /// <returns>Why the action failed; null if it succeeded.</returns>
     Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken);
 }

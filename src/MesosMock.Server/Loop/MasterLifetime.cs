@@ -12,7 +12,8 @@ internal sealed class MasterLifetime
     private readonly TaskCompletionSource _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>The reply to a command whose master has ended. It is never sent.</summary>
+    /// <summary>The placeholder reply for a request whose master stopped before handling it. It is
+    /// never sent.</summary>
     public static CallReply NoAnswer { get; } =
         new(StatusCodes.Status503ServiceUnavailable, "", new ReplyContent.Spoilt(ReplySpoil.Reset));
 

@@ -16,11 +16,12 @@ internal sealed class MasterWatch(Cluster cluster)
 
     public HttpFaults Faults => _faults;
 
-    /// <summary>Read the lifetime before the master's state, so that the state is at least as
-    /// new.</summary>
+    /// <summary>A master's current lifetime, from one start to its exit. Read it before the
+    /// master's state, so that the state is at least as new.</summary>
     public MasterLifetime LifetimeOf(int number) => Volatile.Read(ref _lifetimes[number - 1]);
 
-    /// <summary>Notifies one listener of the current state, and then of each change.</summary>
+    /// <summary>Notifies one callback of the masters' current state, and then of each
+    /// change.</summary>
     /// <param name="listener">Called within a turn of the loop, so it must be quick.</param>
     public void Subscribe(Action<IReadOnlyList<MasterStatus>, HttpFaults> listener)
     {

@@ -17,10 +17,12 @@ internal sealed class PendingWaits(JournalStore journal)
 
     public bool IsWatching => Observer is not null || HasWaits;
 
-    // The journal is watched only while there are waits. Unlike the list, this needs no lock.
+    // The journal has a watcher only while clients wait. Checking that needs no lock, unlike
+    // checking the list of waits.
     private bool HasWaits => journal.Watcher is not null;
 
-    /// <summary>Adds a wait; null if there are too many.</summary>
+    /// <summary>Registers a client's wait for an expression; null if too many waits are
+    /// pending.</summary>
     public PendingWait? Add(WaitExpression expression, long? after, bool countsAllFindings = false)
     {
         lock (_lock)
@@ -75,7 +77,8 @@ internal sealed class PendingWaits(JournalStore journal)
             {
                 if (wait.Met.IsCompleted)
                 {
-                    // The answer is about the moment at which the expression held.
+                    // A satisfied wait is not updated further: its response describes the moment at
+                    // which the expression became true.
                     continue;
                 }
 
@@ -118,13 +121,15 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>The journal entry after which calls and events count for this wait.</summary>
     public long After { get; } = after;
 
-    /// <summary>The number of the last entry that the wait observed.</summary>
+    /// <summary>The sequence number of the last journal entry that this wait has seen.</summary>
     public long LastObserved { get; private set; } = after;
 
-    /// <summary>Whether the wait has yet to count the findings from before its start.</summary>
+    /// <summary>Whether this wait has yet to count the lint findings from before it
+    /// started.</summary>
     public bool NeedsFindings { get; set; }
 
-    /// <summary>Observes an entry, unless the wait has already seen it.</summary>
+    /// <summary>Feeds a journal entry to the wait's expression, unless the wait has already seen
+    /// it.</summary>
     public void Observe(in JournalEntry entry)
     {
         if (entry.Sequence <= LastObserved)
@@ -172,8 +177,8 @@ internal sealed class PendingWait(WaitExpression expression, long after)
         NeedsFindings = false;
     }
 
-    /// <summary>Completes when the expression holds, with the number of the newest entry at that
-    /// moment.</summary>
+    /// <summary>Completes when the awaited expression is true, with the newest journal sequence
+    /// number at that moment.</summary>
     public Task<long> Met => _met.Task;
 
     /// <summary>Completes when the expression can no longer become true.</summary>

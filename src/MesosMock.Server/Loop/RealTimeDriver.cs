@@ -26,8 +26,8 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         _lastTurnAt = now;
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
-            // One wake-up interval counts as running time, so that time limits run out even if all
-            // turns stall.
+            // One wake-up interval of each stall of the mock still counts as elapsed time, so that
+            // timeouts expire even if every turn stalls.
             real.OnStall(gap - WakeInterval);
         }
 

@@ -22,7 +22,8 @@ internal sealed class SchedulerDriver(
         var view = host.BeginTurn(Watch);
         if (view?.State != Watch.View?.State)
         {
-            // The stream of a killed process may stay open for a while, so that counts as a pause.
+            // A killed framework's event stream may stay open for a while, so the linter is paused
+            // then, too.
             lint?.IsPaused = view is { IsStopped: true } or { State: SchedulerState.Starting };
             if (view?.ExitCode is null)
             {

@@ -22,11 +22,12 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
     public void Set(ClockState state) =>
         _reading = new(NowBy(_reading), time.GetTimestamp(), state);
 
-    /// <summary>Pauses at the moment of a breakpoint, which the clock may have passed.</summary>
+    /// <summary>Pauses the simulated clock at a breakpoint's time, even if the clock has already
+    /// passed it.</summary>
     public void StopAt(Instant moment) =>
         _reading = new(moment, time.GetTimestamp(), _reading.State with { IsPaused = true });
 
-    /// <summary>Jumps forward. Called by one thread at a time.</summary>
+    /// <summary>Moves the simulated clock forward. Called by one thread at a time.</summary>
     public void Skip(TimeSpan span) =>
         _reading = new(NowBy(_reading) + span, time.GetTimestamp(), _reading.State);
 
@@ -80,10 +81,8 @@ internal sealed class WakeUp(TimeProvider time, SimulationClock clock, Action ti
 
     private Instant? _armedFor;
 
-    /// <summary>
-    /// Ensures a tick at a moment. An earlier tick stays armed: one wake-up too many is cheaper
-    /// than setting the timer after each command.
-    /// </summary>
+    /// <summary>Arms the timer to wake the loop by the given time. An earlier wake-up stays armed:
+    /// one too many is cheaper than resetting the timer after each command.</summary>
     public void ArmFor(Instant? due)
     {
         if (due is not { } moment)
@@ -98,7 +97,7 @@ internal sealed class WakeUp(TimeProvider time, SimulationClock clock, Action ti
         }
     }
 
-    /// <summary>Notes that the armed tick has happened.</summary>
+    /// <summary>Notes that the wake-up timer has fired.</summary>
     public void Disarm() => _armedFor = null;
 
     public void Dispose() => _timer.Dispose();

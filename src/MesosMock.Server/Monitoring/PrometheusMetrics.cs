@@ -131,7 +131,8 @@ internal sealed class PrometheusText
     private readonly StringBuilder _text = new();
     private string _name = "";
 
-    /// <summary>Begins a counter if the name ends in <c>_total</c>, else a gauge.</summary>
+    /// <summary>Writes the header of a Prometheus metric: a counter if the name ends in
+    /// <c>_total</c>, else a gauge.</summary>
     public void Metric(string name, string help)
     {
         var type = name.EndsWith("_total", StringComparison.Ordinal) ? "counter" : "gauge";

@@ -59,7 +59,7 @@ public sealed record AuthenticationOptions
     /// <value>Default empty: no token is valid.</value>
     public ReadOnlyMemory<byte> JwtSecretKey { get; init; }
 
-    /// <summary>The flags of a master that these options stand for.</summary>
+    /// <summary>The Mesos master flags that correspond to these authentication options.</summary>
     internal IEnumerable<KeyValuePair<string, string>> Flags()
     {
         yield return new("authenticate_http_frameworks", Print(AuthenticatesFrameworks));
@@ -87,7 +87,7 @@ public sealed record AuthenticationOptions
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AuthenticationScheme
 {
-    /// <summary>Principal and secret.</summary>
+    /// <summary>HTTP Basic authentication with a principal and a secret.</summary>
     Basic,
 
     /// <summary>A JSON Web Token as a bearer token, signed with HS256.</summary>

@@ -93,7 +93,7 @@ public sealed record MasterServerOptions
     /// <value>A path. Default null: none.</value>
     public string? JournalFile { get; init; }
 
-    /// <summary>Entries of the journal that are kept in memory.</summary>
+    /// <summary>How many journal entries are kept in memory.</summary>
     /// <value>Above 0. Default 100000.</value>
     public int JournalEntriesMax { get; init; } = 100_000;
 
@@ -109,8 +109,8 @@ public sealed record MasterServerOptions
     /// runs none.</summary>
     internal Task<ICheckHost>? Checks { get; init; }
 
-    /// <summary>Completes when the host can run checks and scenarios for a test; null if it
-    /// cannot.</summary>
+    /// <summary>Completes when the hosting program can run grading checks and scenarios for a
+    /// user's test; null if it cannot.</summary>
     internal Task<ITestHost>? Tests { get; init; }
 
     /// <summary>
@@ -122,17 +122,19 @@ public sealed record MasterServerOptions
     /// <summary>Asks the hosting program to stop the mock; null if no test may do that.</summary>
     internal Action? RequestStop { get; init; }
 
-    /// <summary>Runs the framework's process and its probe; null for a bare server.</summary>
+    /// <summary>Runs and probes the framework's process; null if the server supervises no
+    /// framework.</summary>
     internal ISchedulerHost? Scheduler { get; init; }
 
-    /// <summary>Reads the flags of a stand-in for an agent; null if none may register.</summary>
+    /// <summary>Parses the flags of a stand-in for <c>mesos-agent</c>; null if no stand-in may
+    /// register.</summary>
     internal Func<IReadOnlyDictionary<string, string?>, StandInFlags>? ReadAgentFlags { get; init; }
 
     /// <summary>Whether the server takes over the port of a server that has just stopped.</summary>
     internal bool IsSuccessor { get; init; }
 
-    /// <summary>A port of 127.0.0.1 that also serves the control API of the master's listener, and
-    /// that no fault closes. 0 picks a free one; null for none.</summary>
+    /// <summary>An extra port on 127.0.0.1 for the control API, which stays open when a fault
+    /// closes the master's port. 0 picks a free one; null for none.</summary>
     internal int? SpareControlPort { get; init; }
 
     /// <summary>The token for the spare control port alone; null for
@@ -154,7 +156,8 @@ public sealed record MasterServerOptions
         }
     }
 
-    /// <summary>File that every command is written to, as JSON lines.</summary>
+    /// <summary>The record file, to which every simulator command is written as a JSON
+    /// line.</summary>
     /// <value>A path. Default null: nothing is recorded.</value>
     public string? RecordFile { get; init; }
 
@@ -184,6 +187,7 @@ public sealed record MasterServerOptions
     /// </summary>
     internal string? SandboxFolder { get; init; }
 
-    /// <summary>The cluster; its port is replaced by the one that the server got.</summary>
+    /// <summary>The cluster's options. Their port is replaced by the one that the server has
+    /// bound.</summary>
     public ClusterOptions Cluster { get; init; } = new();
 }

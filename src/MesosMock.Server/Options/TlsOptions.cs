@@ -13,10 +13,8 @@ public sealed record TlsOptions
     /// <summary>The scheme of the mock's URLs.</summary>
     internal string Scheme => IsEnabled ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
-    /// <summary>
-    /// File that the certificate of the mock's authority is written to. Its key is kept beside it,
-    /// so that the next start has the same authority.
-    /// </summary>
+    /// <summary>The file that the mock's CA certificate is written to. Its private key is kept
+    /// beside it, so that the next start uses the same CA.</summary>
     /// <value>A path. Default null: nothing is written, and each start has a new authority.</value>
     public string? AuthorityFile { get; init; }
 
@@ -93,6 +91,6 @@ public sealed record TlsOptions
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PemCertificate(string Chain, string Key)
 {
-    /// <summary>The chain alone, since the key is a secret.</summary>
+    /// <summary>Returns only the certificate chain, since the private key is a secret.</summary>
     public override string ToString() => Chain;
 }

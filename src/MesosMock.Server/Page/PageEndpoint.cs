@@ -22,7 +22,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ? context.Request.Host
             : new HostString($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
 
-        // The client's Host header is also right behind a mapped port.
+        // The client's Host header gives the correct address even behind a port mapping.
         var masterHost =
             isAtMaster ? own : OtherListener(own, _options.Address, _options.Cluster.Port);
         var master = Url(masterHost);
@@ -30,7 +30,8 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         var nonce = Guid.NewGuid().ToString("N");
         var linkRoot = isAtMaster ? "" : master;
 
-        // The page has figures only if the master shows them without authentication.
+        // The web page shows cluster statistics only if the master serves them without
+        // authentication.
         var showsFigures = isAtMaster && !_options.Authentication.AuthenticatesReadOnly;
         var page = PageFiles.Fill(new Dictionary<string, string>
         {
@@ -58,7 +59,8 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
     private string Url(HostString host) =>
         WebUtility.HtmlEncode($"{_options.Tls.Scheme}://{host.Value}");
 
-    /// <summary>Names the mock's other listener for a client that has reached this one.</summary>
+    /// <summary>The host and port of the mock's other listener (master or control API), as seen by
+    /// a client of this listener.</summary>
     private HostString OtherListener(HostString own, IPAddress address, int port)
     {
         var isWildcard = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);

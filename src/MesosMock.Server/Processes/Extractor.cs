@@ -93,7 +93,8 @@ internal sealed class Extractor(ProcessTrees trees, SandboxWriter sandbox, Outpu
         return head;
     }
 
-    /// <summary>A zip may begin with anything, such as a script.</summary>
+    /// <summary>Whether a file is a zip archive, which may have any prefix, such as a
+    /// script.</summary>
     private static bool IsZip(string path, ReadOnlySpan<byte> head) => head.StartsWith("PK"u8)
         || (Path.GetExtension(path) == ".zip" && new FileInfo(path).Length > 0);
 

@@ -49,7 +49,8 @@ internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>src/slave/containerizer/fetcher.cpp, Fetcher::basename.</summary>
+    /// <summary>Validates a URI to fetch (src/slave/containerizer/fetcher.cpp,
+    /// Fetcher::basename).</summary>
     private static void Validate(string uri)
     {
         if (uri.AsSpan().ContainsAny('\\', '\'', '\0'))

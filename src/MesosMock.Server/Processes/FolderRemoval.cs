@@ -7,10 +7,8 @@ namespace MesosMock.Server.Processes;
 /// </summary>
 internal static class FolderRemoval
 {
-    /// <summary>
-    /// Deletes the folder of <see cref="VariablesOf"/>. It is a shell script, because it must also
-    /// run after the mock was killed.
-    /// </summary>
+    /// <summary>Deletes the folder that the variables from <see cref="VariablesOf"/> name. It is a
+    /// shell script, because it must also run after the mock was killed.</summary>
     public const string Script = """
         [ -n "$DELETED" ] || exit 0
 
@@ -42,7 +40,8 @@ internal static class FolderRemoval
 
     private const int MountPointField = 4;
 
-    /// <summary>The environment of <see cref="Script"/>.</summary>
+    /// <summary>The environment variables for <see cref="Script"/>, which deletes a
+    /// folder.</summary>
     /// <param name="folder">A full path without symbolic links; empty to delete nothing.</param>
     public static KeyValuePair<string, string>[] VariablesOf(string folder) =>
     [

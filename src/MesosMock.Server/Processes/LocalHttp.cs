@@ -22,7 +22,8 @@ internal static class LocalHttp
             UseCookies = false,
             AllowAutoRedirect = false,
 
-            // A task that has died must not seem to answer on an old connection.
+            // Connections are not reused, so that a dead task cannot pass a check over an old
+            // connection.
             PooledConnectionLifetime = TimeSpan.Zero,
             ConnectCallback = OpenLocalStreamAsync,
         };
@@ -115,7 +116,8 @@ internal static class LocalHttp
         return request;
     }
 
-    /// <summary>curl sends %7E unchanged, and a URL's signature may depend on that.</summary>
+    /// <summary>Keeps a URL's escapes as written. curl sends %7E unchanged, and a URL's signature
+    /// may depend on that.</summary>
     private static Uri AsWritten(Uri url)
     {
         var text = url.OriginalString;

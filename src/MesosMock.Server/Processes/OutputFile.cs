@@ -11,7 +11,8 @@ namespace MesosMock.Server.Processes;
 /// </summary>
 internal sealed class OutputFile : IAsyncDisposable
 {
-    // A process that was not found may keep the pipe open for ever.
+    // Limits the wait for a task's remaining output: a process that escaped the kill may keep the
+    // pipe open forever.
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(5);
 
     private readonly FileStream _file;
@@ -32,14 +33,14 @@ internal sealed class OutputFile : IAsyncDisposable
         _copying = CopyAsync();
     }
 
-    /// <summary>The end of the pipe that programs get.</summary>
+    /// <summary>The pipe's write end, which a task's processes get as stdout or stderr.</summary>
     public SafePipeHandle Handle => _pipe.ClientSafePipeHandle;
 
     /// <summary>Adds a line from the agent to the sandbox's output file.</summary>
     public void WriteLine(string line) => WriteOrDrop(Encoding.UTF8.GetBytes($"{line}\n"));
 
-    /// <summary>Writes the pipe's current content, while programs may still have the pipe
-    /// open.</summary>
+    /// <summary>Copies the pipe's current content to the output file, while processes may still
+    /// have the pipe open.</summary>
     public async Task FlushAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);

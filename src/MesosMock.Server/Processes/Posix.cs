@@ -178,12 +178,14 @@ internal static partial class Posix
         }
     }
 
-    /// <summary>Unlike sh, bash can set argv[0]. With -p it reads no startup file.</summary>
+    /// <summary>Wraps a program's launch in bash, which unlike sh can set argv[0]. With -p it reads
+    /// no startup file.</summary>
     private static ProgramLaunch ThroughBash(ProgramLaunch program)
     {
         const string Script = """cd -- "$0" && unset OLDPWD && exec -a "$2" -- "$1" "${@:3}" """;
 
-        // The shell would turn this error into an exit code.
+        // Check first that the file is executable, since the shell would report that error only as
+        // an exit code.
         if (Access(Path.Combine(program.Directory, program.File), MayExecute) != 0)
         {
             throw new Win32Exception(Marshal.GetLastPInvokeError());

@@ -38,7 +38,8 @@ public sealed class PrivateFolder : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The folder is gone already, or it stays in the temporary folder.
+            // A failed deletion is ignored: the folder is already gone, or is left in the system's
+            // temporary directory.
         }
     }
 

@@ -65,10 +65,12 @@ internal sealed class ProcessGuard : IAsyncDisposable
     /// <returns>Whether the guard still runs.</returns>
     public bool TryAdd(int session) => TryWrite($"+ {session}");
 
-    /// <summary>Forgets a session before its id can be given to another process.</summary>
+    /// <summary>Tells the cleanup shell to forget a process session, before its id can be
+    /// reused.</summary>
     public void Remove(int session) => TryWrite($"- {session}");
 
-    /// <summary>Triggers the guard's cleanup, and waits for it to finish.</summary>
+    /// <summary>Makes the guard shell clean up after the tasks, and waits for it to
+    /// finish.</summary>
     public async ValueTask DisposeAsync()
     {
         await _input.DisposeAsync().ConfigureAwait(false);
@@ -89,7 +91,7 @@ internal sealed class ProcessGuard : IAsyncDisposable
         }
         catch (Exception error) when (error is IOException or ObjectDisposedException)
         {
-            // The guard has ended. The caller lets no more processes run.
+            // The cleanup shell has exited, so the caller lets no more task processes run.
             return false;
         }
     }

@@ -41,8 +41,8 @@ internal sealed class ProcessHost : IAsyncDisposable
 
     public WorkDirectory Directory { get; }
 
-    /// <summary>Carries out an effect, without waiting for a process. Call this in the loop's
-    /// turn.</summary>
+    /// <summary>Carries out a simulator request about task processes, without waiting for a
+    /// process. Call this in the loop's turn.</summary>
     public void Take(Effect.OfProcesses effect, ClusterLoop loop)
     {
         switch (effect)
@@ -136,8 +136,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         _jobs.TryRemove(number, out _);
     }
 
-    /// <summary>Posts nothing once the host is stopping, because kills at shutdown are not part of
-    /// the run.</summary>
+    /// <summary>Posts a command to the loop unless the mock is stopping, because the simulator
+    /// should not see the kills at shutdown.</summary>
     private Task PostAsync(ClusterLoop loop, Command command) =>
         Volatile.Read(ref _isStopped) ? Task.CompletedTask : loop.PostAsync(command).AsTask();
 
@@ -191,7 +191,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
         finally
         {
-            // This deletes the oldest sandbox if too many have ended.
+            // Deletes the oldest finished sandbox if too many are kept.
             var deleteError = Directory.OnEnded(sandbox);
             if (deleteError is not null)
             {
@@ -200,7 +200,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
     }
 
-    /// <summary>All output is in the files when this returns.</summary>
+    /// <summary>Runs a process in its sandbox. On return, all its output is in the stdout and
+    /// stderr files.</summary>
     private async Task<Command.ProcessEnded> RunInSandboxAsync(
         Effect.StartProcess start, Job job, ClusterLoop loop)
     {
@@ -256,7 +257,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         }
     }
 
-    /// <summary>src/slave/containerizer/mesos/isolators/volume/host_path.cpp, prepare.</summary>
+    /// <summary>Validates host path volumes
+    /// (src/slave/containerizer/mesos/isolators/volume/host_path.cpp, prepare).</summary>
     private static string? FindVolumeProblem(IEnumerable<VolumeTarget> volumes)
     {
         foreach (var (path, _) in volumes.Where(volume => volume.IsOfHost))
@@ -309,11 +311,12 @@ internal sealed class ProcessHost : IAsyncDisposable
 
         public Task Done { get; set; } = Task.CompletedTask;
 
-        /// <summary>The process; null until it is started, and for a check.</summary>
+        /// <summary>The job's process tree; null until it has started, and if the job is a task's
+        /// check.</summary>
         public ProcessTrees.Tree? Tree { get; set; }
 
-        /// <summary>Whether the process's end was posted while its descendants were still
-        /// running.</summary>
+        /// <summary>Whether the process's exit was reported to the simulator while its descendants
+        /// were still running.</summary>
         public bool IsEndPosted { get; set; }
     }
 }

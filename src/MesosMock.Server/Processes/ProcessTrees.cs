@@ -73,7 +73,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         _bySession[tree.Id] = tree;
         if (!_guard.TryAdd(tree.Id))
         {
-            // Without the guard the program might outlive the mock.
+            // Kill the program, since without the cleanup shell it might outlive the mock.
             Signal(tree, Posix.SignalKill);
         }
 
@@ -236,7 +236,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
             tree.HasLivingMembers = members.Any();
 
-            // The session's leader is first. Otherwise a shell might see its child end, and exit.
+            // The session leader is signalled first. Otherwise a shell might see its child end, and
+            // exit.
             var targets = isForAll ? members.Prepend(tree.Id) : [tree.Id];
             var ids = targets.Except(killed).ToArray();
             foreach (var id in ids)
@@ -304,7 +305,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
         /// <summary>Whether the last signal to the program found a living process.</summary>
         public bool HasLivingMembers { get; set; }
 
-        /// <summary>Held to signal and to reap, since a reaped id may be used again.</summary>
+        /// <summary>The lock for signalling and reaping the process, since a reaped process id may
+        /// be reused.</summary>
         public Lock Reaping { get; } = new();
     }
 }

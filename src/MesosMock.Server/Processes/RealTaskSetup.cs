@@ -7,7 +7,8 @@ internal static class RealTaskSetup
 {
     private const string Flag = "--run-tasks";
 
-    /// <summary>Warns the user about what frameworks may do.</summary>
+    /// <summary>The warning about what frameworks can do on this computer when tasks run as real
+    /// processes.</summary>
     public static string WarningOf(bool ignoresImages)
     {
         var images = ignoresImages ? ", also those that name an image" : "";
@@ -111,7 +112,8 @@ internal static class RealTaskSetup
     private static bool HasExternalIp(AgentGroupOptions group) =>
         group.Ip is not null && !IPAddress.IsLoopback(IPAddress.Parse(group.Ip));
 
-    /// <summary>Replaces a default host name, and keeps one that the user has chosen.</summary>
+    /// <summary>Gives an agent group a resolvable host name in place of the default one. A name
+    /// that the user chose is kept.</summary>
     private static AgentGroupOptions WithResolvableName(AgentGroupOptions group, string hostname)
     {
         var defaultName = new AgentGroupOptions().Hostname;

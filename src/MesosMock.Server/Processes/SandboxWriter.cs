@@ -10,7 +10,8 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
     private const UnixFileMode OwnerAll =
         UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
-    /// <summary>Makes the folder of a new file, and removes a file or link of its name.</summary>
+    /// <summary>Prepares the path of a new sandbox file: creates its folder, and removes any file
+    /// or link already at the path.</summary>
     /// <returns>The full path.</returns>
     /// <exception cref="IOException">The file would be outside the sandbox.</exception>
     public string PrepareFile(string name)
@@ -28,7 +29,8 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
         return path;
     }
 
-    /// <summary>Makes a folder that its owner can fill, whatever the mode says.</summary>
+    /// <summary>Creates a folder that is writable by its owner, whatever mode is
+    /// requested.</summary>
     /// <exception cref="IOException">The folder would be outside the sandbox.</exception>
     public void CreateFolder(string name, UnixFileMode? mode)
     {
@@ -41,7 +43,8 @@ internal sealed class SandboxWriter(string sandbox, IReadOnlyList<string> volume
         }
     }
 
-    /// <summary>Makes an empty folder to unpack in, which has no link to follow.</summary>
+    /// <summary>Creates an empty staging folder to unpack an archive in, so that no existing
+    /// symbolic link is followed.</summary>
     public string CreateStagingFolder() =>
         Directory.CreateDirectory($"{sandbox}/.fetch-{Guid.NewGuid():N}").FullName;
 

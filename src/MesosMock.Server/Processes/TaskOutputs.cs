@@ -5,7 +5,7 @@ namespace MesosMock.Server.Processes;
 /// <summary>Reads the tail of the output of real tasks.</summary>
 internal static class TaskOutputs
 {
-    /// <summary>Bytes that are read of each file.</summary>
+    /// <summary>The most bytes that are read from the end of a task's stdout or stderr.</summary>
     public const int BytesMax = 64 * 1024;
 
     /// <summary>Finds the newest real task with an id.</summary>

@@ -10,7 +10,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
 
     private readonly Queue<string> _ended = new();
 
-    // Keeps a folder from being deleted as empty while a sandbox is made in it.
+    // This lock keeps a folder from being deleted as empty while a sandbox is created in it.
     private readonly Lock _changing = new();
 
     /// <summary>Makes a new directory that only this user can enter.</summary>
@@ -80,7 +80,8 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         }
     }
 
-    /// <summary>Deletes the oldest sandbox if too many have ended.</summary>
+    /// <summary>Notes that a sandbox is no longer in use, and deletes the oldest such sandbox if
+    /// there are too many.</summary>
     /// <returns>Why the oldest sandbox could not be deleted; null if no deletion failed.</returns>
     public string? OnEnded(string sandbox)
     {
@@ -148,7 +149,7 @@ internal sealed class WorkDirectory(string root, int endedMax = 1000)
         var folder = Directory.GetParent(sandbox);
         if (folder is { Name: "containers", Parent: { } pod })
         {
-            // The links of a pod's tasks lead to their sandboxes.
+            // A pod's "tasks" folder holds symbolic links to its tasks' sandboxes.
             var links = new DirectoryInfo($"{pod.FullName}/tasks");
             foreach (var link in links.GetFileSystemInfos())
             {

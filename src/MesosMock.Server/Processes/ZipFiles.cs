@@ -3,9 +3,8 @@ using System.IO.Hashing;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>
-/// Adds links and checksums to the zip reader of .NET. Many images have no <c>unzip</c>.
-/// </summary>
+/// <summary>Adds symbolic links and checksum verification to .NET's zip reader, since many
+/// container images have no <c>unzip</c>.</summary>
 internal static class ZipFiles
 {
     // The upper half of an entry's attributes is st_mode, which begins with the file's type.

@@ -15,7 +15,8 @@ internal sealed class CommandLog : IDisposable
 {
     private static readonly JsonWriterOptions LineOptions = new() { SkipValidation = true };
 
-    // A turn that outlasts the server's stop timeout may still write while the log is closed.
+    // A lock, since a loop turn that outlasts the server's stop timeout may still write while the
+    // record file is being closed.
     private readonly Lock _gate = new();
     private readonly ArrayBufferWriter<byte> _line = new();
     private readonly ArrayBufferWriter<byte> _call = new();
@@ -32,8 +33,8 @@ internal sealed class CommandLog : IDisposable
         _json = new Utf8JsonWriter(_line, LineOptions);
     }
 
-    /// <summary>Creates the log if the options name a file. An older record in that file stays
-    /// until <see cref="Begin"/>.</summary>
+    /// <summary>Creates the command log if the options name a record file. The file's old content
+    /// stays until <see cref="Begin"/>.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public static CommandLog? Create(MasterServerOptions options, Instant start, ILogger logger)
     {
@@ -104,7 +105,8 @@ internal sealed class CommandLog : IDisposable
         }
     }
 
-    /// <summary>Logs a command before its effects and its reply are seen.</summary>
+    /// <summary>Writes a simulator command to the record file before clients can see its effects
+    /// and its reply.</summary>
     /// <param name="now">The time of the command.</param>
     /// <param name="command">The command.</param>
     /// <param name="fileFailure">Why the command could not write a file; null if nothing
@@ -136,7 +138,8 @@ internal sealed class CommandLog : IDisposable
         }
     }
 
-    /// <summary>Writes out all lines, so that they survive the end of this process.</summary>
+    /// <summary>Flushes the record file, so that its lines survive the end of this
+    /// process.</summary>
     public void Flush()
     {
         lock (_gate)
@@ -217,7 +220,8 @@ internal sealed class CommandLog : IDisposable
                 _json.WriteString(RecordJson.StreamId, closed.StreamId);
                 break;
             default:
-                // The other commands contain no calls.
+                // The remaining simulator commands contain no Mesos API calls, so they are
+                // serialized generically.
                 _json.WritePropertyName(RecordJson.Parts);
                 JsonSerializer.Serialize(
                     _json, command, command.GetType(), RecordContext.Default);
@@ -254,7 +258,8 @@ internal sealed class CommandLog : IDisposable
 
 internal static class RecordJson
 {
-    /// <summary>The version of the format; it changes when the meaning of a line does.</summary>
+    /// <summary>The version of the record file format; it changes when the meaning of a line
+    /// does.</summary>
     public const int FormatVersion = 2;
 
     /// <summary>

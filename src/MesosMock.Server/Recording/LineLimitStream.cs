@@ -1,6 +1,7 @@
 namespace MesosMock.Server.Recording;
 
-/// <summary>Reads a stream until a line is too long; a reader of lines has no such limit.</summary>
+/// <summary>A stream wrapper that fails at an overlong line, since .NET's line reader has no length
+/// limit.</summary>
 /// <param name="inner">The inner stream, which this stream owns.</param>
 /// <param name="lineBytesMax">Above this a read throws <see cref="InvalidDataException"/>.</param>
 internal sealed class LineLimitStream(Stream inner, int lineBytesMax)

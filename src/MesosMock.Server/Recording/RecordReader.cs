@@ -11,7 +11,8 @@ namespace MesosMock.Server.Recording;
 /// <summary>Reads a record written by <see cref="CommandLog"/>, line by line.</summary>
 internal sealed class RecordReader(Stream file) : IDisposable
 {
-    /// <summary>The longest line, in bytes. JSON makes a large call a few times larger.</summary>
+    /// <summary>The maximum length of a line in a record file, in bytes. A large call is a few
+    /// times larger as JSON.</summary>
     public const int LineMax = 256 * 1024 * 1024;
 
     private const int EndOfFile = -1;
@@ -95,7 +96,8 @@ internal sealed class RecordReader(Stream file) : IDisposable
         _lineNumber++;
         try
         {
-            // A file of another type may have no line break, and would be read up to the limit.
+            // Reject a non-JSON file by its first character: it may have no line break, and would
+            // be read up to the line limit.
             if (_lineNumber == 1 && _lines.Peek() is not (EndOfFile or '{' or '[' or ' '))
             {
                 throw new RecordException(_lineNumber, "it is not JSON");
@@ -220,13 +222,14 @@ internal sealed class RecordReader(Stream file) : IDisposable
         catch (Exception error) when (error is KeyNotFoundException or InvalidOperationException
             or ArgumentException)
         {
-            // All other errors that valid JSON can have.
+            // Any other error means that the line is valid JSON, but not from a record file.
             throw new RecordException(_lineNumber, "it is JSON of another kind, such as a journal");
         }
     }
 }
 
-/// <summary>Reads options and the parts of commands, which have no format of their own.</summary>
+/// <summary>Deserializes the options and command fields that have no custom format in a record
+/// file.</summary>
 internal static class RecordedParts
 {
     /// <summary>
@@ -243,8 +246,8 @@ internal static class RecordedParts
     private static readonly Dictionary<Type, object> DefaultsByType =
         Defaults.ToDictionary(options => options.GetType());
 
-    /// <summary>Reads an object of a record file. Options that it lacks are newer than the
-    /// file.</summary>
+    /// <summary>Deserializes an object of a record file. Missing options were introduced after the
+    /// file was written, and get their defaults.</summary>
     /// <exception cref="FormatException">The object has unknown or missing parts, or parts of a
     /// wrong type.</exception>
     public static T Read<T>(JsonElement json, Type type)

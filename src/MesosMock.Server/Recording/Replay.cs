@@ -6,7 +6,8 @@ using System.Text.Json;
 
 namespace MesosMock.Server.Recording;
 
-/// <summary>Repeats a recorded run and compares what the simulator does.</summary>
+/// <summary>Replays a record file and compares the simulator's output with the recorded
+/// digests.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Replay
 {
@@ -68,8 +69,8 @@ public static class Replay
     private static bool Differs(RunDigest digest, RecordedLine line) =>
         digest.Effects != line.Effects || digest.Current != line.Digest;
 
-    /// <summary>A line of a record file has the totals before its command, so the line above has
-    /// caused a difference.</summary>
+    /// <summary>Describes where a replay diverged. Each line of a record file has the totals from
+    /// before its command, so the previous line is the cause.</summary>
     private static ReplayDifference DescribeDifference(
         RecordedLine? lineAbove, RecordedLine line, RunDigest digest, RecentEntries journal)
     {
@@ -116,10 +117,8 @@ public static class Replay
         _ => command.GetType().Name,
     };
 
-    /// <summary>
-    /// The first entries since the last command. Replies to actions contain the numbers of entries,
-    /// so there has to be a journal anyway.
-    /// </summary>
+    /// <summary>A journal for replays that keeps the first entries after the latest command. A
+    /// replay needs a journal anyway, since replies to actions contain entry numbers.</summary>
     private sealed class RecentEntries : IJournal
     {
         private const int CountMax = 8;
@@ -145,7 +144,8 @@ public static class Replay
 public sealed record ReplayDifference(
     int Line, string Command, long EffectsRecorded, long EffectsReplayed)
 {
-    /// <summary>The first journal entries of the replayed moment.</summary>
+    /// <summary>The first journal entries that the replay produced where it diverged from the
+    /// record file.</summary>
     public IReadOnlyList<string> Now { get; init; } = [];
 }
 
@@ -180,7 +180,7 @@ internal sealed class RunDigest : IDisposable
     private readonly ArrayBufferWriter<byte> _bytes = new();
     private readonly byte[] _current = new byte[SHA256.HashSizeInBytes];
 
-    /// <summary>The number of effects that were added.</summary>
+    /// <summary>The number of simulator effects that the digest covers.</summary>
     public long Effects { get; private set; }
 
     /// <summary>The digest of everything until now.</summary>

@@ -15,7 +15,8 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
         "The request's authenticated principal contains claims, but no value string. The master "
         + "currently requires that principals have a value";
 
-    // src/authentication/http/basic_authenticator_factory.cpp: the last secret counts.
+    // src/authentication/http/basic_authenticator_factory.cpp: if a principal is listed twice, its
+    // last secret wins.
     private readonly Dictionary<string, string> _secrets = options.Credentials
         .GroupBy(credential => credential.Key)
         .ToDictionary(group => group.Key, group => group.Last().Value);
@@ -102,7 +103,8 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
             return challenge;
         }
 
-        // A description repeats parts of the token, which may hold line ends.
+        // The error description is sanitized: it quotes parts of the client's token, which may
+        // contain line breaks.
         var description = string.Concat(attempt.Description.Select(ToPrintableAscii));
         return $"{challenge}, error=\"invalid_token\", error_description=\"{description}\"";
     }

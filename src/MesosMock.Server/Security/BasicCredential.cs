@@ -7,8 +7,8 @@ namespace MesosMock.Server.Security;
 internal sealed record BasicCredential(string Principal, string Secret)
 {
     /// <summary>
-    /// Reads a header as strictly as a master: one blank, this spelling, one colon
-    /// (3rdparty/libprocess/src/authenticator.cpp, BasicAuthenticatorProcess::authenticate).
+    /// Parses a Basic Authorization header as strictly as a master: one space, exactly "Basic", one
+    /// colon (3rdparty/libprocess/src/authenticator.cpp, BasicAuthenticatorProcess::authenticate).
     /// </summary>
     /// <returns>The credential; null if the header has another form.</returns>
     public static BasicCredential? Read(string? header)

@@ -15,7 +15,7 @@ internal static class JsonWebToken
     private const string Invalid = "Invalid JWT: ";
     private const string Algorithm = "HS256";
 
-    /// <summary>Checks the header <c>Authorization</c>.</summary>
+    /// <summary>Validates the bearer token in an <c>Authorization</c> header.</summary>
     /// <param name="header">The header's value.</param>
     /// <param name="key">The key that signs tokens.</param>
     /// <param name="now">Real time.</param>

@@ -22,8 +22,8 @@ internal abstract class EventStream(
     : IThreadPoolWorkItem, IDisposable
 {
     /// <summary>
-    /// Events that may wait for their encoding; with more the stream is cut. Reached only when the
-    /// processor cannot keep up, since encoding does not wait for the client.
+    /// The most events that may be queued for encoding before the event stream is disconnected.
+    /// Reached only when the CPU cannot keep up, since encoding does not wait for the client.
     /// </summary>
     public const int EventsWaitingMax = 1 << 20;
 
@@ -34,17 +34,17 @@ internal abstract class EventStream(
     // When this many bytes are unsent they are flushed at once, however many records wait.
     private const int UnsentBytesMax = 64 * 1024;
 
-    // The writing thread has other work, such as answering a call: after so many entries another
-    // thread continues.
+    // After this many queue entries another thread takes over writing the stream, since this one
+    // has other work, such as answering a call.
     private const int EntriesPerRunMax = 128;
 
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(2);
 
-    // The entry that ends the stream.
+    // The queue sentinel that ends the event stream.
     private static readonly object EndMarker = new();
 
-    // The queue holds RecordIO records, changes in how faults write the records after them, and
-    // EndMarker.
+    // The queue holds three kinds of entry: RecordIO records, changes of the stream fault for later
+    // records, and EndMarker.
     private readonly ConcurrentQueue<object> _waiting = new();
     private readonly TaskCompletionSource<StreamEnd> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -78,7 +78,7 @@ internal abstract class EventStream(
     /// <summary>Completes when the stream is over and nothing more will be written.</summary>
     public Task<StreamEnd> Ended => _ended.Task;
 
-    /// <summary>Whether the current turn of the loop has queued something.</summary>
+    /// <summary>Whether the loop's current turn has queued anything on this event stream.</summary>
     public bool IsTouched { get; set; }
 
     /// <summary>How a fault cuts the stream, with <see cref="StreamEnd.ByFault"/>.</summary>
@@ -87,7 +87,8 @@ internal abstract class EventStream(
     /// <summary>Whether a fault has ever changed how the stream's records are written.</summary>
     public bool IsShaped { get; private set; }
 
-    /// <summary>How faults change the record that is being encoded; null for not at all.</summary>
+    /// <summary>The stream fault that applies to the RecordIO record being encoded; null for
+    /// none.</summary>
     protected Effect.Shape? Shape { get; private set; }
 
     private TimeSpan TimeSinceFlush =>
@@ -126,7 +127,8 @@ internal abstract class EventStream(
         }
         else if (end != StreamEnd.ByMaster)
         {
-            // An earlier end by the simulator may still wait for a fault's silence to be over.
+            // Abandon held records: the simulator may have ended the stream earlier, with that end
+            // still held back by a fault that silences the stream.
             _shaped?.Abandon();
         }
     }
@@ -138,7 +140,8 @@ internal abstract class EventStream(
         Finish(StreamEnd.ByFault);
     }
 
-    /// <summary>Changes how records are written, including those held back.</summary>
+    /// <summary>Changes the fault that delays, splits or drops this stream's records, including
+    /// those held back.</summary>
     public void Change(Effect.Shape change)
     {
         IsShaped = true;
@@ -171,11 +174,12 @@ internal abstract class EventStream(
         return true;
     }
 
-    /// <summary>Claims the writing of queued events. Any thread may call it.</summary>
+    /// <summary>Tries to become the one writer of the stream's queued events. Any thread may call
+    /// it.</summary>
     /// <returns>The work to be done; null if another thread does it already.</returns>
     public IThreadPoolWorkItem? Pump() => TryClaimWriting() ? this : null;
 
-    /// <summary>Writes the waiting entries.</summary>
+    /// <summary>Writes the event stream's queued entries to the client.</summary>
     void IThreadPoolWorkItem.Execute()
     {
         using var buffer = RecordBuffer.Take();
@@ -226,12 +230,14 @@ internal abstract class EventStream(
     protected abstract ReadOnlyMemory<byte> Encode(object record, RecordBuffer buffer);
 
     /// <summary>
-    /// Writes a record that is too long for memory, with <see cref="SendAsync"/>; null for all
-    /// others. It needs no shape: only schedulers' streams have one, and they have no such records.
+    /// Streams a RecordIO record that is too large to buffer, with <see cref="SendAsync"/>; null
+    /// for other records. Stream faults are ignored: they apply only to schedulers' streams, which
+    /// have no such records.
     /// </summary>
     protected virtual Task? WriteLong(object record) => null;
 
-    /// <summary>Writes a piece of a long record, and waits while the client is behind.</summary>
+    /// <summary>Writes a chunk of a large RecordIO record, and waits while the client is slow to
+    /// read.</summary>
     /// <exception cref="OperationCanceledException">The stream is over.</exception>
     protected async Task SendAsync(ReadOnlyMemory<byte> piece)
     {
@@ -259,7 +265,7 @@ internal abstract class EventStream(
     /// <summary>The text of a record for the log.</summary>
     protected abstract string TextOf(object record);
 
-    /// <summary>Whether heartbeats start after a record: SUBSCRIBED.</summary>
+    /// <summary>Whether an event is SUBSCRIBED, after which heartbeats start.</summary>
     protected abstract bool IsFirst(object record);
 
     protected abstract object Heartbeat { get; }
@@ -366,7 +372,8 @@ internal abstract class EventStream(
         var bytes = Encode(record, buffer);
         if (_shaped is not null)
         {
-            // The buffer is used for the next record before this one is written.
+            // Copy the bytes, since the buffer is reused for the next record before this delayed
+            // one is written.
             _shaped.Write(bytes.ToArray(), ReferenceEquals(record, Heartbeat));
         }
         else
@@ -505,7 +512,8 @@ internal sealed record StreamContext(
     /// <summary>Calls and events that are kept for consoles.</summary>
     public TrafficLog Traffic { get; init; } = new(TimeProvider.System);
 
-    /// <summary>Releases held events. Not <see cref="Time"/>, which a host may stop.</summary>
+    /// <summary>The clock for flushing batched events. It is not <see cref="Time"/>, which a
+    /// hosting program may pause.</summary>
     public TimeProvider HoldClock { get; init; } = TimeProvider.System;
 }
 
@@ -521,12 +529,12 @@ internal enum StreamEnd
     /// <summary>The client closed its connection, or only its sending side.</summary>
     ByClient,
 
-    /// <summary>The client read too slowly and was cut.</summary>
+    /// <summary>The client read its event stream too slowly and was disconnected.</summary>
     BehindBound,
 
     /// <summary>A fault cuts the connection.</summary>
     ByFault,
 
-    /// <summary>The server stops.</summary>
+    /// <summary>The event stream ended because the server is stopping.</summary>
     ByShutdown,
 }

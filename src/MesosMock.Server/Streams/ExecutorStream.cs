@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1.Executor;
 
 namespace MesosMock.Server.Streams;
 
-/// <summary>The event stream of one real executor. Its id is not sent.</summary>
+/// <summary>The event stream of one real executor. The stream id is not sent to the
+/// executor.</summary>
 internal sealed class ExecutorStream(
     string id, WireFormat format, RecordOutput output, StreamContext context)
     : EventStream(id, format, output, context with { HeartbeatInterval = HeartbeatInterval })

@@ -4,8 +4,8 @@ using System.Threading.Channels;
 namespace MesosMock.Server.Streams;
 
 /// <summary>
-/// Writes the records of a stream in the shape that a fault asks for: late, in pieces, or not at
-/// all. After its first shape a stream always writes through this, so that the order is kept.
+/// Writes an event stream's records as a fault demands: late, in pieces, or not at all. After its
+/// first such fault a stream always writes through this class, to keep the order.
 /// </summary>
 /// <remarks>
 /// The bytes held back are limited by <see cref="MasterServerOptions.StreamBacklogBytesMax"/>;
@@ -45,10 +45,11 @@ internal sealed class ShapedOutput
 
     private TimeSpan Now => _context.Time.GetElapsedTime(_start);
 
-    /// <summary>Queues a record, and keeps its memory.</summary>
+    /// <summary>Queues a RecordIO record without copying it, so the caller must not reuse the
+    /// buffer.</summary>
     public void Write(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
-        // A single record always fits, however long it is.
+        // A single record is exempt from the limit on held bytes, however long it is.
         var bytesHeld = Interlocked.Add(ref _bytesHeld, record.Length);
         if (bytesHeld > _context.BacklogBytesMax && HoldsOthersThan(record))
         {
@@ -63,10 +64,11 @@ internal sealed class ShapedOutput
     /// held back.</summary>
     public void Change(StreamShape shape) => _items.Writer.TryWrite(new Item { Shape = shape });
 
-    /// <summary>Writes the queued records, then stops; a silent stream keeps waiting.</summary>
+    /// <summary>Ends the stream after the queued records are written. While a fault silences the
+    /// stream, the end waits, too.</summary>
     public void End() => _items.Writer.TryWrite(new Item { IsEnd = true });
 
-    /// <summary>Writes nothing more.</summary>
+    /// <summary>Stops writing to the event stream, and drops the records still held back.</summary>
     public void Abandon()
     {
         Volatile.Write(ref _isAbandoned, true);
@@ -165,7 +167,8 @@ internal sealed class ShapedOutput
 
     private void Silence(Item item)
     {
-        // A missed heartbeat is lost: a peer that is back does not send it later.
+        // A heartbeat that is due while a fault silences the stream is dropped: a real master would
+        // not send it later.
         if (_shape.Discards || item.IsHeartbeat)
         {
             Interlocked.Add(ref _bytesHeld, -item.Record.Length);
@@ -241,7 +244,7 @@ internal sealed class ShapedOutput
         return delay > TimeSpan.Zero ? delay : TimeSpan.Zero;
     }
 
-    /// <summary>A number from -1 to 1, the same in every run.</summary>
+    /// <summary>A deterministic jitter factor from -1 to 1 for a RecordIO record's delay.</summary>
     private static double JitterFactorOf(long recordNumber)
     {
         const int HashBits = 64;
@@ -252,7 +255,8 @@ internal sealed class ShapedOutput
         return (2 * zeroToOne) - 1;
     }
 
-    // A heartbeat sends all gathered records, so that none waits longer than one interval.
+    // When a fault batches records, a heartbeat flushes the batch, so that no record waits longer
+    // than one heartbeat interval.
     private void Gather(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
         _gathered.Add(record);
@@ -291,13 +295,13 @@ internal sealed class ShapedOutput
     private readonly record struct Piece(ReadOnlyMemory<byte> Bytes, TimeSpan Due);
 }
 
-/// <summary>Cuts records into the pieces that a stream's shape asks for.</summary>
+/// <summary>Splits RecordIO records into pieces as a stream fault demands.</summary>
 internal static class RecordSplitter
 {
     // The longest piece of a random split; with longer ones a small record would stay whole.
     private const int RandomPieceMax = 16;
 
-    /// <summary>The pieces in order; together they are the record.</summary>
+    /// <summary>Splits a RecordIO record into consecutive pieces.</summary>
     public static IEnumerable<ReadOnlyMemory<byte>> Split(
         ReadOnlyMemory<byte> record, StreamShape shape, long number) => shape.Split switch
         {
@@ -356,7 +360,8 @@ internal static class RecordSplitter
         return pieces;
     }
 
-    /// <summary>After the first byte of a multi-byte character, or in the middle.</summary>
+    /// <summary>The offset at which to split a record: after the first byte of a multi-byte
+    /// character, or else the record's middle.</summary>
     private static int InsideCharacter(ReadOnlySpan<byte> record)
     {
         const byte LeadByteMin = 0xC0;
@@ -374,13 +379,14 @@ internal static class RecordCorrupter
     // A byte that is never valid in UTF-8. As a tag of protobuf it has an invalid wire type.
     private const byte NotUtf8 = 0xFF;
 
-    // Closes an object as if it were a list.
+    // The byte that makes an event invalid JSON: a square bracket in place of the closing brace.
     private const byte NotJson = (byte)']';
 
     private static readonly byte[] UnknownJsonField =
         Encoding.UTF8.GetBytes("\"mesosmock_unknown\":{\"list\":[1,null,\"x\"]},");
 
-    // Only MESSAGE has this field; there the real field follows, and the last occurrence wins.
+    // A null field to inject into JSON events. Only MESSAGE events really have it; there the real
+    // field follows, and the last occurrence wins.
     private static readonly byte[] NullJsonField =
         Encoding.UTF8.GetBytes("\"message\":null,");
 
@@ -391,7 +397,8 @@ internal static class RecordCorrupter
     private static readonly byte[] UnknownProtobufField = [0xC0, 0xA9, 0x07, 0x01];
     private static readonly byte[] UnknownProtobufEvent = [0x08, 0x8F, 0x4E];
 
-    /// <summary>Writes a corrupt record of a body, including the length line.</summary>
+    /// <summary>Frames an encoded event as a deliberately corrupt RecordIO record, including the
+    /// length line.</summary>
     public static byte[] Corrupt(ReadOnlySpan<byte> body, RecordDamage damage, WireFormat format)
     {
         const int AfterBrace = 1;

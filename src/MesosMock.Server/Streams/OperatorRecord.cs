@@ -38,7 +38,8 @@ internal sealed class RecordPieces : IChunkWriter
         await SendAsync();
         if (_written != _length)
         {
-            // A client would misread the events that follow.
+            // If a record's size differed from its announced length, the client would misread the
+            // following events.
             throw new InvalidOperationException($"{_written} bytes in a record of {_length}");
         }
 

@@ -22,7 +22,7 @@ internal sealed class OperatorStream(
     // Written and read in the loop's turns only.
     private bool _hasBegun;
 
-    /// <summary>What the stream's reader may see.</summary>
+    /// <summary>What the ACLs allow the subscribed operator to see.</summary>
     public ViewRights Rights { get; init; } = ViewRights.All;
 
     protected override object Heartbeat => HeartbeatRecord;
@@ -70,7 +70,8 @@ internal sealed class OperatorStream(
 
     private async Task WriteAsync(ClusterView cluster)
     {
-        // A snapshot takes long, and the calling thread has other clients to answer.
+        // Switch threads: encoding the cluster snapshot takes long, and the calling thread has
+        // other clients to answer.
         await Task.Yield();
         var size = await new SnapshotRecord(cluster, Format).WriteAsync(SendAsync);
         LogTraffic(size, new TrafficMessage.Snapshot(cluster));

@@ -17,7 +17,7 @@ namespace MesosMock.Server.Streams;
 /// <param name="isChunked">Whether the client supports chunks: HTTP/1.0 has none.</param>
 internal sealed class RecordOutput(PipeWriter body, bool isChunked)
 {
-    // The hexadecimal digits of the longest array, and two line ends.
+    // The most bytes of HTTP chunk framing: the largest length in hexadecimal, and two CRLFs.
     private const int FrameMax = 8 + 2 + 2;
     private const char Hexadecimal = 'x';
 

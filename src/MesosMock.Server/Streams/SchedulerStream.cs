@@ -19,7 +19,8 @@ internal sealed class SchedulerStream(
     /// <summary>The socket of the stream's connection; null if it has none of its own.</summary>
     public Socket? Socket { get; init; }
 
-    /// <summary>Whether the system's buffers are full, since the client does not read.</summary>
+    /// <summary>Whether the socket's send buffer is full because the scheduler does not read its
+    /// event stream.</summary>
     public bool IsStalled
     {
         get
@@ -50,12 +51,13 @@ internal sealed class SchedulerStream(
                     return true;
                 }
 
-                // A client sends nothing after SUBSCRIBE, so only the end is left to read.
+                // A client sends nothing after SUBSCRIBE, so a readable socket means that it has
+                // closed the connection.
                 return Socket is not null && Socket.Poll(0, SelectMode.SelectRead);
             }
             catch (Exception error) when (error is ObjectDisposedException or SocketException)
             {
-                // The web server has noticed, and has closed its side.
+                // The web server has already noticed the client's disconnect and closed the socket.
                 return true;
             }
         }

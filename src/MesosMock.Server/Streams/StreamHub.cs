@@ -21,17 +21,16 @@ internal sealed class StreamHub(ILogger logger)
     private volatile bool _asksBeforeSubscribe;
     private volatile bool _asksBeforeRead;
 
-    /// <summary>Whether the simulator must be asked before a SUBSCRIBE is answered.</summary>
+    /// <summary>Whether the server must ask the simulator about injected faults before it answers a
+    /// SUBSCRIBE.</summary>
     public bool AsksBeforeSubscribe => _asksBeforeSubscribe;
 
-    /// <summary>Whether the simulator must be asked before a request that reads is answered.
-    /// </summary>
+    /// <summary>Whether the server must ask the simulator about injected faults before it answers a
+    /// read request.</summary>
     public bool AsksBeforeRead => _asksBeforeRead;
 
-    /// <summary>
-    /// Adds a stream, before its first command reaches the simulator. A server that stops ends it
-    /// at once.
-    /// </summary>
+    /// <summary>Registers an event stream before its first command reaches the simulator. If the
+    /// server is stopping, the stream is ended at once.</summary>
     public void Add(EventStream stream)
     {
         _streams[stream.Id] = stream;
@@ -92,7 +91,7 @@ internal sealed class StreamHub(ILogger logger)
             _streams.Values.Where(stream => !stream.IsShaped).Select(stream => stream.Ended));
     }
 
-    /// <summary>Carries out one effect, without waiting for anything.</summary>
+    /// <summary>Applies one simulator effect to the event streams, without blocking.</summary>
     public void Take(Effect effect)
     {
         switch (effect)
@@ -160,7 +159,7 @@ internal sealed class StreamHub(ILogger logger)
         {
             stream.IsTouched = false;
 
-            // Only operators' events are held back, since schedulers wait for theirs.
+            // Only operators' events are delayed for batching, since schedulers wait for theirs.
             if (stream is OperatorStream && stream.TryHold())
             {
                 continue;
@@ -168,7 +167,8 @@ internal sealed class StreamHub(ILogger logger)
 
             if (stream.Pump() is { } writing)
             {
-                // The caller gets only one write, so the pool takes the previous one.
+                // The calling thread writes only one stream itself, so the previous stream's write
+                // goes to the thread pool.
                 StartInPool(leftToCaller);
                 leftToCaller = writing;
             }
@@ -196,7 +196,8 @@ internal sealed class StreamHub(ILogger logger)
         }
     }
 
-    /// <summary>A client may be gone before the simulator knows.</summary>
+    /// <summary>Finds an open event stream; null if its client has disconnected, which the
+    /// simulator may not know yet.</summary>
     private EventStream? Find(string streamId) => _streams.GetValueOrDefault(streamId);
 
     private SchedulerStream? FindScheduler(string streamId) => Find(streamId) as SchedulerStream;

@@ -10,8 +10,8 @@ namespace MesosMock.Server.Streams;
 /// </summary>
 internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 {
-    /// <summary>The most messages that are kept, in total and per second; older ones are
-    /// dropped.</summary>
+    /// <summary>The most calls and events that the traffic log keeps, in total and per second;
+    /// older ones are dropped.</summary>
     public const int RecordsMax = 4_096;
 
     /// <summary>The most messages kept per second if the previous second had too many.</summary>
@@ -21,7 +21,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// dropped.</summary>
     public const long BytesMax = 32L << 20;
 
-    /// <summary>Bytes of a call's body that are kept as they came.</summary>
+    /// <summary>The most bytes of a call's raw body that the traffic log keeps.</summary>
     public const int BodyBytesMax = 16 * 1024;
 
     // A ring buffer indexed by message number, and the cost of each message. Writing is lock-free:
@@ -96,8 +96,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return records;
     }
 
-    /// <summary>Reserves a slot for an event that is about to be sent; without a slot it is only
-    /// counted.</summary>
+    /// <summary>Reserves a traffic log slot for an event that is about to be sent; without a slot
+    /// the event is only counted.</summary>
     public bool TryReserveEvent()
     {
         if (!_isOn)
@@ -114,7 +114,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return false;
     }
 
-    /// <summary>Keeps a message that was sent or answered.</summary>
+    /// <summary>Adds a sent event or an answered call to the traffic log.</summary>
     public void Add(TrafficRecord record)
     {
         var arrivedAt = time.GetUtcNow() - record.Latency;
@@ -180,7 +180,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return false;
     }
 
-    /// <summary>Keeps a call with its reply.</summary>
+    /// <summary>Adds a call and its reply to the traffic log.</summary>
     /// <param name="context">The call's request.</param>
     /// <param name="message">The call; null if it could not be read.</param>
     /// <param name="streamId">The id of the call's stream; null or empty without one.</param>
@@ -247,7 +247,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         ResetLimitEachSecond();
 
-        // In a flood this test spares the threads a contended write.
+        // Under heavy traffic, reading the counter first spares the threads a contended write.
         if (Volatile.Read(ref _keptThisSecond) >= Volatile.Read(ref _limitThisSecond))
         {
             return false;
@@ -303,7 +303,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return false;
     }
 
-    /// <summary>Drops the oldest messages until the others are small enough.</summary>
+    /// <summary>Drops the traffic log's oldest messages until the rest fit its byte
+    /// limit.</summary>
     /// <param name="lastDroppable">The last message that may be dropped.</param>
     private void Forget(long lastDroppable)
     {

@@ -26,7 +26,7 @@ internal static class LeaderDetector
             }
             catch (Exception error) when (error is IOException or SocketException)
             {
-                // The next server may answer.
+                // Ignore the error and try the next ZooKeeper server.
             }
         }
 

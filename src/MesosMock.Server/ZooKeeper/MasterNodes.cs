@@ -47,8 +47,8 @@ internal sealed partial class MasterNodes(
         return Encoding.UTF8.GetString(sorted.WrittenSpan);
     }
 
-    /// <summary>Finds out which nodes there are, and creates their parent if it is missing.
-    /// </summary>
+    /// <summary>Reads the masters' ZooKeeper nodes, and creates their parent node if it is
+    /// missing.</summary>
     public async Task ReadAsync(CancellationToken cancellation)
     {
         var names = await connection.ListAsync(path, cancellation).ConfigureAwait(false) ?? [];
@@ -97,7 +97,7 @@ internal sealed partial class MasterNodes(
     {
         if (value.ValueKind != JsonValueKind.Object)
         {
-            // The objects in the only array have one key each.
+            // No keys need sorting here: the objects in MasterInfo's only array have one key each.
             value.WriteTo(json);
             return;
         }

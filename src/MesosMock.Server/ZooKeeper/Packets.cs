@@ -41,7 +41,7 @@ internal sealed class PacketWriter
 
     public ReadOnlyMemory<byte> Finish()
     {
-        // Bytes puts the length in front.
+        // The Bytes method adds the packet's length prefix.
         var packet = new PacketWriter().Bytes(_bytes.WrittenSpan);
         return packet._bytes.WrittenMemory;
     }

@@ -12,7 +12,8 @@ namespace MesosMock.Server.ZooKeeper;
 /// <param name="connectTimeout">How long the server may take to accept the session.</param>
 internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTimeout) : IDisposable
 {
-    /// <summary>The longest answer; ZooKeeper's own clients have about the same limit.</summary>
+    /// <summary>The maximum size of a ZooKeeper response; ZooKeeper's own clients have about the
+    /// same limit.</summary>
     public const int PacketBytesMax = 1 << 20;
 
     private const int AuthenticationXid = -4;
@@ -23,7 +24,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private const int AnyVersion = -1;
     private const bool NoWatch = false;
 
-    // Four longs and three ints stand before the owner in the status of a node.
+    // Four longs and three ints precede the ephemeral owner in a ZooKeeper node's Stat.
     private const int BytesBeforeOwner = 44;
 
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
@@ -83,7 +84,8 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
             return null;
         }
 
-        // Leaves time to reach another server before the session expires.
+        // A request times out after a third of the session timeout, which leaves time to reach
+        // another ZooKeeper server.
         _timeout = timeout / 3;
         var id = answer.Long();
         var password = answer.Bytes().ToArray();

@@ -25,7 +25,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
 
-    // The address of a mock that listens on all addresses; else null.
+    // The IP address to advertise in ZooKeeper if the mock listens on all addresses; else null.
     private readonly IPAddress? _ip;
 
     // Signals that there may be work to do; a second pending signal is dropped.
@@ -45,7 +45,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private LoggedState _logged;
     private int _triesUntilWarning;
 
-    /// <summary>Begins to connect, and returns at once.</summary>
+    /// <summary>Starts connecting to ZooKeeper in the background.</summary>
     /// <exception cref="ArgumentException">The options have no valid URL.</exception>
     public ZooKeeperGroup(MasterServerOptions options, TimeProvider time, ILogger logger)
     {
@@ -69,7 +69,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _running = Task.Run(RunAsync);
     }
 
-    /// <summary>The state that was logged last.</summary>
+    /// <summary>The ZooKeeper connection state that was logged last.</summary>
     private enum LoggedState
     {
         Starting,
@@ -78,7 +78,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         Refused,
     }
 
-    /// <summary>Sets the masters that run now. Never waits; the latest list wins.</summary>
+    /// <summary>Sets the running masters to register in ZooKeeper. Never blocks; the latest list
+    /// wins.</summary>
     /// <param name="masters">The leader, then the others; the list must not change later.</param>
     public void Update(IReadOnlyList<MasterInfo> masters)
     {
@@ -86,7 +87,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _wakeUps.Writer.TryWrite(true);
     }
 
-    /// <summary>Ends the session, so that the nodes go at once. Takes a second at most.</summary>
+    /// <summary>Closes the ZooKeeper session, so that the masters' nodes vanish at once. Takes a
+    /// second at most.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_stopping.IsCancellationRequested)
@@ -172,7 +174,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _ => false,
     };
 
-    /// <summary>Works with one server until the mock stops or the session has expired.</summary>
+    /// <summary>Keeps the masters registered through one ZooKeeper server until the mock stops or
+    /// the session expires.</summary>
     private async Task ServeAddressAsync(IPEndPoint host)
     {
         // Each server gets a share of the session timeout, so that all can be tried within it.
@@ -199,7 +202,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         var nodes = new MasterNodes(connection, _url.Path, _session.Id);
         while (!_stopping.IsCancellationRequested)
         {
-            // Reading keeps the session alive as a ping would, and shows what others have done.
+            // Reading the nodes keeps the ZooKeeper session alive as a ping would, and reveals
+            // other clients' changes.
             await nodes.ReadAsync(cancellation).ConfigureAwait(false);
             string[] masters = [.. _masters.Select(MasterNodes.DataOf)];
             await nodes.WriteAsync(masters, cancellation).ConfigureAwait(false);

@@ -45,7 +45,8 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
     /// <summary>The URL that a framework is given instead of ZooKeeper's own.</summary>
     public ZooKeeperUrl Url { get; }
 
-    /// <summary>Closes all connections, and new ones until ZooKeeper is back.</summary>
+    /// <summary>Starts or ends a simulated ZooKeeper outage, during which the relay closes all open
+    /// and new connections.</summary>
     public void SetAway(bool isAway)
     {
         if (isAway)

@@ -32,7 +32,7 @@ public sealed class ZooKeeperUrl
     /// <summary>The parent of the masters' nodes, without a slash at the end.</summary>
     internal string Path { get; }
 
-    /// <summary>Reads a URL.</summary>
+    /// <summary>Parses a <c>zk://</c> URL.</summary>
     /// <param name="text">Any text.</param>
     /// <param name="url">The URL, if the text is one.</param>
     /// <param name="problem">The error message. It quotes no input, which may contain a

@@ -45,12 +45,12 @@ public static class ActionCatalogue
     public static IReadOnlyList<ActionInfo> Infos { get; } =
         [.. Actions.Select(action => action.Info)];
 
-    /// <summary>All entries including the older names, which programs look for but users are not
-    /// shown.</summary>
+    /// <summary>All actions of the catalogue, including older aliases, which programs look for but
+    /// users are not shown.</summary>
     internal static IReadOnlyList<ActionInfo> InfosWithAliases { get; } =
         [.. Infos, HealAllAction.Released.Info];
 
-    /// <summary>Finds the action of a line.</summary>
+    /// <summary>Finds the catalogue's action that a line of the action language names.</summary>
     /// <param name="line">A line of the action language; it is not run.</param>
     /// <param name="hitsMany">Whether the line may affect more than one target.</param>
     /// <returns>The entry of the line's action; null if the line is invalid.</returns>
@@ -113,10 +113,11 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// them.</summary>
     public bool AsksFirst { get; init; }
 
-    /// <summary>The action's key in the console's chaos menu; null for none.</summary>
+    /// <summary>The action's shortcut key in the console's chaos menu; null for none.</summary>
     public char? Key { get; init; }
 
-    /// <summary>Every entry must set its role.</summary>
+    /// <summary>What the action is for, such as a failure or a repair. Every action of the
+    /// catalogue must set it.</summary>
     internal ActionRole Role { get; init; }
 
     /// <summary>Whether the action can disturb a framework, or help it.</summary>
@@ -132,7 +133,8 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>Whether the cluster stays changed, so that later stories depend on it.</summary>
     internal bool IsPermanent { get; init; }
 
-    /// <summary>Whether a check uses the action only to keep the cluster at its size.</summary>
+    /// <summary>Whether a grading check uses the action only to restore the cluster's
+    /// capacity.</summary>
     internal bool RestoresCapacity { get; init; }
 
     /// <summary>Whether the action only stops the cluster for inspection, or resumes it.</summary>
@@ -141,10 +143,12 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>Whether the chaos menu lists the action under "more".</summary>
     internal bool IsRare { get; init; }
 
-    /// <summary>Says what undo cannot repair, given its key; null for the usual warning.</summary>
+    /// <summary>Builds the warning about what undo cannot repair, given the keyboard key for undo;
+    /// null for the usual warning.</summary>
     internal Func<string, string>? UndoWarning { get; init; }
 
-    /// <summary>False if only the control API still lists the action's key.</summary>
+    /// <summary>Whether the console's menu lists the action. If false, only the control API still
+    /// lists its shortcut key.</summary>
     internal bool IsInMenu { get; init; } = true;
 
     /// <summary>The feature that the running mock must have for menus to list the action.</summary>
@@ -177,7 +181,8 @@ internal abstract class ClusterAction
 {
     public abstract ActionInfo Info { get; }
 
-    /// <summary>Checks everything, then acts; a refused action has changed nothing.</summary>
+    /// <summary>Validates the action and then runs it; a refused action has changed
+    /// nothing.</summary>
     public abstract ActionOutcome Run(ActionContext context);
 
     /// <summary>
@@ -251,8 +256,8 @@ internal abstract class TargetedAction<T>(
 
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
-    /// <summary>The ids of offers and frameworks depend on the order of calls, so a random draw
-    /// uses stable names.</summary>
+    /// <summary>A target's stable name for random selection. Ids of offers and frameworks would not
+    /// do, since they depend on the order of calls.</summary>
     private string DrawKeyOf(T target) => target switch
     {
         Offer offer => $"{offer.Agent.Index} {offer.Framework.Info.Name}",
@@ -323,10 +328,11 @@ internal abstract class TargetedAction<T>(
     /// <summary>Collects the facts about the targets, before the action changes them.</summary>
     protected virtual ActionFacts CollectFacts(IReadOnlyList<T> targets) => ActionFacts.None;
 
-    /// <summary>The target's name in lines of actions.</summary>
+    /// <summary>The name that selects this target in an action line.</summary>
     protected virtual string SelectorNameOf(T target) => nameOf(target);
 
-    /// <summary>Whether the targets are few enough for a quick forecast.</summary>
+    /// <summary>Whether there are few enough targets to predict the action's effect
+    /// quickly.</summary>
     protected virtual bool CanForecast(IReadOnlyList<T> targets) => true;
 
     private string ActOnEach(IReadOnlyList<T> targets, ActionContext context)
@@ -362,10 +368,12 @@ public enum Danger
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum UndoKind
 {
-    /// <summary>The action cannot be undone: a final message was sent.</summary>
+    /// <summary>The action cannot be undone, since frameworks have been told of a final
+    /// outcome.</summary>
     None,
 
-    /// <summary>The cluster is healed; messages sent in between stay sent.</summary>
+    /// <summary>Undo repairs the cluster, but events sent in the meantime cannot be taken
+    /// back.</summary>
     Healing,
 
     /// <summary>The action is undone completely, as if it had never run.</summary>

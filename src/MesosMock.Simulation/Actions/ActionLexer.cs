@@ -11,7 +11,8 @@ internal static class ActionLexer
 {
     private static readonly SearchValues<char> Special = SearchValues.Create("\"()");
 
-    /// <summary>Splits a line; null if a quote or a parenthesis is not closed.</summary>
+    /// <summary>Splits an action line into words; null if a quote or a parenthesis is not
+    /// closed.</summary>
     public static IReadOnlyList<string>? Split(string line) =>
         Read(line)?.Select(word => word.Text).ToList();
 
@@ -28,7 +29,8 @@ internal static class ActionLexer
             var character = line[i];
             if (character == '{' && word.Length == 0 && TakesJson(words))
             {
-                // JSON has quotes and spaces of its own.
+                // The rest of the action line is taken as one word, since JSON contains quotes and
+                // spaces.
                 var json = line[i..].TrimEnd();
                 words.Add(new LineWord(json, i..(i + json.Length)));
                 return words;
@@ -44,7 +46,8 @@ internal static class ActionLexer
 
             if (isTopLevel && character == '\'' && FindClosingSingleQuote(line, i) is { } end)
             {
-                // If the whole line is in double quotes, single ones are easier to type.
+                // Single quotes are accepted, too: they are easier to type if the whole action line
+                // is in double quotes.
                 word.Append(QuotedText.Of(line[(i + 1)..end]));
                 i = end;
                 continue;
@@ -81,7 +84,8 @@ internal static class ActionLexer
         return QuotedText.Of(unquoted) == typed ? unquoted : typed;
     }
 
-    /// <summary>Removes the quotes around or in a word; two quotes in quotes are one.</summary>
+    /// <summary>Removes the quotes around or within a word. Inside quotes, a doubled quote stands
+    /// for a literal one.</summary>
     public static string Unquote(string word)
     {
         if (!word.Contains('"', StringComparison.Ordinal))
@@ -111,7 +115,7 @@ internal static class ActionLexer
         return text.ToString();
     }
 
-    /// <summary>Writes a text as one word of a line.</summary>
+    /// <summary>Quotes a text so that it is one word of an action line.</summary>
     public static string Quote(string text)
     {
         var isPlain = QuotedText.IsWord(text, Special)

@@ -32,7 +32,8 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// <summary>Whether the value is an expression, with its own rules for quotes.</summary>
     internal bool HasOwnQuotes { get; init; }
 
-    /// <summary>The feature that a run must have for the parameter to be meaningful.</summary>
+    /// <summary>The feature that the running mock must have for this action parameter to be
+    /// meaningful.</summary>
     internal RunFeature Needs { get; init; }
 
     /// <summary>The value that a form proposes if there is no default.</summary>
@@ -73,7 +74,7 @@ public enum ParameterType
     /// false.</summary>
     Flag,
 
-    /// <summary>One of the words of the range.</summary>
+    /// <summary>A parameter whose value is one of a fixed list of words.</summary>
     Word,
 
     /// <summary>The state of a task, with or without <c>TASK_</c>.</summary>
@@ -82,7 +83,8 @@ public enum ParameterType
     /// <summary>The reason of a task's state, with or without <c>REASON_</c>.</summary>
     Reason,
 
-    /// <summary>How many of the targets: one, all, a count, or a share.</summary>
+    /// <summary>A parameter that says how many of the selected targets an action affects: one, all,
+    /// a count, or a share.</summary>
     Mode,
 
     /// <summary>A number per second, such as <c>500/s</c>.</summary>
@@ -112,7 +114,7 @@ internal static class ParameterValues
             Allowed = "a number per second such as 500/s",
         };
 
-    /// <summary>Checks a value.</summary>
+    /// <summary>Validates the value of an action's parameter.</summary>
     /// <param name="parameter">The parameter.</param>
     /// <param name="text">The parameter's value.</param>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
@@ -129,7 +131,7 @@ internal static class ParameterValues
         return ActionRefusal.Bad($"{parameter.Name}: {explanation}", type.Nearest(text));
     }
 
-    /// <summary>The number in a number, a rate or a factor.</summary>
+    /// <summary>Parses the numeric value of a parameter of type number, rate or factor.</summary>
     public static double Number(string text)
     {
         var digits = TrimSuffix(PerSecond, TrimSuffix(Times, text));
@@ -179,7 +181,8 @@ internal static class ParameterValues
         text.EndsWith(suffix, StringComparison.Ordinal) ? text[..^suffix.Length] : text;
 }
 
-/// <summary>The parameters of a line. Each value is already checked against its type.</summary>
+/// <summary>The arguments of an action line, each already validated against its parameter's
+/// type.</summary>
 internal sealed class ActionArguments
 {
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
@@ -205,11 +208,12 @@ internal sealed class ActionArguments
 
     public TimeSpan Duration(string name) => Read(TextTypes.Duration, name);
 
-    /// <summary>A duration; null if it is not given, or never.</summary>
+    /// <summary>The value of a duration argument; null if it is missing or <c>never</c>.</summary>
     public TimeSpan? OptionalDuration(string name) =>
         Text(name) is { } text && !DurationText.IsNone(text) ? Duration(name) : null;
 
-    /// <summary>A distribution; null if it is not given, or never.</summary>
+    /// <summary>The value of a distribution argument; null if it is missing or
+    /// <c>never</c>.</summary>
     public DurationDistribution? OptionalDistribution(string name) =>
         Text(name) is { } text && !DurationText.IsNone(text)
             ? Read(TextTypes.Distribution, name)

@@ -248,7 +248,7 @@ internal sealed class ActionLineParser(
     private ActionParameter? FindParameter(string written) =>
         ActionNames.FindParameter(Info, written);
 
-    /// <summary>Whether a name selects targets and is not a parameter.</summary>
+    /// <summary>Whether a name in an action line is a selector field and not a parameter.</summary>
     private bool IsField(string name) => Info.Targets is { } kind
         && _selectors.Count == 0
         && TargetFields.TryParse(name, out var field, out _)
@@ -300,7 +300,7 @@ internal static class ActionNames
             return ActionRefusal.Bad("an action is missing; for example: agents kill agent(S2)");
         }
 
-        // A name has two words or one, and the longer name wins.
+        // An action's name has one or two words, and the two-word match wins.
         for (var count = Math.Min(2, words.Count); count > 0; count--)
         {
             if (ActionCatalogue.Find(string.Join(' ', words.Take(count))) is { } found)
@@ -314,7 +314,8 @@ internal static class ActionNames
         return Unknown(words);
     }
 
-    /// <summary>The parameter of a name with dashes or underscores; null for none.</summary>
+    /// <summary>Finds an action's parameter by its name, spelled with dashes or underscores; null
+    /// if there is none.</summary>
     public static ActionParameter? FindParameter(ActionInfo info, string written)
     {
         var name = written.Replace('_', '-');

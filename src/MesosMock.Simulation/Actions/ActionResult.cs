@@ -34,9 +34,8 @@ internal sealed record ActionOutcome
     /// <summary>The line that undoes the action; null if the catalogue has none.</summary>
     public string? UndoAction { get; init; }
 
-    /// <summary>
-    /// Whether anything is left to undo; null if a check of the undo line can tell.
-    /// </summary>
+    /// <summary>Whether the action still has an effect to undo; null if a dry run of its undo
+    /// action can tell.</summary>
     public Func<bool>? IsInEffect { get; init; }
 
     /// <summary>Whether the action can be undone; as in the catalogue unless set.</summary>
@@ -60,7 +59,8 @@ internal static class Counts
     public static string Of(int count, string noun) =>
         count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 
-    /// <summary>One target is named, several are counted.</summary>
+    /// <summary>Describes an action's targets: a single one by its name, several by their
+    /// count.</summary>
     public static string Of<T>(IReadOnlyList<T> targets, Func<T, string> nameOf, string noun) =>
         targets.Count == 1 ? $"{noun} {nameOf(targets[0])}" : Of(targets.Count, noun);
 

@@ -15,7 +15,8 @@ internal enum ActionRole
     /// <summary>Ends a failure, or adds capacity.</summary>
     Repair,
 
-    /// <summary>Another change of the cluster. Its story is judged like a failure's.</summary>
+    /// <summary>An action that changes the cluster and is neither a failure nor a repair. The
+    /// framework's reaction is judged as after a failure.</summary>
     Adjustment,
 
     /// <summary>Delivers, edits or drops one held message.</summary>
@@ -33,7 +34,7 @@ internal enum ActionRole
     /// <summary>Replaces the cluster, and runs earlier actions again.</summary>
     Replay,
 
-    /// <summary>Changes nothing.</summary>
+    /// <summary>An action that only reads, and changes nothing.</summary>
     Query,
 }
 
@@ -57,7 +58,8 @@ internal enum DurationRole
 
 internal static class DurationRoles
 {
-    /// <summary>A parameter's name means the same in all actions and faults.</summary>
+    /// <summary>Which part of a failure's timeline a parameter sets. Its name decides, since it
+    /// means the same in all actions and faults.</summary>
     public static DurationRole Of(string parameterName) => parameterName switch
     {
         "in" or "after" => DurationRole.Delay,

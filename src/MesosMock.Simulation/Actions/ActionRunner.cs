@@ -62,7 +62,8 @@ internal sealed class ActionRunner(Simulator simulator)
     public IReadOnlyList<ActionRefusal?> Check(params IReadOnlyList<string> lines) =>
         Ask(lines, static (action, context) => action.WhyNot(context));
 
-    /// <summary>What each line would do now; null if that is uncertain.</summary>
+    /// <summary>Predicts what each action line would do now; null where that is
+    /// uncertain.</summary>
     public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
         Ask(lines, static (action, context) => action.ForecastOf(context));
 
@@ -93,8 +94,8 @@ internal sealed class ActionRunner(Simulator simulator)
 
     private ActionOutcome Execute(ParsedAction parsed, long sequence)
     {
-        // Refused actions do not count for the key of random draws, since refusals depend on how
-        // far a framework has got.
+        // Refused actions do not advance the counter that seeds random draws, since refusals depend
+        // on the framework's timing.
         var name = parsed.Action.Info.Name;
         var count = _successes.GetValueOrDefault(name);
         var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
@@ -152,7 +153,7 @@ internal sealed class ActionContext(
         return (found, missing);
     }
 
-    /// <summary>Reduces the found targets to as many as the line asks for.</summary>
+    /// <summary>Picks as many of the matching targets as the action line's mode asks for.</summary>
     public IReadOnlyList<T> Pick<T>(IReadOnlyList<T> found, Func<T, string> keyOf) =>
         line.Mode.Pick(found, keyOf, simulator.Random, Occurrence);
 
@@ -203,7 +204,7 @@ internal sealed class ActionContext(
 /// <summary>The last actions, so that they can be undone.</summary>
 internal sealed class ActionHistory
 {
-    /// <summary>Actions that are kept; older ones are dropped.</summary>
+    /// <summary>The most actions that the undo history keeps; older ones are dropped.</summary>
     public const int EntriesMax = 200;
 
     private readonly Queue<PastAction> _actions = new();

@@ -12,7 +12,8 @@ internal enum RunFeature
 
 internal static class RunFeatures
 {
-    /// <summary>Whether a run has a feature; true before its first snapshot.</summary>
+    /// <summary>Whether the running mock has a feature; assumed true until there is a cluster
+    /// snapshot.</summary>
     public static bool IsIn(this RunFeature feature, ClusterView? view)
     {
         if (view is null)

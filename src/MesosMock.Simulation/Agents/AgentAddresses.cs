@@ -33,7 +33,7 @@ internal sealed class AgentAddresses(ClusterOptions options)
             : AssignOnSharedIp(group, sharedIp, firstPort);
     }
 
-    /// <summary>Lets the next agent that asks for this address have it.</summary>
+    /// <summary>Frees an agent's listening address for reuse by another agent.</summary>
     public void Release(AgentEndPoint listener)
     {
         _assignedCount--;
@@ -41,7 +41,8 @@ internal sealed class AgentAddresses(ClusterOptions options)
         _nextPorts.Remove((listener.Ip, listener.Port));
     }
 
-    /// <summary>Only agents that do not listen get an IP address of their own.</summary>
+    /// <summary>Gives an agent a simulated IP address of its own. This is only for agents that open
+    /// no socket.</summary>
     private AgentAddress AssignOnOwnIp(AgentGroupOptions group, string ip, int port)
     {
         var advertisedPort = group.AdvertisePort ?? port;

@@ -39,7 +39,8 @@ internal sealed class AgentFactory
     /// <summary>Creates an agent of the group; numbers start at 0.</summary>
     public Agent Make(int number)
     {
-        // An agent with a configured id uses up a new id, too: ids are numbered like agents.
+        // Generate an id even for an agent with a configured one, so that the number in each id
+        // stays the agent's index.
         var id = _simulator.Ids.NewAgentId();
         var indexInGroup = number - _firstNumber;
         if (indexInGroup < _ids.Length)
@@ -102,8 +103,8 @@ internal sealed class AgentFactory
         };
     }
 
-    /// <summary>The reader of a configuration rejects invalid resource texts. Old record files may
-    /// contain some and are replayed as they ran then.</summary>
+    /// <summary>Parses an agent's resources leniently. Invalid ones are rejected in a
+    /// configuration, but old record files may contain them and must replay unchanged.</summary>
     private (Repeated<Resource> Wire, ResourceSet Total) ResourcesOf(string text)
     {
         var resources = ResourceSetText.Parse(text, _group.DefaultRole).Resources;

@@ -56,9 +56,8 @@ internal sealed class AgentOutages(Simulator simulator)
     public void Restart(Agent agent, TimeSpan down) =>
         GoDown(agent, AgentOutageKind.Restarting, new ReturnTimer(agent), down);
 
-    /// <summary>
-    /// The agent's process restarts without the link to its id; its disk stays as it is.
-    /// </summary>
+    /// <summary>Restarts the agent's process without the symbolic link to its last id, so it
+    /// registers as a new agent. The rest of its disk is kept.</summary>
     public void LoseId(Agent agent, TimeSpan down) =>
         GoDown(agent, AgentOutageKind.LosingId, new ReplaceTimer(agent), down);
 
@@ -69,7 +68,8 @@ internal sealed class AgentOutages(Simulator simulator)
         GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
     }
 
-    /// <summary>Whether a restart surely ends before any timeout.</summary>
+    /// <summary>Whether an agent that is down for this long is certain to be back before any
+    /// timeout expires.</summary>
     public bool IsBackInTime(TimeSpan down) => down < PingTimeOfRestart(draw: 0)
         && down < simulator.Options.AgentReregisterTimeout
         && down < RecoveryTimeout;
@@ -116,8 +116,11 @@ internal sealed class AgentOutages(Simulator simulator)
         });
     }
 
-    /// <summary>A quick detection saves time after a kill. It must not make a short restart look
-    /// like a loss, unless the master's own flags ask for it.</summary>
+    /// <summary>
+    /// How long the master takes to give up on a restarting agent. A short detection time, meant to
+    /// speed up agent kills, must not make a brief restart look like a loss, unless the master's
+    /// own flags ask for it.
+    /// </summary>
     private TimeSpan PingTimeOfRestart(double draw)
     {
         var configured = simulator.AgentRatios.DelayAgentDetected.Sample(draw);
@@ -157,7 +160,7 @@ internal sealed class AgentOutages(Simulator simulator)
     }
 
     /// <summary>
-    /// An agent that starts knows its tasks, and finds none of their executors
+    /// Ends the tasks of a restarted agent that recovers them but finds none of their executors
     /// (src/slave/state.cpp, RunState::recover; src/slave/slave.cpp,
     /// sendExecutorTerminatedStatusUpdate).
     /// </summary>
@@ -181,8 +184,8 @@ internal sealed class AgentOutages(Simulator simulator)
         simulator.Executors.ForgetAll(agent.Executors);
     }
 
-    /// <summary>The timeouts of an earlier outage run on. During a partition, the master does not
-    /// see the socket break.</summary>
+    /// <summary>Ends an agent's process. The timeouts of an earlier outage keep running, and during
+    /// a partition the master does not see the socket break.</summary>
     private void EndProcess(Agent agent, AgentOutage outage)
     {
         var earlier = agent.Outage;
@@ -241,7 +244,8 @@ internal sealed class AgentOutages(Simulator simulator)
         }
     }
 
-    /// <summary>The executors shut down (src/exec/exec.cpp, _recoveryTimeout).</summary>
+    /// <summary>Shuts down the executors of an agent that stays down beyond the recovery timeout
+    /// (src/exec/exec.cpp, _recoveryTimeout).</summary>
     private sealed class RecoveryTimer(Agent agent) : Timer
     {
         public override void Fire(Simulator simulator)
@@ -276,13 +280,16 @@ internal sealed class AgentOutages(Simulator simulator)
 /// <param name="Kind">The kind of outage.</param>
 internal sealed record AgentOutage(AgentOutageKind Kind)
 {
-    /// <summary>Marks the agent unreachable; null if the master knows already.</summary>
+    /// <summary>The timer at which the master marks the agent unreachable; null if the master
+    /// already knows of the outage.</summary>
     public Timer? Detection { get; init; }
 
-    /// <summary>Ends the outage; null if the agent does not re-register by itself.</summary>
+    /// <summary>The timer that ends the agent's outage; null if the agent does not re-register by
+    /// itself.</summary>
     public Timer? Return { get; init; }
 
-    /// <summary>Ends the executors; null while the agent's process runs.</summary>
+    /// <summary>The recovery timeout that ends the agent's executors; null while the agent's
+    /// process runs.</summary>
     public Timer? RecoveryEnd { get; init; }
 
     /// <summary>When the agent re-registers by itself; null if it does not.</summary>

@@ -11,8 +11,8 @@ internal sealed class AgentProcesses(Simulator simulator)
     /// <summary>Notes that an agent's process may have started or stopped.</summary>
     public void Touch() => _isStale = true;
 
-    /// <summary>Reports the processes that started or stopped; called after each command and each
-    /// timer.</summary>
+    /// <summary>Tells the server which simulated agent processes started or stopped; called after
+    /// each command and each timer.</summary>
     public void Report()
     {
         if (!_isStale)
@@ -27,7 +27,8 @@ internal sealed class AgentProcesses(Simulator simulator)
             _listening.Add(false);
         }
 
-        // An agent that got a new id has the address of the former one, which stops first.
+        // Report stopped agents first, since an agent with a new id reuses its predecessor's
+        // address.
         ReportStopped(agents);
         ReportStarted(agents);
     }
@@ -69,23 +70,24 @@ internal sealed class AgentCounters(Instant startedAt)
 
     public Instant StartedAt { get; } = startedAt;
 
-    /// <summary>Status updates of executors.</summary>
+    /// <summary>The number of status updates that the agent received from executors.</summary>
     public long Updates { get; private set; }
 
-    /// <summary>Executors that ended, those of command tasks included.</summary>
+    /// <summary>The number of executors that ended on the agent, including command
+    /// executors.</summary>
     public long ExecutorsEnded { get; set; }
 
     /// <summary>Executors that a QoS controller ended, those of command tasks included.</summary>
     public long ExecutorsPreempted { get; set; }
 
-    /// <summary>Containers that were launched; the fetcher runs for each, with URIs or not.
-    /// </summary>
+    /// <summary>The number of fetcher runs on the agent: one per launched container, with or
+    /// without URIs.</summary>
     public long Fetches { get; private set; }
 
     /// <summary>Tasks whose URIs could not be fetched.</summary>
     public long FetchesFailed { get; private set; }
 
-    /// <summary>Tasks that reached a terminal state.</summary>
+    /// <summary>The number of the agent's tasks that reached each terminal state.</summary>
     public IReadOnlyDictionary<TaskState, long> Ends => _ends;
 
     /// <summary>

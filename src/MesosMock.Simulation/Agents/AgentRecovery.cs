@@ -13,13 +13,13 @@ internal sealed record AgentStart
     /// <summary>New resource amounts; resources that are not named stay unchanged.</summary>
     public Repeated<Resource>? Resources { get; init; }
 
-    /// <summary>All of the agent's attributes.</summary>
+    /// <summary>The attributes that replace all of the agent's attributes at its restart.</summary>
     public Repeated<AgentAttribute>? Attributes { get; init; }
 
     public string? Hostname { get; init; }
 
-    /// <summary>Whether these are all of the agent's flags, so that a resource or a domain that is
-    /// not named is removed.</summary>
+    /// <summary>Whether the restart's settings replace all of the agent's flags, so that an omitted
+    /// resource or domain is removed.</summary>
     public bool IsComplete { get; init; }
 
     public DomainInfo? Domain { get; init; }

@@ -7,7 +7,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class CommandExecutorExits(Simulator simulator)
 {
-    /// <summary>Why an agent drops a task (src/slave/slave.cpp, Slave::__run).</summary>
+    /// <summary>The message with which an agent drops a command task whose executor id is still in
+    /// use (src/slave/slave.cpp, Slave::__run).</summary>
     public const string IdInUse = "Cannot reuse an already existing executor for a command task";
 
     private static readonly TimeSpan ExitDelay = TimeSpan.FromSeconds(1);
@@ -48,7 +49,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     private static bool IsDown(Agent agent) =>
         agent.Outage is { Kind: not AgentOutageKind.Partitioned };
 
-    /// <summary>Docker's executor ignores the flag --http_command_executor.</summary>
+    /// <summary>Whether a task's command executor uses the HTTP API. The Docker executor ignores
+    /// --http_command_executor.</summary>
     private static bool SpeaksHttp(ClusterTask task) =>
         task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
 
@@ -66,8 +68,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
 
     private readonly record struct ExecutorKey(Agent Agent, Framework Framework, ulong TaskSubject);
 
-    /// <summary>The executor exits. If its agent has been down since the task ended, nobody learns
-    /// how it ended.</summary>
+    /// <summary>The timer for a command executor's exit. If its agent has been down since the task
+    /// ended, the task's result is lost.</summary>
     private sealed class ExitWithResult(ClusterTask task, Instant? registeredAt) : Timer
     {
         public override void Fire(Simulator simulator)

@@ -34,7 +34,8 @@ internal static class ContainerLimits
         };
 
     /// <summary>
-    /// src/slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp, oomWaited.
+    /// The message and resources for an exceeded memory limit
+    /// (src/slave/containerizer/mesos/isolators/cgroups/subsystems/memory.cpp, oomWaited).
     /// </summary>
     private static (string Message, Repeated<Resource> Resources) Memory(ClusterTask task)
     {
@@ -53,7 +54,8 @@ internal static class ContainerLimits
         return (message, [memory]);
     }
 
-    /// <summary>src/slave/containerizer/mesos/isolators/posix/disk.cpp, _collect.</summary>
+    /// <summary>The message and resources for an exceeded disk quota
+    /// (src/slave/containerizer/mesos/isolators/posix/disk.cpp, _collect).</summary>
     private static (string Message, Repeated<Resource> Resources) Disk(ClusterTask task)
     {
         var quota = ResourceSet.Empty;
@@ -68,10 +70,8 @@ internal static class ContainerLimits
             quota.ToWire(new ResourceFormat(task.Role, HasRefinement: true)));
     }
 
-    /// <summary>
-    /// A process listens on a port that the task did not ask for
-    /// (src/slave/containerizer/mesos/isolators/network/ports.cpp, processListeners).
-    /// </summary>
+    /// <summary>The message and resources for a task that listens on an unallocated port
+    /// (src/slave/containerizer/mesos/isolators/network/ports.cpp, processListeners).</summary>
     private static (string Message, Repeated<Resource> Resources) Ports(ClusterTask task)
     {
         var port = 8080ul;
@@ -146,7 +146,8 @@ internal static class ContainerLimits
         return task.Resources.Scalar("mem") ?? 0;
     }
 
-    /// <summary>The file `memory.stat` of the kernel's control groups, of one process.</summary>
+    /// <summary>Simulated contents of the cgroup file `memory.stat` for a container with one
+    /// process.</summary>
     private static string Statistics(long bytes)
     {
         var pages = bytes / PageSize;

@@ -9,10 +9,12 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class Containers(Simulator simulator)
 {
-    /// <summary>Addresses of 172.18.0.0 to 172.31.255.255, without the first two.</summary>
+    /// <summary>The number of container addresses in named networks: 172.18.0.0 to 172.31.255.255,
+    /// without the first two.</summary>
     private const int NamedAddressesMax = (14 * 256 * 256) - 3;
 
-    /// <summary>Addresses of 172.17.0.0/16, without the first two and the last.</summary>
+    /// <summary>The number of container addresses on the Docker bridge: 172.17.0.0/16, without the
+    /// first two and the last.</summary>
     private const int BridgedAddressesMax = (256 * 256) - 3;
 
     /// <summary>The first host number; the two lower addresses are those of the network and its
@@ -32,7 +34,7 @@ internal sealed class Containers(Simulator simulator)
         return simulator.Random.UuidText(rule, first.Subject, first.IdUse);
     }
 
-    /// <summary>The container of a task, as an update about one of its states shows it.</summary>
+    /// <summary>The ContainerStatus for a task's status update with the given state.</summary>
     public ContainerStatus GetOrCreate(ClusterTask task, TaskState state)
     {
         task.Container ??= CreateFor(task);
@@ -194,7 +196,8 @@ internal sealed class Containers(Simulator simulator)
         return [network with { IpAddresses = [new() { IpAddress = address }] }];
     }
 
-    /// <summary>Named networks span agents: no two containers there share an address.</summary>
+    /// <summary>The next container address in a named network. These networks span agents, so it is
+    /// unique in the cluster.</summary>
     private string NextNamedAddress()
     {
         var host = FirstHost + (_namedAddresses % NamedAddressesMax);
@@ -202,8 +205,8 @@ internal sealed class Containers(Simulator simulator)
         return $"172.{18 + (host >> 16)}.{(host >> 8) & 255}.{host & 255}";
     }
 
-    /// <summary>Each agent has its own Docker bridge, so all agents use the same
-    /// addresses.</summary>
+    /// <summary>The next container address on an agent's Docker bridge. Each agent has its own
+    /// bridge, so addresses repeat across agents.</summary>
     private static string NextBridgedAddress(Agent agent)
     {
         var host = FirstHost + (agent.BridgedContainers % BridgedAddressesMax);

@@ -7,9 +7,8 @@ namespace MesosMock.Simulation.Agents;
 /// (src/docker/executor.cpp, launchTask).</summary>
 internal static class DockerExecutor
 {
-    /// <summary>
-    /// Ends a task that should run now if Docker's executor cannot run it. Returns whether it did.
-    /// </summary>
+    /// <summary>Fails a task at its start if the Docker executor cannot run it. Returns whether it
+    /// did.</summary>
     public static bool TryRefuse(ClusterTask task, Simulator simulator)
     {
         if (task.Info.Container is not { } container || !Containers.IsDockerTask(task))
@@ -37,7 +36,8 @@ internal static class DockerExecutor
         return true;
     }
 
-    /// <summary>src/docker/docker.cpp, Docker::RunOptions::create, in its order.</summary>
+    /// <summary>Why Docker cannot run a task's container, checked in the order of
+    /// src/docker/docker.cpp, Docker::RunOptions::create.</summary>
     private static string? Refuse(ClusterTask task, ContainerInfo container)
     {
         var docker = container.Docker;

@@ -48,7 +48,8 @@ internal static class DockerInspect
         return new(output.WrittenSpan);
     }
 
-    /// <summary>One container, with its fields in the order in which Docker prints them.</summary>
+    /// <summary>The <c>docker inspect</c> output for one container, with its fields in Docker's
+    /// order.</summary>
     private sealed class Inspected(ClusterTask task, ContainerInfo container, Simulator simulator)
     {
         private readonly ContainerStatus _status =
@@ -165,7 +166,8 @@ internal static class DockerInspect
             json.WriteEndObject();
         }
 
-        /// <summary>On the bridge network the address is listed twice, for old clients.</summary>
+        /// <summary>Writes the NetworkSettings of <c>docker inspect</c>. On the bridge network the
+        /// address is listed twice, for old clients.</summary>
         private void WriteNetworkSettings(Utf8JsonWriter json)
         {
             json.WriteStartObject("NetworkSettings");
@@ -240,7 +242,8 @@ internal static class DockerInspect
 #pragma warning restore RS0030
         }
 
-        /// <summary>Sixty-four hexadecimal digits, the same for the same task.</summary>
+        /// <summary>A Docker-style id of 64 hexadecimal digits, derived deterministically from the
+        /// task.</summary>
         private string Digest(string rule)
         {
             const int PartCount = 4;

@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
-/// The check of a simulated task. Only a new result is reported (src/checks/checker.cpp,
-/// Checker::processCheckResult), so the runs in between need no timer.
+/// The check of a simulated task. Only a changed result is reported (src/checks/checker.cpp,
+/// Checker::processCheckResult), so checks that repeat a result need no timer.
 /// </summary>
 /// <param name="task">A task with a check.</param>
 /// <param name="readyAt">From when the check passes; null for never.</param>

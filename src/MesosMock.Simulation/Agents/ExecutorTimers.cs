@@ -11,7 +11,8 @@ internal sealed class ShutdownTimer(Executor executor) : Timer
     public override void Fire(Simulator simulator) => simulator.Executors.Destroy(executor);
 }
 
-/// <summary>An executor without tasks exits; then its agent notices.</summary>
+/// <summary>The timer for an idle executor's exit, and then for its agent noticing the
+/// exit.</summary>
 internal sealed class IdleExit(Executor executor) : Timer
 {
     /// <summary>
@@ -54,7 +55,8 @@ internal sealed class IdleExit(Executor executor) : Timer
     }
 }
 
-/// <summary>An executor exits as planned, whatever tasks it runs.</summary>
+/// <summary>The timer for a simulated executor's scheduled exit, which happens even if it still
+/// runs tasks.</summary>
 /// <param name="executor">The executor.</param>
 /// <param name="status">The wait status; null if the agent kills the executor because it did not
 /// register.</param>
@@ -75,7 +77,8 @@ internal sealed class PlannedExit(Executor executor, int? status) : Timer
         }
     }
 
-    /// <summary>src/slave/slave.cpp, Slave::registerExecutorTimeout.</summary>
+    /// <summary>Kills an executor that did not register in time (src/slave/slave.cpp,
+    /// Slave::registerExecutorTimeout).</summary>
     private void KillForRegistrationTimeout(Simulator simulator)
     {
         executor.Termination = executor.LiveTasks is [var task, ..]

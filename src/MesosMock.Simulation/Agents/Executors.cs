@@ -13,7 +13,7 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>The wait status of a process that exited with code 1.</summary>
     private const int CrashedStatus = 256;
 
-    /// <summary>The status of an executor that was never launched.</summary>
+    /// <summary>The exit status that is reported for an executor that was never launched.</summary>
     private const int NoStatus = -1;
 
     /// <summary>How long an executor may take to shut down; null stands for a command executor.
@@ -70,8 +70,8 @@ internal sealed class Executors(Simulator simulator)
             simulator.TaskLifecycle.Finish(task, status);
         }
 
-        // The master learns of the exit only after the call, which may have more tasks for this
-        // executor.
+        // The master learns of the executor's exit only after the ACCEPT call, which may have more
+        // tasks for this executor.
         executor.End ??= new PlannedExit(executor, NoStatus);
         simulator.Timers.Set(executor.End, simulator.Now);
         return true;
@@ -100,10 +100,8 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// An executor was running a task before this cluster began. The times of its plan count from
-    /// now, and it has registered.
-    /// </summary>
+    /// <summary>Adopts an executor that already ran a task before this cluster started. It counts
+    /// as registered, and its planned times count from now.</summary>
     public void Inherit(Executor executor, ClusterTask task)
     {
         executor.LiveTasks.Add(task);
@@ -141,7 +139,8 @@ internal sealed class Executors(Simulator simulator)
         return true;
     }
 
-    /// <summary>An executor without tasks exits, at once or after a while, or stays.</summary>
+    /// <summary>Handles a task's end. An executor left without tasks exits at once, exits later, or
+    /// keeps running.</summary>
     public void OnTaskEnded(ClusterTask task)
     {
         if (task.Executor is not { } executor)
@@ -157,7 +156,8 @@ internal sealed class Executors(Simulator simulator)
 
         if (task.LastReport?.Source == TaskStatusSource.Executor)
         {
-            // A forced state may be the executor's first update.
+            // Make sure that the executor is launched: a task state forced by an action may be its
+            // first update.
             Launch(executor, task);
             executor.HadTask = true;
         }
@@ -273,7 +273,8 @@ internal sealed class Executors(Simulator simulator)
         return null;
     }
 
-    /// <summary>An emulated custom executor is about to report a status.</summary>
+    /// <summary>Sends the framework message, if any, that an emulated custom executor is set to
+    /// send before this status update.</summary>
     public void SendPlannedMessage(ClusterTask task, TaskStatusInfo status)
     {
         if (task.Executor is not { IsDefault: false, Process: null, Plan: { } plan } executor)
@@ -289,7 +290,8 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
-    /// <summary>Best effort: a message to a disconnected framework is lost.</summary>
+    /// <summary>Delivers an executor's message to its framework. If the framework is disconnected,
+    /// the message is lost.</summary>
     public void Deliver(Command.ExecutorMessage message)
     {
         simulator.Metrics.Count(MasterCounter.MessagesExecutorToFramework);
@@ -369,7 +371,8 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
-    /// <summary>An executor gets its plan when its agent launches it.</summary>
+    /// <summary>Whether the agent has launched the executor, which is when it gets its behaviour
+    /// plan.</summary>
     private static bool IsLaunched(Executor executor) => executor.Plan is not null;
 
     private void Begin(Executor executor, ClusterTask first, ExecutorPlan plan)
@@ -496,7 +499,7 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
-    /// <summary>A command task's executor has the id of the task.</summary>
+    /// <summary>Finds a command task by its executor's id, which equals the task id.</summary>
     private static ClusterTask? FindCommandTask(
         Agent agent, FrameworkId frameworkId, ExecutorId executorId)
     {
@@ -504,7 +507,8 @@ internal sealed class Executors(Simulator simulator)
         return task is { Executor: null, Stage: not TaskStage.Ended } ? task : null;
     }
 
-    /// <summary>The agent reports the exit once, and only if it is connected.</summary>
+    /// <summary>Handles an executor's exit. The agent reports it once, and only while connected to
+    /// the master.</summary>
     private void Exit(Executor executor, int status)
     {
         var wasTracked = executor.IsTracked;

@@ -15,7 +15,8 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     private uint _failures;
     private bool _hasSucceeded;
 
-    /// <summary>Existing journals have this name for the timer.</summary>
+    /// <summary>The timer's name in the journal, kept for compatibility with existing
+    /// journals.</summary>
     public override string Name => "HealthTimer";
 
     private TimeSpan Interval => TaskChecks.IntervalOf(check.IntervalSeconds);
@@ -53,7 +54,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
         }
     }
 
-    /// <summary>Handles the result of a real check.</summary>
+    /// <summary>Handles the result of a health check that ran against a real process.</summary>
     private void OnResult(bool isHealthy, Simulator simulator)
     {
         if (isHealthy)

@@ -15,8 +15,8 @@ internal static class OutageTimers
     /// time.</summary>
     public static void Shorten(TimeSpan spanMax, Simulator simulator)
     {
-        // If more time is left than the test asked to skip, the outage timer that it saw has fired,
-        // and the framework reacts.
+        // Do nothing if the next outage timer is further away than the test asked to skip: the
+        // timer that the test saw has already fired, and the framework is reacting.
         if (FindNext(simulator) - simulator.Now is not { } skipped || skipped > spanMax)
         {
             return;

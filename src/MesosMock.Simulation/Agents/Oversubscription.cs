@@ -9,9 +9,9 @@ namespace MesosMock.Simulation.Agents;
 internal sealed class Oversubscription(Simulator simulator)
 {
     /// <summary>
-    /// The agent has other revocable resources from now on. Containers that no longer fit in are
-    /// killed, the newest first; offers that hold such resources are rescinded
-    /// (src/master/master.cpp, <c>Master::updateSlave</c>).
+    /// Sets an agent's revocable resources. Containers that no longer fit are killed, the newest
+    /// first; offers that hold such resources are rescinded (src/master/master.cpp,
+    /// <c>Master::updateSlave</c>).
     /// </summary>
     public void Change(Agent agent, ResourceSet revocable)
     {
@@ -29,7 +29,8 @@ internal sealed class Oversubscription(Simulator simulator)
         simulator.Allocator.Grow(agent, revocable.Subtract(formerRevocable));
     }
 
-    /// <summary>The containers that do not fit into some revocable resources.</summary>
+    /// <summary>The containers to preempt because they exceed the given revocable
+    /// resources.</summary>
     public static IEnumerable<IGrouping<(FrameworkId, ExecutorId), ClusterTask>> FindSurplus(
         Agent agent, ResourceSet revocable)
     {

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// Statuses that frameworks could have acknowledged and did not, the longest wait first.
-/// </summary>
+/// <summary>The status updates that frameworks have received but not yet acknowledged, the longest
+/// wait first.</summary>
 internal sealed class PendingStatuses
 {
     private readonly PagedList<PendingStatus, FrameworkWait> _order =
@@ -104,7 +103,7 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
         Send(simulator);
     }
 
-    /// <summary>No acknowledgement arrived in time.</summary>
+    /// <summary>Resends the status update, since no acknowledgement arrived in time.</summary>
     public override void Fire(Simulator simulator)
     {
         _delay = ResendBackOff.After(_delay);
@@ -140,7 +139,8 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
     }
 }
 
-/// <summary>The status of a task that its framework has to acknowledge.</summary>
+/// <summary>The timer that resends a task's status update until its framework acknowledges
+/// it.</summary>
 internal sealed class ResendTimer(ClusterTask task, StatusUpdateStream updates)
     : PendingStatus(task.Agent, task.Framework)
 {
@@ -163,7 +163,8 @@ internal sealed class ResendTimer(ClusterTask task, StatusUpdateStream updates)
         };
 }
 
-/// <summary>The status of an operation that its framework has to acknowledge.</summary>
+/// <summary>The timer that resends an operation's status update until its framework acknowledges
+/// it.</summary>
 internal sealed class OperationResendTimer(ClusterOperation operation)
     : PendingStatus(operation.Agent, operation.Framework)
 {

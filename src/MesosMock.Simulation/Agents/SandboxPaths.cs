@@ -18,9 +18,8 @@ public static class SandboxPaths
     public static string RunsOf(AgentId agent, FrameworkId framework, ExecutorId executor) =>
         $"{WorkDirectory}/{WireNames.Agents}/{agent.Value}{RunsOf(framework, executor)}";
 
-    /// <summary>
-    /// The path as <c>/files</c> shows it: every agent has only its own sandboxes.
-    /// </summary>
+    /// <summary>The virtual path of an executor's runs in <c>/files</c>. It has no agent id, since
+    /// an agent serves only its own sandboxes.</summary>
     public static string RunsOf(FrameworkId framework, ExecutorId executor) =>
         $"/frameworks/{framework.Value}/executors/{executor.Value}/runs";
 }

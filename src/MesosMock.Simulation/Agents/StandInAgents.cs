@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>
-/// Agents that start and end with a process named <c>mesos-agent</c> (src/slave/slave.cpp,
-/// Slave::recover and Slave::signaled).
-/// </summary>
+/// <summary>Simulated agents that each live as long as a stand-in process for <c>mesos-agent</c>
+/// (src/slave/slave.cpp, Slave::recover and Slave::signaled).</summary>
 internal sealed class StandInAgents(Simulator simulator)
 {
     /// <summary>The HTTP status for an agent that starts while no master leads. The agent tries
@@ -36,7 +34,8 @@ internal sealed class StandInAgents(Simulator simulator)
         var saved = command.Saved;
         if (HasMovedPort(command))
         {
-            // Both reconfiguration policies compare the agent's port (src/slave/compatibility.cpp).
+            // An agent cannot keep its id on another port: both reconfiguration policies compare
+            // the port (src/slave/compatibility.cpp).
             return CallReply.Conflict(
                 $"{RecoveryFailed}Incompatible agent info detected: other port; {NewIdAdvice}");
         }
@@ -151,8 +150,8 @@ internal sealed class StandInAgents(Simulator simulator)
         }
         else
         {
-            // A scenario export describes the cluster by its agent groups, and "agents add" copies
-            // the first group.
+            // Add the stand-in's agent group to the options: a scenario export describes the
+            // cluster by its groups, and "agents add" copies the first one.
             var options = simulator.Options;
             simulator.Options = options with { Agents = [.. options.Agents, group] };
         }

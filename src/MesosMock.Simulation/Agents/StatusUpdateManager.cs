@@ -10,7 +10,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class StatusUpdateManager(Simulator simulator)
 {
-    /// <summary>An agent, or an executor through it, reports a state.</summary>
+    /// <summary>Submits a task's status update from its agent or its executor for reliable
+    /// delivery.</summary>
     public void Report(ClusterTask task, TaskStatusInfo report)
     {
         if (task.AgentState.IsTerminal())
@@ -27,8 +28,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         ReportAgain(task, status);
     }
 
-    /// <summary>Reports an update that changes nothing, for example for a task that has
-    /// ended.</summary>
+    /// <summary>Sends a status update without changing the task's state, for example for a task
+    /// that has ended.</summary>
     public void ReportAgain(ClusterTask task, TaskStatusInfo status)
     {
         if (task.Updates is { } updates)
@@ -157,7 +158,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
     }
 
-    /// <summary>The agent reports nothing more about a task.</summary>
+    /// <summary>Drops a task's pending status updates, so that its agent sends no more.</summary>
     public void Drop(ClusterTask task)
     {
         Hold(task);
@@ -165,7 +166,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         Forget(task);
     }
 
-    /// <summary>Keeps waiting updates; sends none until <see cref="ResendAll(Agent)"/>.</summary>
+    /// <summary>Pauses a task's status updates: they stay queued until
+    /// <see cref="ResendAll(Agent)"/>.</summary>
     public void Hold(ClusterTask task) => task.Updates?.Resend?.Hold(simulator);
 
     /// <summary>The timer that resends an event; null unless it is an update in flight.</summary>
@@ -187,9 +189,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         updates.Resend.SendFirst(simulator);
     }
 
-    /// <summary>
-    /// Differs from Mesos if configured so: sends waiting updates without acknowledgements.
-    /// </summary>
+    /// <summary>Sends a task's queued updates without waiting for acknowledgements. This is an
+    /// option, and differs from Mesos.</summary>
     private void SendAll(ClusterTask task)
     {
         while (task.Agent.IsReachable && task.Updates is { } updates)
@@ -206,7 +207,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
     }
 
-    /// <summary>A newer task with the same id may have replaced this task on the agent.</summary>
+    /// <summary>Removes a task from its agent, unless a newer task with the same id has replaced it
+    /// there.</summary>
     private static void Forget(ClusterTask task)
     {
         Executors.OnTaskForgotten(task);

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>
 /// What an executor watches while a task runs: its check, its health check and its time limit
 /// (src/launcher/executor.cpp, src/checks). Emulated checks fail while the task is set to be
-/// unready or unhealthy. The host runs the checks of real commands.
+/// unready or unhealthy. The server runs the checks of real tasks.
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
@@ -76,7 +76,8 @@ internal sealed class TaskChecks(Simulator simulator)
         }
     }
 
-    /// <summary>Resumes the checks; results that were due meanwhile are reported now.</summary>
+    /// <summary>Resumes a recovered task's checks and health checks; results that were due
+    /// meanwhile are reported now.</summary>
     public void Resume(ClusterTask task)
     {
         foreach (var timer in task.CheckTimers)
@@ -112,7 +113,7 @@ internal sealed class TaskChecks(Simulator simulator)
             _ => null,
         };
 
-    /// <summary>Converts a time of a check from seconds.</summary>
+    /// <summary>Converts a duration of a task's check from seconds to a TimeSpan.</summary>
     public static TimeSpan Span(double seconds)
     {
         // A master's validation lets NaN pass.
@@ -121,7 +122,7 @@ internal sealed class TaskChecks(Simulator simulator)
             return TimeSpan.Zero;
         }
 
-        // Half of the longest span is enough, and cannot overflow.
+        // Cap the duration at half of TimeSpan.MaxValue, which is long enough and cannot overflow.
         var secondsMax = TimeSpan.MaxValue.TotalSeconds / 2;
         return TimeSpan.FromSeconds(Math.Clamp(seconds, 0, secondsMax));
     }
@@ -204,8 +205,8 @@ internal sealed class TaskChecks(Simulator simulator)
         simulator.TaskLifecycle.SetTimer(task, timer, Span(seconds));
     }
 
-    /// <summary>Every update with a check result repeats the latest health and check
-    /// status.</summary>
+    /// <summary>Builds the status update for a check result. It always carries both the latest
+    /// health and the latest check status.</summary>
     private TaskStatusInfo Result(ClusterTask task, TaskStatusReason reason) =>
         simulator.Statuses.FromExecutor(task, TaskState.Running) with
         {

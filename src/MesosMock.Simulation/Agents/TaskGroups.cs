@@ -5,11 +5,13 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>How a task group ends as a whole when its agent fails one of its tasks.</summary>
 internal static class TaskGroups
 {
-    /// <summary>A real executor decides by itself what becomes of its groups.</summary>
+    /// <summary>Whether a task is in a task group of an emulated executor. A real executor handles
+    /// its groups by itself.</summary>
     public static bool IsInEmulatedGroup(ClusterTask task) =>
         task is { Group: not null, Executor: { Process: null, IsTerminating: false } };
 
-    /// <summary>Ends a task for a reason of its agent that leaves the executor alive.</summary>
+    /// <summary>Ends a task of a group with a failure from its agent that leaves the executor
+    /// alive.</summary>
     public static void EndByAgent(ClusterTask task, TaskStatusInfo status, Simulator simulator)
     {
         var lifecycle = simulator.TaskLifecycle;

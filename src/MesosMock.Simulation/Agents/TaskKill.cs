@@ -31,13 +31,12 @@ internal enum KillTrigger
 /// <summary>The grace period of a process between SIGTERM and SIGKILL.</summary>
 internal static class KillGrace
 {
-    /// <summary>Mesos src/launcher/executor.cpp: the default of the command executor.</summary>
+    /// <summary>The command executor's default kill grace period (Mesos
+    /// src/launcher/executor.cpp).</summary>
     public static readonly TimeSpan Default = TimeSpan.FromSeconds(3);
 
-    /// <summary>
-    /// The default of Docker's executor: the time that it has to shut down itself
-    /// (src/docker/executor.cpp, killTask).
-    /// </summary>
+    /// <summary>The Docker executor's default kill grace period, which is its own shutdown grace
+    /// period (src/docker/executor.cpp, killTask).</summary>
     private static readonly TimeSpan DefaultOfDocker = TimeSpan.FromSeconds(5);
 
     /// <summary>
@@ -51,9 +50,9 @@ internal static class KillGrace
             : Default;
 
     /// <summary>
-    /// The KILL's own policy, else the task's, else the default; a drain may shorten it. The driver
-    /// of the command executor passes on neither the KILL's policy nor the drain's limit
-    /// (src/exec/exec.cpp, ExecutorProcess::killTask).
+    /// A kill's grace period: from the KILL's policy, else the task's, else the default; a drain
+    /// may shorten it. The command executor's driver passes on neither the KILL's policy nor the
+    /// drain's limit (src/exec/exec.cpp, ExecutorProcess::killTask).
     /// </summary>
     public static TimeSpan Of(ClusterTask task, KillPolicy? policy)
     {

@@ -23,10 +23,8 @@ internal sealed class TaskKills(Simulator simulator)
     public void KillWithin(ClusterTask task, TimeSpan grace) =>
         DeliverKill(task, grace, PolicyOf(grace));
 
-    /// <summary>
-    /// The task's executor shuts down. Tasks that have not reached it yet wait for its exit; a
-    /// command task is its own executor.
-    /// </summary>
+    /// <summary>Kills a task because its executor shuts down. A task not yet delivered to the
+    /// executor waits for the executor's exit; a command task is its own executor.</summary>
     public void ShutDown(ClusterTask task)
     {
         if (task.Stage == TaskStage.Ended)
@@ -53,8 +51,8 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
-    /// <summary>A simulated process has exited, or the grace period of a real one is over.
-    /// </summary>
+    /// <summary>Handles a task kill's timer: a simulated process has exited, or the grace period of
+    /// a real one is over.</summary>
     public void OnKillDue(ClusterTask task, TaskKill kill)
     {
         if (task.Process is { IsRunning: true } process)
@@ -67,8 +65,8 @@ internal sealed class TaskKills(Simulator simulator)
         EndKilled(task, kill, simulator.Statuses.Terminated(task, TaskState.Killed, signal));
     }
 
-    /// <summary>Reports the exit of a killed process, whatever state the exit alone would mean.
-    /// </summary>
+    /// <summary>Reports a task's end as the result of its kill, whatever state the process's exit
+    /// status alone would mean.</summary>
     public void EndKilled(ClusterTask task, TaskKill kill, TaskStatusInfo exit)
     {
         if (kill.Trigger == KillTrigger.TimeLimit)
@@ -97,8 +95,10 @@ internal sealed class TaskKills(Simulator simulator)
         }
     }
 
-    /// <summary>The task's health checks failed too often in a row (src/launcher/executor.cpp and
-    /// src/launcher/default_executor.cpp, taskHealthUpdated).</summary>
+    /// <summary>
+    /// Kills a task whose health checks failed too often in a row (src/launcher/executor.cpp and
+    /// src/launcher/default_executor.cpp, taskHealthUpdated).
+    /// </summary>
     public void EndForHealth(ClusterTask task)
     {
         if (task.Executor is { IsDefault: true } executor)
@@ -219,7 +219,8 @@ internal sealed class TaskKills(Simulator simulator)
                 task, simulator.Statuses.FromExecutor(task, TaskState.Killing));
         }
 
-        // A real process gets SIGTERM now. If its exit is to be slow, it only gets SIGKILL later.
+        // A real process gets SIGTERM now, unless the task is set to exit slowly after a kill. Then
+        // it gets only the later SIGKILL.
         var mayExitAtOnce = task.ExitAfterKill == TimeSpan.Zero;
         if (mayExitAtOnce && task.Process is { IsRunning: true } process)
         {

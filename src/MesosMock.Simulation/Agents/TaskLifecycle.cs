@@ -68,10 +68,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         Wait(task, "delay_staging", Ratios.DelayTaskStaging);
     }
 
-    /// <summary>
-    /// A task was running before this cluster began. It runs on, unless a rule or its labels limit
-    /// its time.
-    /// </summary>
+    /// <summary>Adopts a task that was already running when this cluster started. It keeps running,
+    /// unless a task rule or its labels limit its run time.</summary>
     /// <param name="task">The task; in no list yet.</param>
     /// <param name="lastStatus">The known fields of the task's last status; null if none are
     /// known.</param>
@@ -152,7 +150,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    /// <summary>The executor has the task, and the process of a real command is started.</summary>
+    /// <summary>Moves a task to the starting stage: its executor has it, and a real command's
+    /// process is started.</summary>
     public void ReportStarting(ClusterTask task)
     {
         task.Stage = TaskStage.Starting;
@@ -203,7 +202,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    /// <summary>After a delay, ends a task that was just launched, whatever its plan.</summary>
+    /// <summary>Ends a newly launched task after a delay, overriding its planned outcome.</summary>
     public void EndEarly(ClusterTask task, TimeSpan after, Func<TaskStatusInfo> makeStatus) =>
         simulator.Timers.Set(new EarlyEnd(task, makeStatus), simulator.Now + after);
 
@@ -291,7 +290,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     public TimeSpan SpanFor(ClusterTask task, TimeSpan span) =>
         task.Process is null ? span : HostProcesses.AsSimulated(span, simulator);
 
-    /// <summary>Cancels everything that a task would still do by itself.</summary>
+    /// <summary>Cancels a task's timers, so that it changes no further by itself.</summary>
     public void Stop(ClusterTask task)
     {
         if (task.Stage == TaskStage.TemporarilyLost)
@@ -339,8 +338,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         SetTimer(task, task.StageTimer, task.RegistersTooLate ? timeout : pull);
     }
 
-    /// <summary>The time that a task label or a rule gives a simulated command's executor to
-    /// register.</summary>
+    /// <summary>A simulated command task's image pull time, which delays its executor's
+    /// registration, as set by a task label or a task rule.</summary>
     private TimeSpan? PullTimeOf(ClusterTask task)
     {
         if (task is not { Executor: null, Process: null })
@@ -416,7 +415,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var status = simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state);
         if (task.Plan?.ReasonOf(state) is null)
         {
-            // The other tasks of the group get the same random draw.
+            // Only this task is ended here: the other tasks of its group get the same random draw,
+            // and are dropped by it.
             Finish(task, status);
         }
         else
@@ -471,7 +471,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
         if (end == TaskState.Finished && task.Process is not null)
         {
-            // A random draw can fail a real task, but only its process can finish it.
+            // A random outcome can fail a real task, but only its process's exit can make it
+            // TASK_FINISHED.
             return;
         }
 
@@ -488,7 +489,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
             : drawn;
     }
 
-    /// <summary>A group is dropped as a whole (src/slave/slave.cpp, Slave::__run).</summary>
+    /// <summary>Whether a random draw drops a task at launch. A task group is dropped as a whole
+    /// (src/slave/slave.cpp, Slave::__run).</summary>
     private bool IsDropped(ClusterTask task, out double draw)
     {
         if (task.Group is { } group)
@@ -505,8 +507,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         return DrawsDrop(task, out draw);
     }
 
-    /// <summary>A task's plan with its own outcome ratios uses one random draw for all
-    /// outcomes.</summary>
+    /// <summary>Whether a task's random draw means that it is dropped. A task with its own outcome
+    /// ratios uses one draw for all outcomes.</summary>
     private bool DrawsDrop(ClusterTask task, out double draw)
     {
         if (task.Plan is { Ends: not null } plan)

@@ -8,7 +8,7 @@ internal sealed class TaskReasons(Simulator simulator)
 {
     private TaskStatusFactory Statuses => simulator.Statuses;
 
-    /// <summary>Whether the master itself reports a state for a reason.</summary>
+    /// <summary>Whether a status with this state and reason has the master as its source.</summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason; null for the usual one.</param>
     public static bool ComesFromMaster(TaskState state, TaskStatusReason? reason) => reason switch
@@ -25,7 +25,7 @@ internal sealed class TaskReasons(Simulator simulator)
         _ => false,
     };
 
-    /// <summary>How a task ends in a state that was drawn.</summary>
+    /// <summary>The status for a task that ends in a randomly drawn state.</summary>
     /// <param name="task">The task.</param>
     /// <param name="drawn">The state.</param>
     /// <param name="reported">The state sent to the framework instead; TASK_LOST if the framework
@@ -96,7 +96,7 @@ internal sealed class TaskReasons(Simulator simulator)
                 or TaskStatusReason.IoSwitchboardExited or TaskStatusReason.CommandExecutorFailed;
     }
 
-    /// <summary>Whether a report means that the executor never started.</summary>
+    /// <summary>Whether a status's reason means that the task's executor never started.</summary>
     public static bool IsOfLaunch(TaskStatusInfo status) => status.Reason
         is TaskStatusReason.ContainerLaunchFailed or TaskStatusReason.ExecutorRegistrationTimeout;
 
@@ -104,7 +104,8 @@ internal sealed class TaskReasons(Simulator simulator)
         is TaskStatusReason.ContainerLimitation or TaskStatusReason.ContainerLimitationDisk
         or TaskStatusReason.ContainerLimitationMemory;
 
-    /// <summary>Each of these reasons is from src/master/master.cpp.</summary>
+    /// <summary>Builds the status for a reason that the master reports
+    /// (src/master/master.cpp).</summary>
     private TaskStatusInfo OfMaster(ClusterTask task, TaskState state, TaskStatusReason reason)
     {
         switch (reason)
@@ -214,7 +215,8 @@ internal sealed class TaskReasons(Simulator simulator)
             _ => null,
         };
 
-    /// <summary>Docker does not find the image, or the agent cannot fetch a URI.</summary>
+    /// <summary>The message for a failed container launch: Docker does not find the image, or the
+    /// agent cannot fetch a URI.</summary>
     private string LaunchFailed(ClusterTask task)
     {
         const string Prefix = "Failed to launch container: ";
@@ -234,7 +236,8 @@ internal sealed class TaskReasons(Simulator simulator)
     private static string Destroyed(ClusterTask task, string why) =>
         Containers.IsInDocker(task) ? $"{why}; Container killed" : why;
 
-    /// <summary>Time limits, checks and draining (src/launcher/executor.cpp).</summary>
+    /// <summary>Builds the status for a reason that an executor reports: time limits, checks and
+    /// draining (src/launcher/executor.cpp).</summary>
     private TaskStatusInfo OfExecutor(ClusterTask task, TaskState state, TaskStatusReason reason) =>
         reason switch
         {

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Creates task statuses with the fields that each of the three sources sets.</summary>
+/// <summary>Creates task statuses with the fields that their source sets: master, agent or
+/// executor.</summary>
 internal sealed class TaskStatusFactory(Simulator simulator)
 {
     /// <summary>The message for an agent that does not answer pings.</summary>
@@ -12,7 +13,7 @@ internal sealed class TaskStatusFactory(Simulator simulator)
 
     public const string EmulatedError = "Emulated task error";
 
-    /// <summary>SIGKILL in an executor's words.</summary>
+    /// <summary>The name of SIGKILL in an executor's status messages.</summary>
     public const string Killed = "Killed";
 
     /// <summary>An executor's status (src/launcher/executor.cpp), completed by its agent.</summary>
@@ -96,7 +97,8 @@ internal sealed class TaskStatusFactory(Simulator simulator)
             ContainerStatus = task.LastReport?.ContainerStatus,
         };
 
-    /// <summary>A state as its usual source reports it.</summary>
+    /// <summary>Builds the status for a task state as its usual source (master, agent or executor)
+    /// reports it.</summary>
     public TaskStatusInfo Usual(ClusterTask task, TaskState state) => state switch
     {
         TaskState.Finished => Exited(task, code: 0),
@@ -134,8 +136,8 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         return FromExecutor(task, state, $"{subject} exited with status {code}");
     }
 
-    /// <summary>Docker reports a signal as an exit status of 128 plus the signal's number
-    /// (src/docker/executor.cpp, _reaped).</summary>
+    /// <summary>The status of a task ended by a signal. Docker reports that as an exit status of
+    /// 128 plus the signal's number (src/docker/executor.cpp, _reaped).</summary>
     public TaskStatusInfo Terminated(ClusterTask task, TaskState state, string signal)
     {
         const int StatusOfSigkill = 128 + 9;
@@ -180,10 +182,8 @@ internal sealed class TaskStatusFactory(Simulator simulator)
         FromMaster(
             taskId, agentId, state, TaskStatusReason.Reconciliation, $"Reconciliation: {text}");
 
-    /// <summary>
-    /// Differs from Mesos, which does not report staging: MesosMock's predecessor sent this. The
-    /// configuration can switch it off.
-    /// </summary>
+    /// <summary>Builds a TASK_STAGING update, as MesosMock's predecessor sent. Differs from Mesos,
+    /// which sends none. The configuration can switch it off.</summary>
     public TaskStatusInfo Staging(ClusterTask task) => new()
     {
         TaskId = task.Id,

@@ -14,7 +14,8 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
     public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
         new(400, message, nearest ?? []);
 
-    /// <summary>A word is unknown; the message suggests a similar one if there is any.</summary>
+    /// <summary>Refuses an action line with an unknown word, and suggests a similar word if there
+    /// is one.</summary>
     internal static ActionRefusal Unknown(
         string message, string word, IEnumerable<string> known) =>
         Bad(message + NearestName.Suggest(word, known), NearestName.FindAll(word, known));
@@ -27,7 +28,8 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
     public static ActionRefusal Impossible(
         string message, IReadOnlyList<string>? nearest = null) => new(409, message, nearest ?? []);
 
-    /// <summary>The action is not possible now, if there is a reason; else null.</summary>
+    /// <summary>Turns a reason into a refusal that the action is not possible now; null without a
+    /// reason.</summary>
     internal static ActionRefusal? FromReason(string? reason) =>
         reason is null ? null : Impossible(reason);
 }

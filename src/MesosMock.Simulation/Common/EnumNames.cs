@@ -26,7 +26,7 @@ public static class EnumNames<T>
     private static readonly Dictionary<string, T> ByName =
         Long.ToDictionary(pair => pair.Value, pair => pair.Key, StringComparer.Ordinal);
 
-    /// <summary>All names without their common prefix, in the order of their numbers.</summary>
+    /// <summary>The enum's wire names without their common prefix, in numeric order.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Values.Distinct().Select(Upper)];
 
     /// <summary>The name as it is on the wire, such as <c>TASK_RUNNING</c>.</summary>

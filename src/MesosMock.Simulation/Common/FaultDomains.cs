@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Common;
 /// <summary>Where a master or an agent is: a region and a zone of it.</summary>
 internal static class FaultDomains
 {
-    /// <summary>The domain; null unless both parts are given.</summary>
+    /// <summary>Builds a fault domain; null unless both region and zone are given.</summary>
     public static DomainInfo? Of(string? region, string? zone)
     {
         if (region is null || zone is null)

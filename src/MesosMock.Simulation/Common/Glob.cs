@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Words;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Glob(string Text)
 {
-    // A match may try the part after a star at each character of the text.
+    // Limits the length of a glob with a star, since matching may retry the part after the star at
+    // each character of the text.
     private const int StarredLengthMax = 1000;
 
     private readonly bool _mayBeShortName = ShortNames.MayBeWholeName(Text);
@@ -13,7 +14,8 @@ public sealed record Glob(string Text)
     /// <summary>Whether the glob has wildcards, so that it may match more than one text.</summary>
     public bool IsOpen { get; } = Text.AsSpan().IndexOfAny('*', '?') >= 0;
 
-    /// <summary>Whether a text matches the pattern. An id also matches its short name.</summary>
+    /// <summary>Whether a text matches the glob. An id also matches if its short name
+    /// does.</summary>
     /// <param name="text">The text; null never matches.</param>
     /// <param name="ignoreCase">Whether to ignore case.</param>
     public bool Matches(string? text, bool ignoreCase = false)
@@ -42,7 +44,8 @@ public sealed record Glob(string Text)
             ? $"a pattern with * has {text.Length} characters; allowed: up to {StarredLengthMax}"
             : null;
 
-    /// <summary>On a mismatch, the last star takes one more character.</summary>
+    /// <summary>Matches a glob by backtracking: on a mismatch, the last star consumes one more
+    /// character.</summary>
     private static bool MatchesWildcards(
         ReadOnlySpan<char> pattern, ReadOnlySpan<char> text, bool ignoreCase)
     {
@@ -77,7 +80,7 @@ public sealed record Glob(string Text)
             }
         }
 
-        // Only stars may be left over.
+        // At the end of the text, the glob matches if its remainder is only stars.
         return !pattern[patternIndex..].ContainsAnyExcept('*');
     }
 

@@ -1,13 +1,14 @@
 namespace MesosMock.Simulation.Words;
 
-/// <summary>Finds the name that was most likely meant.</summary>
+/// <summary>Finds the valid name closest to a misspelled one, for "did you mean" hints.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class NearestName
 {
-    // A comparison needs time and memory proportional to the product of both lengths.
+    // Limits the length of compared names, since edit distance needs time and memory proportional
+    // to the product of both lengths.
     private const int LengthMax = 256;
 
-    /// <summary>Finds the nearest name.</summary>
+    /// <summary>Finds the valid name closest to a misspelled one.</summary>
     /// <param name="given">The name as written.</param>
     /// <param name="known">The valid names.</param>
     /// <returns>The nearest name, or null if none is similar.</returns>

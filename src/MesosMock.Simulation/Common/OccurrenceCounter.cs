@@ -11,7 +11,8 @@ internal sealed class OccurrenceCounter
     private readonly Dictionary<ulong, long> _counts = [];
     private readonly Queue<ulong> _oldestFirst = new();
 
-    /// <summary>The number of this launch: 0 for the first under its id.</summary>
+    /// <summary>Counts a launch of a task id, and returns how many launches of that id came
+    /// before.</summary>
     public long Next(ulong subject)
     {
         if (_counts.TryGetValue(subject, out var count))

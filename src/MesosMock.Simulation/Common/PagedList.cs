@@ -56,10 +56,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         }
     }
 
-    /// <summary>
-    /// Makes missing snapshots ahead of <see cref="Views"/>, a page at each step. The list may
-    /// change between the steps.
-    /// </summary>
+    /// <summary>Builds the items' missing snapshots before <see cref="Views"/> is read, one page of
+    /// the list per step. The list may change between steps.</summary>
     /// <returns>The number of items on each prepared page.</returns>
     public IEnumerable<int> Prepare()
     {
@@ -107,7 +105,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
     public IEnumerator<T> GetEnumerator()
     {
-        // The end is fixed now, so that items that are added meanwhile are left out.
+        // Remember the list's last page now, so that items added during the enumeration are left
+        // out.
         var finalPage = _lastPage;
         var finalPageEnd = finalPage?.End ?? 0;
         for (var page = _firstPage; page is not null; page = page.Next)

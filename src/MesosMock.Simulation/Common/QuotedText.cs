@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Common;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class QuotedText
 {
-    /// <summary>Whether a text is one word without quotes.</summary>
+    /// <summary>Whether a text needs no quotes to be one word of an action line.</summary>
     /// <param name="text">Any text.</param>
     /// <param name="special">Characters that have a special meaning where the text will be
     /// used.</param>

@@ -12,7 +12,8 @@ internal static class SafeText
     private const int FirstFlag = 0x1F1E6;
     private const int LastFlag = 0x1F1FF;
 
-    /// <summary>The safe text; the same object if nothing had to change.</summary>
+    /// <summary>Sanitizes a text for terminals; returns the same object if nothing had to
+    /// change.</summary>
     public static string Of(string text)
     {
         if (IsPlain(text))
@@ -48,7 +49,8 @@ internal static class SafeText
             }
             else if (rune.Value is >= FirstFlag and <= LastFlag)
             {
-                // A flag consists of two symbols that stand for the letters of its country.
+                // A flag emoji consists of two regional indicator symbols, which are shown as the
+                // letters of its country code.
                 safe.Append((char)('A' + rune.Value - FirstFlag));
             }
             else if (Rune.GetUnicodeCategory(rune) != UnicodeCategory.Format)

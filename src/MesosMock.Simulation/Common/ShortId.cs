@@ -15,7 +15,8 @@ public static partial class ShortId
     private const string AgentOrOfferNumber = "(S|O)[0-9]+";
     private const string FrameworkNumber = "[0-9]{4}";
 
-    /// <summary>The part of an id after the master's UUID; all of any other id.</summary>
+    /// <summary>The part of an id after the master's UUID, or the whole id if it has no such
+    /// prefix.</summary>
     public static ReadOnlySpan<char> Of(string id)
     {
         ArgumentNullException.ThrowIfNull(id);

@@ -12,11 +12,12 @@ internal static partial class ShortNames
     // No rule for shortening ids applies to a shorter text.
     private const int LengthMin = 20;
 
-    // The digits that stand for a UUID, and for the master in the id of an offer.
+    // How many digits a short name has in place of a UUID, and of the master's id within an offer
+    // id.
     private const int UuidDigits = 8;
     private const int MasterDigits = 4;
 
-    // The characters that a long id of an unknown form keeps.
+    // How many characters are kept when a long id of unknown format is shortened.
     private const int HeadLength = 12;
     private const int TailLength = 6;
 
@@ -48,17 +49,18 @@ internal static partial class ShortNames
     /// failover.</summary>
     public static string OfAgents(string text) => AgentPrefix().Replace(text, "");
 
-    /// <summary>Whether a typed word may be a short name, or its beginning. This test spares most
+    /// <summary>Whether a search word may be a shortened id or its beginning. This spares most
     /// searches the work of shortening every id.</summary>
     public static bool MayBeShort(string word) =>
         ShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
 
-    /// <summary>Whether a typed word may be a whole short name, which a usual id such as web-0.1 is
-    /// not.</summary>
+    /// <summary>Whether a typed word may be a complete shortened id. An ordinary id such as web-0.1
+    /// is not one.</summary>
     public static bool MayBeWholeName(string word) =>
         WholeShortenedPart().IsMatch(word) && !AnyUuid().IsMatch(word);
 
-    /// <summary>Whether a text has a word, either as it is or with short names.</summary>
+    /// <summary>Creates a predicate for whether a text contains a word, before or after the text's
+    /// ids are shortened.</summary>
     public static Func<string, bool> CreateSearch(string word)
     {
         var mayBeShort = MayBeShort(word);
@@ -67,12 +69,13 @@ internal static partial class ShortNames
         bool HasWord(string text) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>The first digits can be found in the framework's log. But UUIDs that are ordered by
-    /// time or made from a counter may all begin alike, so these get a hash.</summary>
+    /// <summary>Shortens a UUID to its first digits, which users can find in the framework's log.
+    /// Time-ordered or counter-based UUIDs may all begin alike, so these get a hash.</summary>
     private static string DigitsOf(string uuid) =>
         UuidWithOwnStart().IsMatch(uuid) ? uuid[..UuidDigits] : HashOf(uuid);
 
-    /// <summary>A word without a digit is not an id, but a reason or a configuration key.</summary>
+    /// <summary>Cuts the middle out of a long id. A word without a digit stays whole, since it is a
+    /// status reason or a configuration key.</summary>
     private static string CutMiddle(string word) => word.Any(char.IsAsciiDigit)
         ? $"{word[..HeadLength]}…{word[^TailLength..]}.{HashOf(word)}"
         : word;
@@ -94,7 +97,8 @@ internal static partial class ShortNames
     [GeneratedRegex(Uuid)]
     private static partial Regex AnyUuid();
 
-    /// <summary>Version 1, 3, 4 or 5 of RFC 9562, without the zeros of a counter.</summary>
+    /// <summary>Matches a UUID of version 1, 3, 4 or 5 (RFC 9562), unless it has the run of zeros
+    /// that suggests a counter.</summary>
     [GeneratedRegex("^.{14}[1345].{4}[89abAB].{4}(?!00000)")]
     private static partial Regex UuidWithOwnStart();
 
@@ -104,21 +108,24 @@ internal static partial class ShortNames
     [GeneratedRegex($@"{Uuid}(?=-O[0-9]+\b)")]
     private static partial Regex OfferPrefix();
 
-    /// <summary><c>group_app.instance-UUID._app</c>, before the number of the launch.</summary>
+    /// <summary>Matches a Marathon task id up to its launch number:
+    /// <c>group_app.instance-UUID._app</c>.</summary>
     [GeneratedRegex(
         $@"{IdStart}([a-z0-9.-]+_)*(?<app>[a-z0-9.-]+)\.(instance|marathon)-{Uuid}(\._app)?")]
     private static partial Regex MarathonId();
 
-    /// <summary>The prefix before the job in <c>role-environment-job-instance-UUID</c>.</summary>
+    /// <summary>Matches the prefix before the job in an Aurora task id:
+    /// <c>role-environment-job-instance-UUID</c>.</summary>
     [GeneratedRegex(IdStart + "[A-Za-z0-9_.-]{1,64}?-(prod|devel|test|staging[0-9]*)-"
         + "(?=[A-Za-z0-9_.-]{1,255}-[0-9]+-" + Uuid + ")")]
     private static partial Regex AuroraPrefix();
 
-    /// <summary><c>ct:due:attempt:job:</c>, and the arguments if they are one word.</summary>
+    /// <summary>Matches a Chronos task id: <c>ct:due:attempt:job:</c>, and the arguments if they
+    /// are one word.</summary>
     [GeneratedRegex("ct:[0-9]{13}:[0-9]+:(?<job>[A-Za-z0-9_.-]+):[A-Za-z0-9_-]*")]
     private static partial Regex ChronosId();
 
-    /// <summary>At least 32 characters that are no part of a path.</summary>
+    /// <summary>Matches a word of at least 32 characters that is not part of a path.</summary>
     [GeneratedRegex("(?<![A-Za-z0-9_./-])[A-Za-z0-9_.-]{31,}[A-Za-z0-9]")]
     private static partial Regex LongId();
 

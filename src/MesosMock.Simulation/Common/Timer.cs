@@ -7,7 +7,8 @@ internal abstract class Timer
 {
     internal const int NotInQueue = -1;
 
-    /// <summary>The index in the queue's heap; negative while the timer is not set.</summary>
+    /// <summary>The timer's index in the timer queue's heap; negative while the timer is not
+    /// set.</summary>
     internal int Position { get; set; } = NotInQueue;
 
     /// <summary>Orders timers that are due at the same time.</summary>
@@ -80,7 +81,8 @@ internal sealed class TimerQueue
         SiftUp(timer);
     }
 
-    /// <summary>Makes a timer that is set fire earlier. It keeps its cause.</summary>
+    /// <summary>Moves a pending timer to an earlier time, keeping the journal entry that caused
+    /// it.</summary>
     public void BringForward(Timer timer, Instant due)
     {
         Invariant.Holds(timer.IsWaiting && due <= timer.Due);

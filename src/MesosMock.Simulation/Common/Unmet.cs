@@ -1,18 +1,17 @@
 namespace MesosMock.Simulation.Common;
 
-/// <summary>A condition of a wait that does not hold.</summary>
+/// <summary>A condition of a wait expression that is not yet true.</summary>
 /// <param name="Text">All that is known about the condition, as one sentence.</param>
 internal sealed record Unmet(string Text)
 {
-    /// <summary>
-    /// The condition, spelled as in the expression, and what was found. Leaves out
-    /// <see cref="Nearest"/>.
-    /// </summary>
+    /// <summary>The unmet condition as written in the wait expression, and what was observed
+    /// instead. Leaves out <see cref="Nearest"/>.</summary>
     public string Seen { get; init; } = Text;
 
     /// <summary>The entry of the journal that came closest to a match; null for none.</summary>
     public string? Nearest { get; init; }
 
-    /// <summary>How many entries matched; null unless the condition has counted entries.</summary>
+    /// <summary>How many journal entries matched the unmet condition; null unless it counts
+    /// entries.</summary>
     public int? EntryCount { get; init; }
 }

@@ -2,10 +2,8 @@ using System.Collections;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>
-/// Snapshots of one kind in a defined order. Immutable. Consists of pages, which it shares with the
-/// lists that were taken before and after it.
-/// </summary>
+/// <summary>An immutable, ordered list of snapshots. It is stored in pages (arrays), which it
+/// shares with earlier and later versions of the list.</summary>
 /// <typeparam name="T">The type of one snapshot.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly struct ViewList<T> : IReadOnlyList<T>
@@ -47,7 +45,7 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
     /// <inheritdoc/>
     public int Count { get; }
 
-    /// <summary>The pages, without a copy; they never change.</summary>
+    /// <summary>The arrays that store the list's items, not copied; they never change.</summary>
     internal T[][] Pages => _pages ?? [];
 
     /// <inheritdoc/>
@@ -58,7 +56,7 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
             ArgumentOutOfRangeException.ThrowIfNegative(index);
             ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(index, Count);
 
-            // A list that is not empty has pages and starts.
+            // _starts is not null here, since a non-empty list has pages and their start indexes.
             var page = FindPage(_starts!, index);
             var indexInPage = index - _starts![page];
             return _pages![page][indexInPage];
@@ -107,7 +105,8 @@ public readonly struct ViewList<T> : IReadOnlyList<T>
             return found;
         }
 
-        // Without a match, the search returns the complement of the next larger start's position.
+        // Without an exact match, binary search returns the bitwise complement of the next page's
+        // index.
         var nextPage = ~found;
         return nextPage - 1;
     }

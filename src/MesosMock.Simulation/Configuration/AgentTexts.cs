@@ -7,15 +7,18 @@ internal static class AgentTexts
     /// <summary>Stands for the agent's number in a host name.</summary>
     public const string Number = "{n}";
 
-    /// <summary>The host name that stands for a loopback address of the agent's own. An address is
-    /// the only name that differs for each agent and resolves on every computer.</summary>
+    /// <summary>
+    /// The host name placeholder that gives each agent its own loopback address. An IP address is
+    /// the only name that differs for each agent and resolves on every computer.
+    /// </summary>
     public const string Loopback = "{loopback}";
 
     /// <summary>Splits a text at white space.</summary>
     public static string[] Split(string text) =>
         text.Split(separator: (char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Returns one agent's value; empty if there is none.</summary>
+    /// <summary>Picks one agent's value from its group's space-separated list; empty if there is
+    /// none.</summary>
     /// <param name="texts">The values of the agent's group; they repeat if there are fewer values
     /// than agents.</param>
     /// <param name="index">The agent's index in the group, from 0.</param>
@@ -34,7 +37,8 @@ internal static class AgentTexts
             : pattern.Replace(Number, $"{number}", StringComparison.Ordinal);
     }
 
-    /// <summary>Counts from 127.1.0.1, and uses 250 values of each octet.</summary>
+    /// <summary>An agent's own loopback address. Addresses count up from 127.1.0.1, using 250
+    /// values of each octet.</summary>
     private static string LoopbackAddressOf(int number)
     {
         const int ValuesPerOctet = 250;

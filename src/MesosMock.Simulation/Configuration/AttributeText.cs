@@ -13,7 +13,7 @@ public static class AttributeText
     public const string Allowed =
         "NAME:VALUE pairs with ; between them, as in \"rack:r1;os:linux\"";
 
-    /// <summary>Reads attributes.</summary>
+    /// <summary>Parses agent attributes in the syntax of <c>--attributes</c>.</summary>
     /// <param name="text">The text; empty text gives no items.</param>
     /// <param name="items">The items in the order of the text; empty on an error.</param>
     /// <param name="error">What is wrong, or empty.</param>

@@ -37,11 +37,14 @@ public sealed record ClusterOptions
     /// <summary>Gives the masters other ids than the seed alone would.</summary>
     internal ulong MasterIdOffset { get; init; }
 
-    /// <summary>Whether a task rule makes jobs: tasks that end within an hour.</summary>
+    /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
+    /// jobs.</summary>
     internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
 
-    /// <summary>Whether the design says that all tasks are jobs. Without a rule that makes some of
-    /// them jobs, <c>retries_jobs</c> can only apply to all tasks.</summary>
+    /// <summary>
+    /// Whether the <c>[framework]</c> table implies that all tasks are jobs. Without a task rule
+    /// that makes some of them jobs, <c>retries_jobs</c> can only apply to all tasks.
+    /// </summary>
     internal bool StatesQueue => Design.Kind == FrameworkKind.Queue
         || (Design is { RetriesJobs: not null, Kind: null, Replicas: null } && !HasJobRule);
 
@@ -56,19 +59,17 @@ public sealed record ClusterOptions
     /// <value>An IPv4 or IPv6 literal. Default <c>127.0.0.1</c>.</value>
     public string Ip { get; init; } = "127.0.0.1";
 
-    /// <summary>
-    /// Port that the master advertises. Mesos flag <c>--advertise_port</c>. The host replaces 0 by
-    /// the port that it got before it creates the simulator.
-    /// </summary>
+    /// <summary>Port that the master advertises. Mesos flag <c>--advertise_port</c>. The mock's
+    /// server replaces 0 by its bound port before it creates the simulator.</summary>
     /// <value>0 to 65535. Default 5050.</value>
     public int Port { get; init; } = 5050;
 
-    /// <summary>Ports of the second master and all further masters, which start as followers. The
-    /// host replaces each 0 by a free port.</summary>
+    /// <summary>Ports of the second and all further masters, which start as followers. The mock's
+    /// server replaces each 0 by a free port.</summary>
     /// <value>Fewer than <see cref="MastersMax"/>, each 0 to 65535. Default none.</value>
     public IReadOnlyList<int> FollowerPorts { get; init; } = [];
 
-    /// <summary>Flags of the master that the host implements and fills in, such as
+    /// <summary>Master flags that the mock's server implements and fills in, such as
     /// <c>credentials</c>. The simulator only reports them.</summary>
     /// <value>Default none.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -98,10 +99,8 @@ public sealed record ClusterOptions
     /// <value>Default true.</value>
     public bool AllowRootSubmissions { get; init; } = true;
 
-    /// <summary>
-    /// Port of the first agent's own HTTP endpoints; each further agent has the next free one. The
-    /// host listens there and replaces 0 by a port that is free.
-    /// </summary>
+    /// <summary>Port of the first agent's own HTTP endpoints; each further agent has the next free
+    /// one. The mock's server listens there and replaces 0 by a free port.</summary>
     /// <value>
     /// 0 to 65535. Default null: agents have addresses, but nobody listens there.
     /// </value>
@@ -111,8 +110,8 @@ public sealed record ClusterOptions
     /// <value>An IPv4 or IPv6 literal. Default <c>127.0.0.1</c>.</value>
     public string AgentIp { get; init; } = "127.0.0.1";
 
-    /// <summary>Address that agents advertise if they listen on all addresses; the host detects
-    /// it.</summary>
+    /// <summary>Address that agents advertise if they listen on all addresses; the mock's server
+    /// detects it.</summary>
     /// <value>An IPv4 or IPv6 literal. Default null: <see cref="AgentIp"/>.</value>
     public string? AgentAdvertiseIp { get; init; }
 
@@ -172,7 +171,7 @@ public sealed record ClusterOptions
     /// <summary>How tasks run and end.</summary>
     public TaskStateOptions TaskState { get; init; } = new();
 
-    /// <summary>How agents fail by themselves.</summary>
+    /// <summary>The settings for random agent failures.</summary>
     public AgentEmulationOptions Agent { get; init; } = new();
 
     /// <summary>Which resources vanish, and which background frameworks use them.</summary>
@@ -182,13 +181,13 @@ public sealed record ClusterOptions
     /// <value>Default none.</value>
     public IReadOnlyList<FaultOptions> Faults { get; init; } = [];
 
-    /// <summary>Rules for single tasks; the first match wins, else the settings decide.</summary>
+    /// <summary>Rules for how selected tasks run and end. The first match wins; other tasks follow
+    /// the global settings.</summary>
     /// <value>Default none.</value>
     public IReadOnlyList<TaskRuleOptions> TaskRules { get; init; } = [];
 
-    /// <summary>
-    /// Rules for single executors; the first match wins, else their ids decide.
-    /// </summary>
+    /// <summary>Rules for how selected executors behave. The first match wins; without one, the
+    /// behaviour is inferred from the executor's id.</summary>
     /// <value>Default none.</value>
     public IReadOnlyList<ExecutorRuleOptions> ExecutorRules { get; init; } = [];
 
@@ -211,7 +210,8 @@ public sealed record ClusterOptions
     /// </summary>
     public RealTaskOptions RealTasks { get; init; } = new();
 
-    /// <summary>The directory with the sandboxes of real tasks; the host fills it in.</summary>
+    /// <summary>The directory with the sandboxes of real tasks; the mock's server fills it
+    /// in.</summary>
     /// <value>A full path. Default null: there is none.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public string? WorkDirectory { get; init; }
@@ -312,7 +312,8 @@ public sealed record ClusterOptions
     /// <value>Default true.</value>
     public bool PublishPerFrameworkMetrics { get; init; } = true;
 
-    /// <summary>The same cluster, in which tasks without a rule run for a year.</summary>
+    /// <summary>A copy of these options in which tasks that match no task rule run for a
+    /// year.</summary>
     public ClusterOptions KeepingTasksRunning() => this with
     {
         TaskRules =
@@ -326,8 +327,8 @@ public sealed record ClusterOptions
         ],
     };
 
-    /// <summary>The same cluster, with the behaviour of Mesos wherever the defaults differ from
-    /// it.</summary>
+    /// <summary>A copy of these options that behaves like real Mesos wherever the mock's defaults
+    /// differ.</summary>
     internal ClusterOptions AsRealistic() => this with
     {
         Capacity = CapacityMode.Finite,
@@ -335,7 +336,7 @@ public sealed record ClusterOptions
         Agents = [.. Agents.Select(group => group with { Hostname = AgentTexts.Loopback })],
     };
 
-    /// <summary>The same cluster, in which tasks start in half a second.</summary>
+    /// <summary>A copy of these options in which tasks start in half a second.</summary>
     internal ClusterOptions StartingTasksQuickly()
     {
         var step = DurationDistribution.Constant(TimeSpan.FromMilliseconds(250));
@@ -376,7 +377,7 @@ public sealed record LiveOptions
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RealTaskOptions? RealTasks { get; init; }
 
-    /// <summary>Selects the live options from the options of a cluster.</summary>
+    /// <summary>Extracts the cluster options that may change at runtime.</summary>
     public static LiveOptions Of(ClusterOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -3,13 +3,15 @@ namespace MesosMock.Simulation.Configuration;
 /// <summary>A duration that is drawn for each use, or a constant one.</summary>
 public sealed record DurationDistribution
 {
-    /// <summary>The longest duration of a draw; longer ones are reduced to it.</summary>
+    /// <summary>The upper limit for a randomly sampled duration; longer samples are
+    /// capped.</summary>
     public static readonly TimeSpan SampleMax = TimeSpan.FromDays(36500);
 
     /// <summary>Normal quantile of 0.99, which ties the 99th percentile to sigma.</summary>
     private static readonly double NormalQuantile99 = NormalDistribution.Quantile(0.99);
 
-    // The two bounds, or the median and the 99th percentile. Other kinds have their value in both.
+    // The distribution's two parameters: its bounds, or its median and 99th percentile.
+    // One-parameter distributions store their value in both.
     private readonly TimeSpan first;
     private readonly TimeSpan second;
 
@@ -26,7 +28,7 @@ public sealed record DurationDistribution
     /// <summary>Whether every draw gives the same duration.</summary>
     public bool IsConstant => Kind == DurationDistributionKind.Constant;
 
-    /// <summary>Always <paramref name="value"/>.</summary>
+    /// <summary>A constant distribution that always gives <paramref name="value"/>.</summary>
     /// <param name="value">0 s and above.</param>
     /// <returns>The distribution.</returns>
     public static DurationDistribution Constant(TimeSpan value)
@@ -35,7 +37,8 @@ public sealed record DurationDistribution
         return new(DurationDistributionKind.Constant, value, value);
     }
 
-    /// <summary>Every duration from <paramref name="low"/> to <paramref name="high"/>.</summary>
+    /// <summary>A uniform distribution from <paramref name="low"/> to
+    /// <paramref name="high"/>.</summary>
     /// <param name="low">0 s and above.</param>
     /// <param name="high">At least <paramref name="low"/>.</param>
     /// <returns>The distribution.</returns>
@@ -126,7 +129,8 @@ public enum DurationDistributionKind
     /// <summary>All durations between two bounds are equally likely.</summary>
     Uniform,
 
-    /// <summary>Times between random events, given their mean.</summary>
+    /// <summary>The exponential distribution: times between random events, given their
+    /// mean.</summary>
     Exponential,
 
     /// <summary>Many short durations and a long tail, given median and 99th percentile.</summary>
@@ -136,12 +140,14 @@ public enum DurationDistributionKind
 /// <summary>The standard normal distribution, as far as sampling needs it.</summary>
 internal static class NormalDistribution
 {
-    /// <summary>Beyond this many standard deviations a double cannot tell a share from 0.</summary>
+    /// <summary>Beyond this many standard deviations a double cannot tell the tail probability from
+    /// 0.</summary>
     private const double QuantileMax = 8;
 
     private static readonly double DensityAtZero = 1 / Math.Sqrt(2 * Math.PI);
 
-    /// <summary>Share of values below <paramref name="value"/>.</summary>
+    /// <summary>The cumulative distribution function: the probability of a value below
+    /// <paramref name="value"/>.</summary>
     /// <param name="value">In standard deviations.</param>
     /// <returns>0 to 1.</returns>
     public static double Cumulative(double value)
@@ -161,12 +167,14 @@ internal static class NormalDistribution
         return 0.5 + (sum * density);
     }
 
-    /// <summary>The value that a share of <paramref name="share"/> lies below.</summary>
+    /// <summary>The quantile function: the value whose cumulative probability is
+    /// <paramref name="share"/>.</summary>
     /// <param name="share">Above 0 and below 1.</param>
     /// <returns>In standard deviations, within 8 of the mean.</returns>
     public static double Quantile(double share)
     {
-        // Halving the interval needs no magic constants, and 60 steps reach the last bit.
+        // Find the quantile by bisection, which needs no magic constants and reaches full precision
+        // in 60 steps.
         var low = -QuantileMax;
         var high = QuantileMax;
         for (var i = 0; i < 60; i++)

@@ -11,7 +11,7 @@ namespace MesosMock.Simulation.Configuration;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static partial class DurationText
 {
-    /// <summary>Longest duration that can be written down.</summary>
+    /// <summary>The longest duration that the parser accepts.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(3650);
 
     /// <summary>The allowed plain durations, for error messages.</summary>
@@ -24,7 +24,7 @@ public static partial class DurationText
         DurationAllowed + ", or \"5s +- 2s\", \"uniform(1s,9s)\", \"exp(mean=10s)\", "
         + "\"lognormal(p50=2s,p99=30s)\"";
 
-    // Stands for the name of an argument that is written without one.
+    // The placeholder name for a distribution's positional argument.
     private const string Unnamed = "";
 
     private static readonly (string Suffix, double Seconds)[] Units =
@@ -174,7 +174,7 @@ public static partial class DurationText
         return value.TotalMilliseconds.ToString("R", CultureInfo.InvariantCulture) + "ms";
     }
 
-    /// <summary>Several units one after another, as in <c>1h30m</c>.</summary>
+    /// <summary>Matches a duration with several units, such as <c>1h30m</c>.</summary>
     [GeneratedRegex(@"^\s*(?:(?<part>[0-9.]+[a-z]+)\s*){2,}$")]
     private static partial Regex SeveralUnits();
 

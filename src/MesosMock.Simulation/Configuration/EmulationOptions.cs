@@ -169,15 +169,17 @@ public sealed record TaskRuleOptions
     /// <value>Not empty.</value>
     public required string Match { get; init; }
 
-    /// <summary>Time that a task runs.</summary>
+    /// <summary>How long a task that matches the task rule runs.</summary>
     /// <value>Default null: as <see cref="TaskStateOptions.DelayTaskNextState"/>.</value>
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Shares of the end states, by name without <c>TASK_</c>.</summary>
+    /// <summary>The probabilities of a matching task's terminal states, by state name without
+    /// <c>TASK_</c>.</summary>
     /// <value>Each 0 to 1, sum at most 1; the rest finish. Default none: settings decide.</value>
     public IReadOnlyList<KeyValuePair<string, double>> End { get; init; } = [];
 
-    /// <summary>Reason that an end state carries, by name without <c>TASK_</c>.</summary>
+    /// <summary>The status reason for each terminal state, by state name without
+    /// <c>TASK_</c>.</summary>
     /// <value>Names as <c>REASON_CONTAINER_LIMITATION_MEMORY</c>. Default none.</value>
     public IReadOnlyList<KeyValuePair<string, string>> Reason { get; init; } = [];
 
@@ -261,7 +263,7 @@ public sealed record FaultOptions
     /// <value>Default null: everything that the fault applies to.</value>
     public string? Target { get; init; }
 
-    /// <summary>How many of the selected targets a firing takes.</summary>
+    /// <summary>How many of the selected targets the fault affects each time it fires.</summary>
     /// <value><c>one</c>, <c>all</c>, a count, or a share. Default <c>one</c>.</value>
     public string Mode { get; init; } = "one";
 
@@ -277,11 +279,11 @@ public sealed record FaultOptions
     /// <value>Default null: not periodic.</value>
     public DurationDistribution? Every { get; init; }
 
-    /// <summary>Opportunities that pass before the fault begins.</summary>
+    /// <summary>How many opportunities to fire the fault skips before it begins.</summary>
     /// <value>0 and above. Default 0.</value>
     public int Skip { get; init; }
 
-    /// <summary>Firings after which the fault does not fire any more.</summary>
+    /// <summary>The maximum number of times that the fault fires.</summary>
     /// <value>1 and above. Default null: no limit.</value>
     public int? Max { get; init; }
 
@@ -293,7 +295,8 @@ public sealed record FaultOptions
     /// <value>Default null: the fault stays until it is healed.</value>
     public TimeSpan? For { get; init; }
 
-    /// <summary>Whether firings are only written to the journal.</summary>
+    /// <summary>Whether the fault is a dry run: its firings are written to the journal but have no
+    /// effect.</summary>
     /// <value>Default false.</value>
     public bool DryRun { get; init; }
 

@@ -19,8 +19,8 @@ internal sealed record FrameworkDesign
     public static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
     public static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
 
-    /// <summary>A valid wait expression that says when the framework is healthy; it replaces the
-    /// comparison of tasks.</summary>
+    /// <summary>A wait expression that is true when the framework is healthy. It replaces the
+    /// comparison of the tasks before and after a failure.</summary>
     public string? Healthy { get; init; }
 
     public FrameworkKind? Kind { get; init; }
@@ -28,14 +28,15 @@ internal sealed record FrameworkDesign
     /// <summary>How many tasks a service keeps running.</summary>
     public int? Replicas { get; init; }
 
-    /// <summary>Tasks restarted for each failure, including the failed task.</summary>
+    /// <summary>How many tasks the framework restarts when one fails, including the failed
+    /// task.</summary>
     public int? GangSize { get; init; }
 
     /// <summary>Whether the framework kills running tasks, or launches their work again, without
     /// any failure.</summary>
     public bool? ReplacesHealthyTasks { get; init; }
 
-    /// <summary>Whether a job that has failed or was lost runs again.</summary>
+    /// <summary>Whether the framework relaunches a job that has failed or was lost.</summary>
     public bool? RetriesJobs { get; init; }
 
     /// <summary>How long the framework waits before it replaces an unreachable task.</summary>
@@ -44,7 +45,8 @@ internal sealed record FrameworkDesign
     /// <summary>How long the framework must stay healthy before it has recovered.</summary>
     public TimeSpan CalmTime { get; init; } = CalmTimeDefault;
 
-    /// <summary>How long a recovery may take, without the calm time.</summary>
+    /// <summary>How long the framework may take to recover, excluding the time for which it must
+    /// then stay healthy.</summary>
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>Whether the judge must watch the framework to know when it is healthy.</summary>

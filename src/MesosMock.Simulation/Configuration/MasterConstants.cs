@@ -14,7 +14,7 @@ internal static class MasterConstants
     /// <summary>DEFAULT_MAX_AGENT_PING_TIMEOUTS.</summary>
     public const int PingTimeoutsMax = 5;
 
-    /// <summary>MIN_CPUS or MIN_MEM: less is not offered.</summary>
+    /// <summary>The minimum for an offer: Mesos's MIN_CPUS or MIN_MEM.</summary>
     public const string MinAllocatable = "cpus:0.01|mem:32";
 
     /// <summary>

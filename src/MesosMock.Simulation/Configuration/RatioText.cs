@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Configuration;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RatioText
 {
-    /// <summary>Reads a share.</summary>
+    /// <summary>Parses a ratio such as <c>0.3</c> or <c>30%</c>.</summary>
     /// <param name="text">A number or a percentage.</param>
     /// <param name="value">The fraction; 0 when there is an error.</param>
     /// <returns>Whether the text is a share from 0 to 1.</returns>
@@ -20,7 +20,7 @@ public static class RatioText
     /// <summary>Reads any number, even infinity or NaN.</summary>
     internal static bool TryParseAnyNumber(string text, out double value)
     {
-        // A much larger number would not fit into a decimal.
+        // The limit for a parsed percentage; a much larger one would overflow a C# decimal.
         const double PercentMax = 1e9;
         var isPercent = text.EndsWith('%');
         var digits = isPercent ? text[..^1] : text;

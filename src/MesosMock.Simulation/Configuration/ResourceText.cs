@@ -19,7 +19,7 @@ public static class ResourceText
         "NAME:VALUE pairs with ; between them, as in "
         + "\"cpus:16;mem:65536;disk:100000;ports:[31000-32000];gpus:2\"";
 
-    /// <summary>Reads resources.</summary>
+    /// <summary>Parses resources in the syntax of <c>--resources</c>.</summary>
     /// <param name="text">The text; empty text gives no items.</param>
     /// <param name="items">The items in the order of the text; empty on an error.</param>
     /// <param name="error">What is wrong, or empty.</param>

@@ -24,7 +24,8 @@ internal static class TextTypes
         Brief = "a duration or a distribution",
     };
 
-    /// <summary>How many of the targets to take, as the user wrote it.</summary>
+    /// <summary>The value type of a mode, which says how many targets to affect. The user's text is
+    /// kept.</summary>
     public static TextType<string> Mode { get; } = Text(
         TargetMode.Allowed,
         text => TargetMode.TryParse(text, out _) ? null : $"\"{text}\" is unknown");
@@ -96,7 +97,7 @@ internal static class TextTypes
         }
     }
 
-    /// <summary>One of a few words.</summary>
+    /// <summary>A value type that accepts one of the given words.</summary>
     public static TextType<T> Choice<T>(params (string Word, T Meaning)[] choices)
     {
         var words = Array.ConvertAll(choices, choice => choice.Word);
@@ -116,7 +117,7 @@ internal static class TextTypes
         }
     }
 
-    /// <summary>One of the words of an enum, in letters of any case.</summary>
+    /// <summary>A value type that accepts the names of an enum's members, ignoring case.</summary>
     public static TextType<T> Choice<T>()
         where T : struct, Enum
     {
@@ -139,7 +140,7 @@ internal static class TextTypes
             EnumNames<T>.TryParse(text, out value) ? null : $"\"{text}\" is not {what}";
     }
 
-    /// <summary>Several values with commas between them.</summary>
+    /// <summary>A value type for a comma-separated list.</summary>
     /// <param name="type">The type of each value.</param>
     /// <param name="allowed">The allowed values, for messages.</param>
     /// <param name="options">Whether the list may be empty.</param>
@@ -166,7 +167,8 @@ internal static class TextTypes
         }
     }
 
-    /// <summary>Whether a text is a word; <c>off</c> and <c>never</c> are the same.</summary>
+    /// <summary>Whether a text equals the given keyword; <c>off</c> and <c>never</c> count as
+    /// equal.</summary>
     public static bool IsWord(string word, string text) =>
         text == word || (DurationText.IsNone(word) && DurationText.IsNone(text));
 
@@ -242,7 +244,7 @@ internal abstract record TextType(string Allowed)
     /// <summary>The allowed values in a few words, for tables.</summary>
     public string Brief { get; init; } = Allowed;
 
-    /// <summary>The words among the values, to suggest a similar one.</summary>
+    /// <summary>The keywords that this value type accepts, for "did you mean" hints.</summary>
     public IReadOnlyList<string> Words
     {
         init
@@ -277,7 +279,8 @@ internal sealed record TextType<T>(string Allowed, TextType<T>.Reader Read) : Te
 
     public override string? Check(string text) => Read(text, out _);
 
-    /// <summary>Converts this type to one with the same texts and other values.</summary>
+    /// <summary>Derives a value type that accepts the same texts and converts the parsed
+    /// value.</summary>
     public TextType<TOther> To<TOther>(Func<T, TOther> convert)
     {
         return new TextType<TOther>(Allowed, ReadAndConvert) { Brief = Brief, Nearest = Nearest };

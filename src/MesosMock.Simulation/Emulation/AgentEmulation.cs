@@ -67,7 +67,8 @@ internal sealed class AgentEmulation : Timer
             delay.Sample(simulator.Random.Uniform(rule, subject, _round));
     }
 
-    /// <summary>One random draw decides among ratios that exclude each other.</summary>
+    /// <summary>Chooses an agent's failure, if any, from mutually exclusive ratios with one random
+    /// draw.</summary>
     private static Failure ChooseFailure(double draw, AgentEmulationOptions ratios)
     {
         ReadOnlySpan<(Failure Failure, double Share)> shares =

@@ -13,10 +13,10 @@ namespace MesosMock.Simulation.Emulation;
 /// <param name="simulator">The simulator.</param>
 internal sealed class BackgroundFramework(string name, long cpus, long memory, Simulator simulator)
 {
-    /// <summary>The wanted amount that stands for all that is offered.</summary>
+    /// <summary>The demand that makes a background framework take all that it is offered.</summary>
     public const long Unlimited = 0;
 
-    // As long as a well-behaved framework refuses offers that it cannot use.
+    // The refuse_seconds for unusable offers, as long as a well-behaved framework would set it.
     private const double RefuseSeconds = 60;
 
     // Without a pause, tasks that fail at launch would be launched again and again while simulated
@@ -35,7 +35,7 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
 
     private string StreamId => $"phantom-{name}";
 
-    /// <summary>Subscribes; offers come at once.</summary>
+    /// <summary>Subscribes the background framework, which gets offers at once.</summary>
     public void Subscribe()
     {
         simulator.InternalStreams.Open(StreamId, this);
@@ -54,7 +54,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
         }
     }
 
-    /// <summary>Keeps an event for later: the framework must not react during this call.</summary>
+    /// <summary>Queues an event for the background framework, which must not react before this
+    /// method returns.</summary>
     public void Receive(Event message)
     {
         if (message.Offers is not null || message.Update is not null || message.Failure is not null)
@@ -88,7 +89,8 @@ internal sealed class BackgroundFramework(string name, long cpus, long memory, S
 
             if (message.Failure is { ExecutorId: null, AgentId: { } lost })
             {
-                // A new master that marks an agent unreachable does not know its tasks.
+                // Drop the lost agent's tasks here: a new master that marks an agent unreachable
+                // does not know them, and sends no updates.
                 var lostTasks = _running.Where(entry => entry.Value.Agent == lost).ToArray();
                 foreach (var (task, _) in lostTasks)
                 {

@@ -1,7 +1,10 @@
 namespace MesosMock.Simulation.Emulation;
 
-/// <summary>The times of <c>[emulation.agent]</c>, and <c>[emulation.resources]</c>. A name differs
-/// from its key where that is unclear without its table.</summary>
+/// <summary>
+/// The runtime settings for the durations in <c>[emulation.agent]</c>, and for
+/// <c>[emulation.resources]</c>. A setting's name differs from its TOML key where the key alone is
+/// unclear.
+/// </summary>
 internal static class ClusterSettings
 {
     public static IReadOnlyList<EmulationSetting> AgentTimes { get; } =

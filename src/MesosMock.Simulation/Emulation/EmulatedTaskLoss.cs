@@ -30,7 +30,8 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
         }
     }
 
-    /// <summary>The task was running all the time. From now on it gets new random draws.</summary>
+    /// <summary>Recovers a task that was reported lost but kept running. From now on it gets new
+    /// random draws.</summary>
     public void Recover(ClusterTask task)
     {
         if (!simulator.Tasks.CanReturn(task))

@@ -177,7 +177,8 @@ internal sealed record EmulationSetting(
 /// <summary>All values that may change at runtime.</summary>
 internal static class EmulationSettings
 {
-    // The order of the original tool's file; all others follow.
+    // These settings come first in configuration files, in the order that MesosMock's predecessor
+    // used.
     private static readonly string[] FirstInFiles =
     [
         "delay_task_staging", "delay_task_starting", "delay_task_next_state", "task_failed",
@@ -185,7 +186,8 @@ internal static class EmulationSettings
         "task_lost", "task_lost_recovered",
     ];
 
-    /// <summary>The settings of tasks, and the ratios of agents.</summary>
+    /// <summary>The basic emulation settings: all task settings, and the agents' failure
+    /// ratios.</summary>
     public static IReadOnlyList<EmulationSetting> Basic { get; } =
     [
         EmulationSetting.OfTasks(
@@ -329,7 +331,7 @@ internal enum EmulationTable
 internal sealed record EmulationValues(
     TaskStateOptions Tasks, AgentEmulationOptions Agents, ResourceEmulationOptions Resources)
 {
-    // Twenty steps of 0.05 add up to slightly more than 1.
+    // The rounding tolerance for a sum of ratios: twenty times 0.05 is slightly more than 1.
     private const double Tolerance = 1e-9;
 
     public static EmulationValues Defaults { get; } = new(new(), new(), new());

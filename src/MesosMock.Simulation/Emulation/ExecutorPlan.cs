@@ -31,15 +31,13 @@ internal sealed record ExecutorPlan
     public ExecutorScript Script { get; init; } = ExecutorScript.Silent;
 }
 
-/// <summary>
-/// Finds the plan of an executor at its launch: the first rule that matches its first task, then
-/// the labels of both.
-/// </summary>
+/// <summary>Determines an executor's behaviour at its launch: from the first executor rule that
+/// matches its first task, then from the labels of executor and task.</summary>
 internal sealed class ExecutorRules(ClusterOptions options)
 {
     private readonly List<Rule> _rules = [.. options.ExecutorRules.Select(Parse)];
 
-    /// <summary>The plan of an executor.</summary>
+    /// <summary>Determines how an emulated executor will behave.</summary>
     /// <param name="executor">A custom or default executor.</param>
     /// <param name="first">The executor's first task.</param>
     /// <param name="simulator">Is notified of invalid labels.</param>
@@ -110,10 +108,8 @@ internal sealed class ExecutorRules(ClusterOptions options)
         return rule.IdleTimeout ?? UsualIdleTimeout(executor, first);
     }
 
-    /// <summary>
-    /// An executor that is named after its first task, such as Aurora's <c>thermos-web-1</c>,
-    /// serves that task alone. Every other executor waits for more tasks.
-    /// </summary>
+    /// <summary>The default idle timeout. An executor named after its first task, such as Aurora's
+    /// <c>thermos-web-1</c>, exits after that task. Any other waits for more tasks.</summary>
     private static TimeSpan? UsualIdleTimeout(Executor executor, ClusterTask first) =>
         HasWord(executor.Id.Value, first.Id.Value) ? TimeSpan.Zero : null;
 

@@ -39,7 +39,8 @@ internal sealed record ExecutorScript
     /// <summary>What is wrong with a text for an update's data; null if it is valid.</summary>
     public static string? CheckData(string text) => Base64.IsValid(text) ? null : "is not Base64";
 
-    /// <summary>Sets a key such as <c>message.FINISHED</c> or <c>labels.wallTime</c>.</summary>
+    /// <summary>Sets one part of an emulated executor's updates, by a key such as
+    /// <c>message.FINISHED</c> or <c>labels.wallTime</c>.</summary>
     /// <returns>Null if the key or its value is invalid.</returns>
     public ExecutorScript? With(string key, string value)
     {
@@ -58,7 +59,8 @@ internal sealed record ExecutorScript
         };
     }
 
-    /// <summary>An update with this executor's content instead of the command executor's.</summary>
+    /// <summary>Copies a status update, with this custom executor's configured content in place of
+    /// the command executor's.</summary>
     public TaskStatusInfo Reword(TaskStatusInfo status) => status with
     {
         Message = Messages.GetValueOrDefault(status.State),
@@ -66,7 +68,8 @@ internal sealed record ExecutorScript
         Labels = Labels,
     };
 
-    /// <summary>The data of the MESSAGE that precedes a state; null for none.</summary>
+    /// <summary>The data of the MESSAGE that the executor sends before it reports a task state;
+    /// null for none.</summary>
     public Bytes? MessageBefore(TaskState state) => FrameworkMessages.GetValueOrDefault(state);
 
     private ExecutorScript WithTable(

@@ -32,7 +32,7 @@ internal sealed class ForcedStates(Simulator simulator)
         return hasResources ? null : "others use its resources by now";
     }
 
-    /// <summary>Forces a state; has no effect if it is refused by now.</summary>
+    /// <summary>Forces a task into a state, unless that is no longer allowed.</summary>
     /// <param name="task">A task; if it has ended already, the update breaks the protocol.</param>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason to give; null for the usual one.</param>
@@ -85,7 +85,8 @@ internal sealed class ForcedStates(Simulator simulator)
     private static bool IsReportedForLostTasks(TaskState state) => state is TaskState.Unknown
         or TaskState.Unreachable or TaskState.Lost or TaskState.GoneByOperator;
 
-    /// <summary>Nothing about the task changes, but its framework gets the status.</summary>
+    /// <summary>Sends the framework a forced status for a task that has already ended, without
+    /// changing the task.</summary>
     private void ReportAfterEnd(ClusterTask task, TaskStatusInfo status)
     {
         if (TaskStatusFactory.IsFromMaster(status))

@@ -43,7 +43,8 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
             return;
         }
 
-        // Without a health check, no update has reported the task as healthy yet.
+        // A flapping task without a health check is first reported as healthy, since no update has
+        // said so yet.
         var isFirstReport = task.Info.HealthCheck is null && task.Healthy is null;
         var turnsHealthy = wasUnhealthy || isFirstReport;
         simulator.TaskChecks.SetHealth(task, turnsHealthy);

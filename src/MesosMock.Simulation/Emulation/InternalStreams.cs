@@ -2,18 +2,20 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Emulation;
 
-/// <summary>Streams that end inside the simulator; nothing on them is sent out.</summary>
+/// <summary>Event streams of frameworks that run inside the simulator; their events never reach the
+/// network.</summary>
 internal sealed class InternalStreams
 {
     private readonly Dictionary<string, BackgroundFramework?> _streams = [];
 
-    /// <summary>Opens a stream.</summary>
+    /// <summary>Opens an event stream for a framework inside the simulator.</summary>
     /// <param name="streamId">The stream's id.</param>
     /// <param name="reader">The stream's reader; null for none.</param>
     public void Open(string streamId, BackgroundFramework? reader) =>
         _streams.Add(streamId, reader);
 
-    /// <summary>Delivers an event if it is for one of these streams.</summary>
+    /// <summary>Delivers an event if its stream belongs to a framework inside the
+    /// simulator.</summary>
     public bool TryReceive(string streamId, Event message)
     {
         if (_streams.Count == 0 || !_streams.TryGetValue(streamId, out var reader))

@@ -18,7 +18,7 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
     /// <inheritdoc/>
     public override string Name => TimerName;
 
-    /// <summary>The active settings.</summary>
+    /// <summary>The active settings for background frameworks and lost resources.</summary>
     public ResourceEmulationOptions Options { get; private set; } = simulator.Options.Resources;
 
     /// <summary>The resource shortage; null without one.</summary>
@@ -26,8 +26,8 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
 
     public void Start() => Use(Options);
 
-    /// <summary>Applies settings. Background frameworks of another size replace the running
-    /// ones.</summary>
+    /// <summary>Applies new resource emulation settings. If the background frameworks' demand
+    /// changes, they are replaced.</summary>
     public void Use(ResourceEmulationOptions options)
     {
         var keepsSize = options.CompetitorCpus.Equals(Options.CompetitorCpus)

@@ -3,20 +3,22 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
-/// Applies a ratio to services, which never reach the random draw at a task's end. It ends that
-/// share of the running services at once, and again after each interval. The seed chooses them.
+/// Applies a failure ratio to long-running tasks, which never reach the random draw at a task's
+/// end. It ends that share of them at once, and again after each interval. The seed chooses them.
 /// </summary>
 internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : Timer
 {
-    // Sums of shares are not exact.
+    // The tolerance for floating-point error in sums of ratios.
     private const double Tolerance = 1e-9;
 
-    // The tasks of this round until they have ended; other ratios must choose other tasks.
+    // The tasks that this failure ratio has chosen and that have not ended yet; other ratios must
+    // choose other tasks.
     private readonly HashSet<ClusterTask> _chosen = [];
 
     private long _round;
 
-    // A round ends a whole number of tasks, and the next round compensates for the excess.
+    // The fractional number of tasks due to be ended. A round ends a whole number, and the next
+    // compensates for the excess.
     private double _tasksDue;
 
     public EmulationSetting Ratio => ratio;
@@ -73,7 +75,8 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
         return hasOutlivedItsDraw || task.IsService(simulator);
     }
 
-    /// <summary>A timer for each task keeps their causes apart in the journal.</summary>
+    /// <summary>Ends one long-running task that a failure ratio chose. One timer per task keeps
+    /// their causes apart in the journal.</summary>
     private sealed class ServiceEnd(ServiceDraws draws, ClusterTask task, double draw) : Timer
     {
         public override void Fire(Simulator simulator)

@@ -18,7 +18,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     public EmulationValues Active =>
         new(simulator.Ratios, simulator.AgentRatios, simulator.ResourcePressure.Options);
 
-    /// <summary>The settings without temporary ones.</summary>
+    /// <summary>The emulation settings without their temporary overrides.</summary>
     public EmulationValues Lasting { get; private set; } = EmulationValues.Of(simulator.Options);
 
     /// <summary>Settings that were permanently changed from their configured value.</summary>
@@ -35,7 +35,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
         _temporary.Values.Select(timer => (timer.Change.Key, timer.Due));
 
-    /// <summary>The ratios that end running services now.</summary>
+    /// <summary>The failure ratios that currently apply to long-running tasks.</summary>
     public IReadOnlyList<ServiceDraws> ServiceDraws => _serviceDraws;
 
     public IEnumerable<ServiceRatio> ServiceRatios =>
@@ -44,11 +44,13 @@ internal sealed class SettingOverrides(Simulator simulator)
     private static IEnumerable<EmulationSetting> TaskRatios =>
         EmulationSettings.All.Where(key => key.EndsTasks);
 
-    /// <summary>How often a ratio ends services now; null if it does not.</summary>
+    /// <summary>The interval at which a failure ratio currently ends long-running tasks; null if it
+    /// ends none.</summary>
     public TimeSpan? ActiveIntervalOf(EmulationSetting key) =>
         _temporary.TryGetValue(key.Name, out var timer) ? timer.Interval : LastingIntervalOf(key);
 
-    /// <summary>How often a ratio's permanent value ends services; null if it does not.</summary>
+    /// <summary>The interval at which a ratio's permanent value ends long-running tasks; null if it
+    /// ends none.</summary>
     public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
         _lastingIntervals.TryGetValue(key.Name, out var interval) ? interval : null;
 
@@ -129,14 +131,15 @@ internal sealed class SettingOverrides(Simulator simulator)
         return count;
     }
 
-    /// <summary>Ends the permanent ratios that apply to services.</summary>
+    /// <summary>Cancels the permanent failure ratios that apply to long-running tasks.</summary>
     /// <returns>The number of ratios that were ended.</returns>
     public int EndServiceRatios()
     {
         List<SettingValue> changes = [];
         foreach (var key in TaskRatios.Where(key => LastingIntervalOf(key) is not null))
         {
-            // A higher value from the configuration might not fit beside the other ratios.
+            // Never raise the ratio here: a higher configured value might push the sum of the
+            // ratios above 1.
             var share = Math.Min(key.Share(Lasting), key.Share(_configured));
             changes.Add(new SettingValue(key, new RatioValue.Share(share)));
         }
@@ -205,8 +208,8 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
     }
 
-    /// <summary>A ratio for services that gets a new value with the same interval waits for the
-    /// next round of draws.</summary>
+    /// <summary>Schedules a ratio's draws for long-running tasks. A new value with the same
+    /// interval takes effect at the next round.</summary>
     private void ScheduleServiceDraws(EmulationSetting key)
     {
         var running = _serviceDraws.Find(draws => draws.Ratio == key);

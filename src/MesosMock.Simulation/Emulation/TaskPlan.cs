@@ -9,7 +9,8 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed record TaskPlan
 {
-    /// <summary>Half of the longest time span: longer than any run, and cannot overflow.</summary>
+    /// <summary>The duration that stands for never: half of TimeSpan.MaxValue, which outlasts any
+    /// simulation and cannot overflow.</summary>
     public static readonly TimeSpan Never = TimeSpan.MaxValue / 2;
 
     /// <summary>Time from TASK_STAGING to TASK_STARTING.</summary>
@@ -17,11 +18,11 @@ internal sealed record TaskPlan
 
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Shares of the task's outcomes; the rest finish. Null if the ratios
-    /// decide.</summary>
+    /// <summary>The probabilities of this task's terminal states; the remainder is TASK_FINISHED.
+    /// Null if the global ratios decide.</summary>
     public ImmutableArray<(TaskState State, double Share)>? Ends { get; init; }
 
-    /// <summary>Reasons in place of the usual ones, by state.</summary>
+    /// <summary>The status reasons that override the default ones, by task state.</summary>
     public ImmutableArray<(TaskState State, TaskStatusReason Reason)> Reasons { get; init; } = [];
 
     /// <summary>The exit status of the task's command if it fails; null for 1.</summary>
@@ -41,8 +42,8 @@ internal sealed record TaskPlan
     /// <summary>Whether the task's health checks fail from the start.</summary>
     public bool FailsHealthChecks { get; init; }
 
-    /// <summary>Periods after which the task's health toggles. The last period applies; earlier
-    /// periods wait until it is removed.</summary>
+    /// <summary>A stack of intervals at which the task's health toggles. Only the last applies; the
+    /// one before takes over when it is removed.</summary>
     public ImmutableArray<DurationDistribution> HealthFlaps { get; init; } = [];
 
     /// <summary>The period that applies now; null if the task's health does not toggle.</summary>
@@ -52,7 +53,8 @@ internal sealed record TaskPlan
     public static TaskPlan EndingAs(TaskState state, DurationDistribution runFor) =>
         new() { RunFor = runFor, Ends = [(state, Share: 1)] };
 
-    /// <summary>Turns a uniform random draw into an outcome; null if the ratios decide.</summary>
+    /// <summary>Maps a uniform random draw to the task's terminal state; null if the global ratios
+    /// decide.</summary>
     public TaskState? Choose(double draw) =>
         Ends is { } ends ? TaskOutcomes.ChooseAmong(draw, ends.AsSpan()) : null;
 
@@ -71,9 +73,8 @@ internal sealed record TaskPlan
     }
 }
 
-/// <summary>
-/// Finds the plan of a task at its launch: the first rule that matches, then its labels.
-/// </summary>
+/// <summary>Determines a task's planned lifecycle at its launch: from the first matching task rule,
+/// then from the task's labels.</summary>
 internal sealed class TaskRules(ClusterOptions options)
 {
     private readonly List<Rule> _rules =
@@ -102,7 +103,8 @@ internal sealed class TaskRules(ClusterOptions options)
             return plan;
         }
 
-        // A rule that only adds details must not hide the rule that keeps tasks running.
+        // A task rule that sets no run time and no outcome takes them from the next matching rule,
+        // which may keep tasks running.
         var next = _rules.Find(rule => !OnlyAddsDetails(rule.Plan) && rule.Match.Matches(task));
         return plan with { RunFor = next?.Plan.RunFor, Ends = next?.Plan.Ends };
     }
@@ -202,7 +204,8 @@ internal static class TaskDirectives
                     Reasons = [.. reasonsForState],
                 };
             case "reason" when EnumNames<TaskStatusReason>.TryParse(value, out var reason):
-                // The state may come with a later label, which then takes over the reason.
+                // Without an end state so far, the reason is stored for TASK_FAILED. A later task
+                // label that sets the state takes it over.
                 return plan with { Reasons = [(end ?? TaskState.Failed, reason)] };
             default:
                 return null;
@@ -239,8 +242,8 @@ internal static class TaskDirectives
 internal static class TaskOutcomes
 {
     /// <summary>
-    /// The ratios are shares of all tasks, but dropped tasks never get here. The draw is scaled to
-    /// the remaining shares, so that overall the shares are as configured.
+    /// Chooses a task's terminal state. The ratios are shares of all tasks, but dropped tasks never
+    /// get here, so the draw is rescaled to keep the configured shares overall.
     /// </summary>
     public static TaskState Choose(double draw, TaskStateOptions ratios)
     {
@@ -257,7 +260,8 @@ internal static class TaskOutcomes
         return ChooseAmong(scaledDraw, shares);
     }
 
-    /// <summary>Shares that exclude each other; the rest finish.</summary>
+    /// <summary>Chooses a terminal state from mutually exclusive probabilities; the remainder is
+    /// TASK_FINISHED.</summary>
     public static TaskState ChooseAmong(
         double draw, ReadOnlySpan<(TaskState State, double Share)> shares)
     {

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>Keeps the calls of schedulers and the tasks that they launched, for a test to read. The
-/// journal has no messages, and a new master knows no ended tasks.</summary>
+/// journal stores no call contents, and a new master knows no ended tasks.</summary>
 internal sealed class CallHistory(Simulator simulator)
 {
     /// <summary>The most tasks, and calls of each type, that are kept; the oldest is
@@ -31,7 +31,7 @@ internal sealed class CallHistory(Simulator simulator)
             return;
         }
 
-        // The server answers an accepted SUBSCRIBE with its stream.
+        // The HTTP status of an accepted SUBSCRIBE, whose response is the event stream.
         const int StreamStatus = 200;
         var status = command is Command.Subscribe && reply.IsSuccess ? StreamStatus : reply.Status;
         var kept = new KeptCall(sequence, call, _caller ?? "", status);

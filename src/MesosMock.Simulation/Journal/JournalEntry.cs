@@ -47,13 +47,15 @@ public readonly record struct JournalEntry
     /// <summary>The reason of the state as on the wire; null without one.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Further details, such as a line, a message or an id; null for none.</summary>
+    /// <summary>The journal entry's details, such as an action line, a message text or an id; null
+    /// for none.</summary>
     public string? Detail { get; init; }
 
     /// <summary>The number of offers, tasks or the like; 0 where it does not apply.</summary>
     public int Count { get; init; }
 
-    /// <summary>The number from the random draw; 0 for other entries.</summary>
+    /// <summary>The random number of a journal entry about a random draw; 0 for other
+    /// entries.</summary>
     public double Value { get; init; }
 
     /// <summary>The entry's subject: the task, else the framework or the agent.</summary>
@@ -95,7 +97,8 @@ public readonly record struct JournalEntry
     internal int? RuleNumber => Kind == JournalKind.Fault ? Count : null;
 }
 
-/// <summary>Snapshots store these values by number, so add new values at the end.</summary>
+/// <summary>What happened to an event stream. Snapshots store these values by number, so add new
+/// values at the end.</summary>
 internal enum StreamChange
 {
     /// <summary>The journal entry is not about a stream, or is from an older mock.</summary>
@@ -117,7 +120,8 @@ public enum JournalKind
     /// </summary>
     Refusal,
 
-    /// <summary>A stream was closed from outside, or requested while that may be refused.</summary>
+    /// <summary>An event stream was closed from outside the simulator, or a SUBSCRIBE arrived while
+    /// a fault may refuse it.</summary>
     Stream,
 
     /// <summary>An operator made a call, or other input came from outside.</summary>
@@ -147,8 +151,8 @@ public enum JournalKind
     /// <summary>A line was written to the master's log.</summary>
     Note,
 
-    /// <summary>The linter has a new or a worse finding. The entry's state is its severity.
-    /// </summary>
+    /// <summary>The linter has a new or a worse finding. The journal entry's State field holds the
+    /// severity.</summary>
     Lint,
 }
 
@@ -212,7 +216,8 @@ internal static class JournalTexts
         return words.ToString();
     }
 
-    /// <summary>What the entry is about, with a space before each part.</summary>
+    /// <summary>A journal entry's fields as text, such as its task, state and framework, each with
+    /// a leading space.</summary>
     private static string SubjectsOf(in JournalEntry entry)
     {
         var preposition = entry.Kind == JournalKind.Call ? "by" : "of";

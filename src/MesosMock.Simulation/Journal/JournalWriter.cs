@@ -20,7 +20,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     public bool IsKept => journal is not null;
 
-    /// <summary>The number of the newest entry.</summary>
+    /// <summary>The sequence number of the newest journal entry.</summary>
     public long Last { get; private set; }
 
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
@@ -30,7 +30,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         _unrecordedTimer = timer;
     }
 
-    /// <summary>A command arrives; it is the cause of what follows.</summary>
+    /// <summary>Writes a simulator command to the journal, as the cause of the entries that
+    /// follow.</summary>
     public void OnCommand(Command command)
     {
         _unrecordedTimer = null;
@@ -41,7 +42,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
-    /// <summary>A scheduler's call was refused.</summary>
+    /// <summary>Writes a refused scheduler call to the journal.</summary>
     public void Refuse(Call call, CallReply reply)
     {
         if (journal is not null)
@@ -59,7 +60,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         return Cause;
     }
 
-    /// <summary>A random draw decided about a task.</summary>
+    /// <summary>Writes a random draw that decided a task's outcome to the journal.</summary>
     public void Draw(string rule, ClusterTask task, double value, TaskState state)
     {
         if (journal is not null)
@@ -76,7 +77,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
-    /// <summary>An agent does something to a real process.</summary>
+    /// <summary>Writes to the journal what an agent does to a real process.</summary>
     public void NoteProcess(RealProcess process, string text)
     {
         if (journal is not null)

@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Journal;
 
-/// <summary>The content of a note as typed values, so that no code has to parse its text.</summary>
+/// <summary>The content of a log entry in the journal as typed values, so that no code has to parse
+/// its text.</summary>
 internal abstract record NoteContent;
 
 /// <summary>The content of the journal note that follows each action.</summary>
@@ -51,10 +52,11 @@ internal sealed record ActionFacts
     /// <summary>The number of the fault rule that the action has added; null for none.</summary>
     public int? RuleAdded { get; init; }
 
-    /// <summary>Whether the framework's supervisor finishes the action after the turn.</summary>
+    /// <summary>Whether the supervisor of the framework's process completes the action after the
+    /// loop's turn.</summary>
     public bool NeedsSupervisor { get; init; }
 
-    /// <summary>Whether a fresh cluster replaces this one.</summary>
+    /// <summary>Whether the action replaces the cluster with a fresh one.</summary>
     public bool ReplacesCluster { get; init; }
 
     /// <summary>The simulated time that the action has skipped.</summary>
@@ -111,7 +113,7 @@ internal sealed record AgentChange(string Text, string Summary, string PluralSum
 
     private AgentChange WithReason(string reason) => this with { Text = $"{Text}: {reason}" };
 
-    /// <summary>Adds the object of the verb.</summary>
+    /// <summary>Appends a name to the texts that describe what happened to an agent.</summary>
     private AgentChange WithObject(string name) =>
         new($"{Text} {name}", $"{Summary} {name}", $"{PluralSummary} {name}");
 }

@@ -15,7 +15,8 @@ internal static partial class OlderMockText
     private const string EndOfAgentName = ") ";
     private const string NearestPrefix = "; nearest: ";
 
-    /// <summary>Reads <c>LINE: EFFECT</c> or <c>LINE: refused: REASON</c>.</summary>
+    /// <summary>Parses an older mock's action result: <c>LINE: EFFECT</c> or <c>LINE: refused:
+    /// REASON</c>.</summary>
     /// <returns>Null if the note is not about this line.</returns>
     public static ActionSummary? ReadActionSummary(string line, string note)
     {
@@ -34,10 +35,12 @@ internal static partial class OlderMockText
         return new(line, text, IsRefusal: false, ReadFacts(text));
     }
 
-    /// <summary>The last part of <c>Agent ID (HOSTNAME) CHANGE</c>.</summary>
+    /// <summary>Extracts CHANGE from an older mock's log line <c>Agent ID (HOSTNAME)
+    /// CHANGE</c>.</summary>
     public static string? ReadAgentChange(string? note) => note?.Split(EndOfAgentName, 2)[^1];
 
-    /// <summary>Reads what a report needs of <c>SEEN; nearest: ENTRY</c>.</summary>
+    /// <summary>Parses an older mock's text for an unmet wait condition: <c>SEEN; nearest:
+    /// ENTRY</c>.</summary>
     /// <param name="expression">The expression of the wait, as the user wrote it.</param>
     /// <param name="text">The sentence about one of the wait's conditions.</param>
     public static Unmet ReadUnmet(string expression, string text)
@@ -49,7 +52,7 @@ internal static partial class OlderMockText
             Nearest = parts.ElementAtOrDefault(1),
         };
 
-        // The mock writes task(web-*) as task:web-*.
+        // Restore the user's spelling: an older mock prints task(web-*) as task:web-*.
         string Respell(Match count)
         {
             var isAsUserWrote = expression.Contains(count.Value, StringComparison.Ordinal);
@@ -57,7 +60,8 @@ internal static partial class OlderMockText
         }
     }
 
-    /// <summary>Reads the facts that the export needs. Only the mock uses the others.</summary>
+    /// <summary>Parses from an older mock's action result the facts that a scenario export needs.
+    /// Only the mock itself uses the others.</summary>
     private static ActionFacts ReadFacts(string effect) => new()
     {
         UndoneLine = Capture(UndoneLine(), effect),

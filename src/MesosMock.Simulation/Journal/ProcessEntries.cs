@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Journal;
 /// <summary>The journal's entries about the processes of real tasks.</summary>
 internal static class ProcessEntries
 {
-    /// <summary>The type of process entries; their kind is that of notes.</summary>
+    /// <summary>The Type of journal entries about real processes; their Kind is Note.</summary>
     public const string Type = "process";
 
     private const long NoCause = 0;
@@ -66,7 +66,8 @@ internal static class ProcessEntries
         return connection?.CauseOf(status.TaskId) ?? NoCause;
     }
 
-    /// <summary>A process with a connection is a custom executor, and not one task's.</summary>
+    /// <summary>The id of a real process's task; null for a custom executor, which belongs to no
+    /// single task.</summary>
     private static string? FindTaskId(RealProcess? process) =>
         process is { Connection: null } ? process.First.Id.Value : null;
 

@@ -17,7 +17,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private TimeSpan _pause;
     private TimeSpan _idlePause;
 
-    // What is unverified about the baseline itself, until the next action.
+    // What could not be verified about the framework's baseline workload; kept until the next
+    // action.
     private IReadOnlyList<string> _unverified = [];
 
     // Set if a framework has answered an action with a TEARDOWN.
@@ -36,7 +37,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         LookBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
         if (!_hasBaseline)
         {
-            // The stories take the baseline of this action.
+            // Without a baseline workload this judge is dropped: the stories' judges take the
+            // baseline for this action.
             Judge = null;
         }
         else if (HasNewWorkload())
@@ -51,7 +53,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         _unverified = [];
         Judge?.OnAction();
 
-        // The next wait must not get the answer from before the action.
+        // Poll again at once, so that the next wait for steady does not get the verdict from before
+        // the action.
         _pause = TimeSpan.Zero;
     }
 
@@ -60,7 +63,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// <param name="began">The real time at which the wait began.</param>
     public Observation Observe(TimeSpan began)
     {
-        // The stories first catch up with what has happened in this turn.
+        // Update the stories first, so that they include this turn's events.
         simulator.Observers.Stories.EndTurn();
         if (!_hasBaseline && !_hasHadBaseline && judges.FirstFailed is { } failed)
         {
@@ -182,7 +185,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
         else if (judge.Problem.Damage == Damage.Dead || judge.HasMetFailure)
         {
-            // The test may restart its framework, and the configuration may have faults.
+            // Count this as a disturbance even without an action: the test may restart its
+            // framework, and the configuration may have faults.
             _isDisturbed = true;
         }
         else if (HasNewWorkload() && judge.UnchangedFor >= Steadiness.LearningTime)
@@ -195,8 +199,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private bool HasNewWorkload() =>
         !_isDisturbed && Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 };
 
-    /// <summary>A mock may serve one test after the other, each with a framework of its own.
-    /// </summary>
+    /// <summary>Chooses the framework that a wait for steady refers to. One mock may serve several
+    /// tests in turn, each with its own framework.</summary>
     private void ChooseFramework()
     {
         var candidates = simulator.FrameworkTable.Known.Where(known => known.CanAnswer);
@@ -218,7 +222,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         {
             if (_hasBaseline)
             {
-                // Another test begins.
+                // A new framework means that another test begins, so forget the previous test's
+                // failures.
                 judges.BystanderFailure = null;
                 _isDisturbed = false;
             }
@@ -229,7 +234,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>A framework that an action has removed may yet come back under a new id.</summary>
+    /// <summary>Whether a framework has left for good. One that an action removed may yet return
+    /// under a new id.</summary>
     private bool IsTornDown(Framework framework) =>
         framework.HasLeft
         || (framework is { UnregisteredAt: not null, HasTimedOut: false } && !AreStoriesOpen);

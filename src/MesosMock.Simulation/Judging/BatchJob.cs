@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>A batch job is steady when it is over, and has done what it does without faults.
-/// </summary>
+/// <summary>Judges a batch framework. It counts as steady once it has finished the same work as in
+/// a run without faults.</summary>
 /// <param name="presence">The framework.</param>
 /// <param name="usual">The job's outcome without faults; null while that outcome is
 /// learned.</param>

@@ -3,7 +3,8 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The calls that a framework has made in the last few seconds.</summary>
 internal sealed class CallRate
 {
-    // A flood is this many times the usual rate, plus a margin in calls a second.
+    // A framework floods the master if it calls at this multiple of its usual rate, plus a margin
+    // in calls per second.
     private const int FloodFactor = 5;
     private const int FloodMargin = 5;
 
@@ -34,8 +35,8 @@ internal sealed class CallRate
             _sampledAt = now;
         }
 
-        // The difference is negative if the master has a new record of the framework, which counts
-        // calls from 0.
+        // The call count may go down, since the master counts from 0 when it creates a new object
+        // for the framework.
         var recentCalls = Math.Max(0, calls - _samples.Peek().Calls);
         Current = recentCalls / Window.TotalSeconds;
     }

@@ -5,8 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="Timeout">After this time the verdict is a failure.</param>
 internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 {
-    /// <summary>The time limits of a framework's recovery, plus the calm time that proves
-    /// it.</summary>
+    /// <summary>The time limits of a framework's recovery, extended by the time for which it must
+    /// then stay healthy.</summary>
     public static Limits Of(FrameworkDesign design)
     {
         var timeout = design.Timeout ?? Steadiness.RecoveryTimeout;
@@ -15,8 +15,9 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 }
 
 /// <summary>
-/// Times a problem for a <see cref="Recovery"/>, by one rule: limits are real time, and time under
-/// a doubt does not count. A limit only expires at a poll that finds the expectation unmet.
+/// Tracks the time limits of a <see cref="Recovery"/>. Limits are in real time, and time in which
+/// the framework is not to blame does not count. A limit only expires at a poll that finds the
+/// expectation unmet.
 /// </summary>
 internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
 {
@@ -31,15 +32,16 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
 
     public TimeSpan Elapsed => time.Now - _start;
 
-    /// <summary>The part of <see cref="Elapsed"/> that does not count.</summary>
+    /// <summary>The part of <see cref="Elapsed"/> that does not count towards the framework's
+    /// recovery limits.</summary>
     public TimeSpan Excused => _excused + _starved;
 
-    /// <summary>Whether a wait has lasted so long that it ends, although its verdict is
-    /// unclear.</summary>
+    /// <summary>Whether the wait for recovery has lasted twice its timeout, and so ends even with
+    /// an unclear verdict.</summary>
     public bool IsOverdue => time.Now - _plannedUntil >= 2 * limits.Timeout;
 
-    /// <summary>The time so far was a delay with a known end, so it makes no wait overdue.
-    /// </summary>
+    /// <summary>Notes that the time so far was a planned delay, which does not count towards giving
+    /// up the wait for recovery.</summary>
     public void OnPlannedDelay() => _plannedUntil = time.Now;
 
     /// <inheritdoc cref="Recovery.Skip"/>
@@ -57,8 +59,8 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
         return new(_wasLate ? Verdict.Weak : Verdict.Pass);
     }
 
-    /// <summary>The verdict on an expectation that is not met now. It is unclear while a doubt
-    /// lasts.</summary>
+    /// <summary>The verdict on an expectation that is not met now. It is unclear as long as the
+    /// framework may not be to blame.</summary>
     /// <param name="problem">Why the expectation is not met; null if it is not about being
     /// steady.</param>
     /// <param name="doubt">The doubt that excuses the framework; null for none.</param>
@@ -100,7 +102,8 @@ internal sealed class Deadline(Limits limits, TimeSpan calmTime, RealTime time)
         return new(Verdict.Open, problem);
     }
 
-    /// <summary>Adds up the time since the last poll that does not count.</summary>
+    /// <summary>Adds up the time since the last poll that does not count towards the recovery
+    /// limits.</summary>
     private void TrackTime(Doubt? doubt)
     {
         if (_wasExcused)

@@ -40,7 +40,8 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     {
         var unreachable = Framework.UnreachableTasks.Count;
 
-        // A restart may lose the timer, but subscribing again and again must not gain time.
+        // A restarted framework may have lost its timer for unreachable tasks, but resubscribing
+        // repeatedly must not extend its allowed wait.
         var isBack = _mayRestartWait && presence.Stream is { } stream && stream != _stream;
         if (unreachable > _unreachable || isBack)
         {

@@ -22,17 +22,18 @@ internal sealed class ExpectedWork(
     private Problem? _historyProblem;
     private ClusterTask? _returned;
 
-    // A task that came back, and its replacement.
+    // A lost task that is running again, and the replacement that now duplicates it.
     private ClusterTask[] _doubled = [];
 
     public WorkComparison Baseline => baseline;
 
-    /// <summary>Whether pieces of work are compared, and not only numbers.</summary>
+    /// <summary>Whether the judge compares which work the tasks do, and not only how many tasks
+    /// run.</summary>
     public bool TakesCensus { get; set; } = true;
 
     public IEnumerable<ClusterTask> Lost => baseline.Lost.Union(_jobs.NotRetried);
 
-    /// <summary>Compares the running services with a number.</summary>
+    /// <summary>Compares the number of running service tasks with an expected number.</summary>
     /// <returns>Null if the expected number of services runs.</returns>
     public static Problem? CompareCount(TaskSurvey tasks, int replicas, string framework)
     {
@@ -51,7 +52,7 @@ internal sealed class ExpectedWork(
         _jobs.OnAction();
     }
 
-    /// <summary>A new test begins, which does not inherit a job that ran twice.</summary>
+    /// <summary>Forgets that a job ran twice, so that the next test is not blamed for it.</summary>
     public void ForgetCopies() => _historyProblem = null;
 
     public void OnSteady(Instant now)
@@ -94,7 +95,8 @@ internal sealed class ExpectedWork(
         return problem;
     }
 
-    /// <summary>What could not be verified by a poll that found no problem.</summary>
+    /// <summary>What the judge could not verify about the framework's work, although it found no
+    /// problem.</summary>
     /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
     /// <param name="hasLaunched">Whether the framework has launched a task since the
     /// failure.</param>
@@ -195,7 +197,8 @@ internal sealed class ExpectedWork(
             twice = twice with { Guess = Guess.KeepsHealthyTasks };
         }
 
-        // The copy of a job ends by itself, and its work is done twice all the same.
+        // A duplicated job is a permanent failure: the duplicate ends by itself, but the work is
+        // still done twice.
         return isService(older) && design.ReplacesHealthyTasks is null
             ? twice
             : twice with { Kind = ProblemKind.HealthyTaskCopied, IsFinal = true };
@@ -222,7 +225,8 @@ internal sealed class ExpectedWork(
             return missing with { Tasks = names, Guess = Guess.RetriesJobs };
         }
 
-        // A retry that is still starting may fail again.
+        // A lost job whose retry is still starting does not count as recovered, since the retry may
+        // fail, too.
         var lostNames = lost.Select(task => task.Info.Name).Except(_jobs.Unverified).ToHashSet();
         var retry = tasks.Jobs.Find(
             job => Steadiness.IsBusy(job) && lostNames.Contains(job.Info.Name));

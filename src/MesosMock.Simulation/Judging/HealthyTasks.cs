@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>
-/// The services of a framework when it was last steady. A broken stream, an agent's restart and a
-/// repeated update give it no reason to kill one of them, or to launch it again.
-/// </summary>
+/// <summary>The long-running tasks that a framework had when it was last steady. A broken stream,
+/// an agent's restart or a duplicate update is no reason to kill or relaunch one of them.</summary>
 internal sealed class HealthyTasks(Simulator simulator)
 {
     private readonly HashSet<ClusterTask> _ended = [];
@@ -27,7 +25,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// </summary>
     public bool KillsByDesign { get; set; }
 
-    /// <summary>What the user has stated. It replaces <see cref="KillsByDesign"/>.</summary>
+    /// <summary>The user's <c>[framework]</c> settings, which override
+    /// <see cref="KillsByDesign"/>.</summary>
     public FrameworkDesign Design { get; set; } = new();
 
     /// <inheritdoc cref="Expectation.MustKeepTasks"/>
@@ -76,7 +75,8 @@ internal sealed class HealthyTasks(Simulator simulator)
         _isInterrupted |= hasLostStream || hasDuplicate;
         if (hasDuplicate && !hasLostStream)
         {
-            // A repeated failure is no reason to kill the task's replacement.
+            // Protect the replacement tasks, too: a duplicated failure update is no reason to kill
+            // them.
             Tasks = [.. Tasks.Union(tasks.Services.Where(task => task.State == TaskState.Running))];
         }
 
@@ -103,7 +103,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             return null;
         }
 
-        // A task that was lost before may come back beside its replacement.
+        // Allow kills if a lost task has come back, since it may now run beside its replacement.
         if (framework.Tasks.Any(HasComeBack))
         {
             _mayReplaceTasks = true;
@@ -153,8 +153,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     private static bool HasComeBack(ClusterTask task) =>
         task.OverAt is not null && Steadiness.IsLive(task);
 
-    /// <summary>A framework that kills a healthy task without any interruption has its own reason,
-    /// so the kill is no harm.</summary>
+    /// <summary>Notes that the framework killed a healthy task although nothing had disturbed it.
+    /// The kill then counts as intended.</summary>
     private void OnKillWithoutInterruption()
     {
         if (!_hasHadAction)
@@ -171,8 +171,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);
 
-    /// <summary>Some frameworks restart all tasks when one task ends. A framework that has launched
-    /// a replacement without a kill is not one of them.</summary>
+    /// <summary>Whether the framework may kill healthy tasks after one task ended. Some restart all
+    /// tasks then, but not one that has launched a replacement without a kill.</summary>
     private bool MayKill()
     {
         var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;
@@ -180,7 +180,8 @@ internal sealed class HealthyTasks(Simulator simulator)
         return (hasUnreplacedEnd && mayBeGang) || _mayReplaceTasks;
     }
 
-    /// <summary>The rest of a pod may always be killed once one of its tasks has ended.</summary>
+    /// <summary>Finds the healthy tasks that the framework killed. Killing the rest of a pod after
+    /// one of its tasks ended does not count.</summary>
     private string[] FindKilled() => Tasks
         .Where(task => task.IsKillAsked && !HasEnded(task) && !HasEndedPodMember(task))
         .Select(task => task.Id.Value)

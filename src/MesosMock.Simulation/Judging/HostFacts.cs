@@ -6,14 +6,14 @@ internal sealed record HostFacts
 {
     public static HostFacts Unknown { get; } = new();
 
-    /// <summary>Whether the framework runs as a process that the host watches.</summary>
+    /// <summary>Whether the framework runs as a process that the mock supervises.</summary>
     public bool HasProcess { get; init; }
 
     /// <summary>Whether a scenario has killed or paused the framework's process for now.</summary>
     public bool IsStopped { get; init; }
 
-    /// <summary>Whether the host leaves out the time of the cluster's present stop, so that the
-    /// calm time need not begin again.</summary>
+    /// <summary>Whether the caller excludes the time of the cluster's current pause, so that the
+    /// period for which the framework must stay healthy need not restart.</summary>
     public bool SkipsStop { get; init; }
 
     /// <summary>The exit code of the framework's process; null unless it has exited by
@@ -37,8 +37,8 @@ internal sealed class RealTime(Simulator simulator)
 
     private TimeSpan? _now;
 
-    /// <summary>The real time in which the mock has run. It is the simulated time if nothing
-    /// reports real time.</summary>
+    /// <summary>The real time for which the mock has run, excluding stalls. It is the simulated
+    /// time if nothing reports real time.</summary>
     public TimeSpan Now
     {
         get => _now ?? (simulator.Now - simulator.Started);
@@ -49,11 +49,11 @@ internal sealed class RealTime(Simulator simulator)
     /// </summary>
     public TimeSpan Starved { get; set; }
 
-    /// <summary>The time in which the mock did not run.</summary>
+    /// <summary>The total real time in which the mock's process was stalled or suspended.</summary>
     public TimeSpan Stalled { get; private set; }
 
-    /// <summary>The sum of those stalls that were long enough for a framework to react to.
-    /// </summary>
+    /// <summary>The total time of those stalls of the mock that were long enough for a framework to
+    /// react to.</summary>
     public TimeSpan Standstill { get; private set; }
 
     /// <summary>The mock did not run for a time, which is left out of <see cref="Now"/>.</summary>

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Finds the time of an outage in which only the mock waits, so that a test can skip it.
-/// Create it right after the action.</summary>
+/// <summary>Finds the part of an agent outage in which nothing happens until one of the mock's
+/// timers fires, so that a test can skip it. Create it right after the action.</summary>
 internal sealed class IdleTime(Simulator simulator)
 {
     // A skip of simulated time is a command, and so an entry in the journal. A shorter idle time is
@@ -14,7 +14,8 @@ internal sealed class IdleTime(Simulator simulator)
     private Instant? _nextStep;
     private TimeSpan _lastStepAt;
 
-    /// <summary>A user who gives an outage its length means to test that length.</summary>
+    /// <summary>Whether an action's idle time may be skipped. Not if the user gave the outage a
+    /// length, which is then meant to be tested.</summary>
     public static bool MaySkip(string line)
     {
         ActionLineParser.Parse(line, out var action);
@@ -31,7 +32,8 @@ internal sealed class IdleTime(Simulator simulator)
         return !given.Any(role => role is DurationRole.Length or DurationRole.OutageStep);
     }
 
-    /// <summary>Call this method several times a second.</summary>
+    /// <summary>Looks for idle time of the outage that can be skipped. Call it several times a
+    /// second.</summary>
     /// <returns>The simulated time until the outage's next step; null if it must pass.</returns>
     public TimeSpan? Track()
     {
@@ -71,7 +73,8 @@ internal sealed class IdleTime(Simulator simulator)
             && !MayGetFinding(framework);
     }
 
-    /// <summary>A framework may be healthy as stated, and yet wait to replace a task.</summary>
+    /// <summary>Whether the framework has replaced its lost tasks. It may meet the user's health
+    /// condition and still be waiting to do so.</summary>
     private bool HasReplacedTasks(Judge judge)
     {
         var living = judge.Framework.TaskCounts.Living;
@@ -83,14 +86,14 @@ internal sealed class IdleTime(Simulator simulator)
             : living >= Math.Max(_tasksBefore, replicas);
     }
 
-    /// <summary>The linter needs time to report an update or a reservation that the framework
-    /// ignores.</summary>
+    /// <summary>Whether skipping time could hide a lint finding: the linter needs time to report an
+    /// ignored update or reservation.</summary>
     private bool MayGetFinding(Framework framework) =>
         simulator.PendingStatuses.Views.Count > 0
         || framework.Tasks.Any(task => !task.Resources.Reserved.IsEmpty);
 
-    /// <summary>Other frameworks and real tasks may use the time, and other failures must keep
-    /// their order with the outage.</summary>
+    /// <summary>Whether only the outage is pending. Otherwise no time is skipped: other frameworks
+    /// and real tasks may need it, and other failures must keep their order.</summary>
     private bool IsOnlyOutageLeft(Instant next)
     {
         var planned = simulator.Observers.Stories.FindPlannedStep();

@@ -8,7 +8,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 {
     public JobNames Names { get; init; }
 
-    /// <summary>How many tasks may finish again, because their gang has lost a member.</summary>
+    /// <summary>How many of a batch job's tasks may finish twice, because they were restarted
+    /// together with a failed task.</summary>
     public int RepeatsAllowed { get; init; }
 
     /// <summary>Whether only the numbers of tasks can be compared with a run without faults.
@@ -25,8 +26,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return false;
         }
 
-        // Names that differ from run to run say nothing. But a new plain word among known names is
-        // other work, such as a step that tidies up.
+        // Task names that differ between runs of the batch job prove nothing. But a new plain word
+        // among known names is other work, such as a cleanup task.
         var known = usual.Finished.Select(task => task.Name).ToHashSet();
         var unknown = Finished.Select(task => task.Name).Where(name => !known.Contains(name))
             .ToList();
@@ -105,7 +106,8 @@ internal enum JobNames
     /// <summary>The user has stated the names of the batch job's tasks.</summary>
     Written,
 
-    /// <summary>The user has only written the number of tasks.</summary>
+    /// <summary>The user has stated only how many tasks the batch job has, not their
+    /// names.</summary>
     None,
 }
 

@@ -8,7 +8,8 @@ internal sealed class JobWatch
 {
     private const int UnverifiedMax = 1000;
 
-    // The master forgets old tasks, and a busy queue soon has enough new ones.
+    // The lost jobs without a retry. They are kept here because a busy queue soon pushes them out
+    // of the master's completed tasks.
     private readonly List<ClusterTask> _notRetried = [];
     private HashSet<ClusterTask> _seen = [];
     private bool _wasSteady;
@@ -18,7 +19,8 @@ internal sealed class JobWatch
 
     public IReadOnlyList<ClusterTask> NotRetried => _notRetried;
 
-    /// <summary>The framework is steady, so it may have meant to drop the jobs so far.</summary>
+    /// <summary>The framework is steady, so it may have dropped its unretried jobs on purpose. They
+    /// become unverified instead of lost.</summary>
     public void OnSteady()
     {
         NoteUnverified(_notRetried);

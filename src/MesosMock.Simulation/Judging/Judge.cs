@@ -23,7 +23,8 @@ internal sealed class Judge
     private long _launchesWhenSteady;
     private long _launchesAtAction = -1;
 
-    // Healthy tasks that the framework has killed without ceasing to be healthy as stated.
+    // Healthy tasks that the framework killed, which is tolerated while the user's health condition
+    // holds.
     private IReadOnlyList<string> _toleratedKills = [];
     private bool _wasUnhealthyAfterKill;
 
@@ -50,7 +51,7 @@ internal sealed class Judge
     /// <summary>The master's newest record of the framework.</summary>
     public Framework Framework => _presence.Framework;
 
-    /// <summary>The baseline that the framework is compared with; null until it is
+    /// <summary>The steady workload that the framework is compared with; null until it is
     /// learned.</summary>
     public WorkComparison? Steady => _workload?.Baseline;
 
@@ -60,7 +61,8 @@ internal sealed class Judge
     /// <summary>Whether a condition or a probe defines when the framework is healthy.</summary>
     public bool HasStatedHealth => !Expected.IsBystander && _health.IsGiven;
 
-    /// <summary>Whether the framework's baseline needs no time to be learned.</summary>
+    /// <summary>Whether the user has described the framework's expected work, so that the judge
+    /// need not learn it by watching.</summary>
     public bool IsWorkStated => HasStatedHealth || Design.Replicas is not null || IsQueue;
 
     /// <inheritdoc cref="ExpectedWork.TakesCensus"/>
@@ -85,7 +87,8 @@ internal sealed class Judge
     /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; private set; }
 
-    /// <summary>Whether the framework has only jobs, and some of them were not done.</summary>
+    /// <summary>Whether the framework runs only batch tasks, and some of them have not
+    /// finished.</summary>
     public bool HasWorkUndone => Steady is { Replicas: 0 } && Undone.Any();
 
     /// <summary>How long the framework's stream and services have stayed the same.</summary>
@@ -106,7 +109,8 @@ internal sealed class Judge
 
     private IEnumerable<string> Undone => _missing.Union(_liveJobs.Select(job => job.Info.Name));
 
-    /// <summary>A new test begins, which does not inherit harm to healthy tasks.</summary>
+    /// <summary>Sets what the judge expects in a new test, and forgets earlier harm to healthy
+    /// tasks.</summary>
     public void Expect(Expectation expected, bool learnsAnew)
     {
         Expected = expected;
@@ -128,7 +132,8 @@ internal sealed class Judge
         }
     }
 
-    /// <summary>Restarts the calm time after an action. Call <see cref="Look"/> next.</summary>
+    /// <summary>After an action, restarts the period for which the framework must stay healthy.
+    /// Call <see cref="Look"/> next.</summary>
     /// <param name="givesWork">Whether the action has given the framework work, and broken
     /// nothing.</param>
     public void OnAction(bool givesWork = false)
@@ -153,7 +158,8 @@ internal sealed class Judge
         _changedAt += span;
     }
 
-    /// <summary>Shortens the learning time of a framework that has long been unchanged.</summary>
+    /// <summary>Shortens the judge's time to learn the workload of a framework that has long been
+    /// unchanged.</summary>
     public void BackdateLastChange()
     {
         var launches = _tasks.Services.Select(task => task.LaunchedAt);
@@ -199,8 +205,8 @@ internal sealed class Judge
         NoteUndone();
     }
 
-    /// <summary>A failure is about to begin. It tests nothing unless the framework is healthy as
-    /// stated.</summary>
+    /// <summary>Checks before a failure is injected that the user's health condition holds.
+    /// Otherwise the failure tests nothing.</summary>
     public void CheckPrecondition() =>
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
@@ -242,7 +248,8 @@ internal sealed class Judge
 
     private bool IsGrowing(WorkComparison? before, WorkComparison now)
     {
-        // A recent launch that has only restored the replicas is no sign of more to come.
+        // A recent launch that only restored the replica count does not mean that the framework is
+        // scaling up.
         if (before is { MayGrow: false } && now.Replicas <= before.Replicas)
         {
             return false;
@@ -267,7 +274,8 @@ internal sealed class Judge
             _liveJobs.RemoveAll(job => job.State == TaskState.Finished);
         }
 
-        // A first SUBSCRIBE may time out before the framework has read its id.
+        // A framework without any launch may change its id: its first SUBSCRIBE may time out before
+        // it has read the id.
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
         var keepsTasks = Expected.Kind is FrameworkKind.Service or FrameworkKind.Queue;
         var mayChangeId = !keepsTasks || (HasNoWork && !IsQueue) || isUnused;
@@ -282,7 +290,7 @@ internal sealed class Judge
         _health.Update();
         _calls.Sample(Now, Framework.Metrics.AllCalls);
 
-        // Tasks may come and go for as long as the stated health holds.
+        // If the user defined a health condition, tasks may come and go as long as it holds.
         var followsTasks = !HasStatedHealth || Expected.Kind == FrameworkKind.Batch;
         var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
         var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
@@ -381,7 +389,8 @@ internal sealed class Judge
             return harm;
         }
 
-        // A scale-down launches nothing, and a careful rollout stays healthy.
+        // Kills count as harm only if the framework also launched tasks and became unhealthy: a
+        // scale-down launches nothing, and a careful rollout stays healthy.
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         var hasLaunched = Framework.Launches != _launchesWhenSteady;
         _toleratedKills = harm.Tasks;
@@ -439,7 +448,8 @@ internal sealed class Judge
         var isAsEarlier = _tasks.Running == Expected.EarlierReplicas;
         if (isAsEarlier || !Design.NeedsLearning())
         {
-            // A condition on finished jobs first holds just as the other jobs end, too.
+            // Wait a little if there are jobs: a health condition on finished jobs first holds just
+            // as the other jobs are ending.
             return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;
         }
 
@@ -478,8 +488,8 @@ internal sealed class Judge
         return unhealthy ?? FindRecentChange(quietTime);
     }
 
-    /// <summary>The health of a framework that has left. It can no longer be probed, so a probe
-    /// that passed earlier is enough.</summary>
+    /// <summary>Checks the health condition of a framework that has left. It can no longer be
+    /// probed, so a probe that passed earlier is enough.</summary>
     private Problem? FindUnmetCondition()
     {
         var unmet = HasStatedHealth ? _health.FindProblem(Name) : null;
@@ -543,8 +553,8 @@ internal sealed class Judge
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 
-    /// <summary>The last tasks of the missing work, which show the resources that the work
-    /// needs.</summary>
+    /// <summary>The most recent task of each missing piece of work, to tell which resources a
+    /// replacement needs.</summary>
     private List<ClusterTask> FindUnplaced(Problem problem)
     {
         var ended = _healthy.Tasks.Union(Lost).Where(task => !Steadiness.IsLive(task)).ToList();

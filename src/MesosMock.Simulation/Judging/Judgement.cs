@@ -30,7 +30,8 @@ internal enum Verdict
     Weak,
     Fail,
 
-    /// <summary>Nobody is to blame. The reports of scenarios call this verdict broken.</summary>
+    /// <summary>The verdict is inconclusive, and the framework is not to blame. Scenario reports
+    /// call it broken.</summary>
     Unclear,
     NotApplicable,
 }
@@ -60,7 +61,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// condition.</summary>
     public string Detail { get; init; } = "";
 
-    /// <summary>What the judge had to guess to call this a problem.</summary>
+    /// <summary>The assumption about the framework's design on which the judge bases this
+    /// problem.</summary>
     public Guess Guess { get; init; }
 
     /// <summary>The last output lines of a health probe that has failed. They may have
@@ -78,8 +80,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool IsOfWorkload => Kind is ProblemKind.WorkMissing or ProblemKind.WorkTwice
         or ProblemKind.TooManyTasks or ProblemKind.OtherTasks;
 
-    /// <summary>Whether the right number of tasks runs, and only a little more time is
-    /// needed.</summary>
+    /// <summary>Whether the right number of tasks is running, and the framework only needs a little
+    /// more time to count as steady.</summary>
     public bool IsSettling => Kind is ProblemKind.TaskChanging or ProblemKind.RecentChange;
 
     /// <summary>Whether the problem usually ends although the framework does nothing
@@ -94,7 +96,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>Whether an offer might let the framework fix the problem.</summary>
     public bool MayNeedOffer => Damage == Damage.Lost && !IsFinal;
 
-    /// <summary>The damage if the problem persists.</summary>
+    /// <summary>The kind of damage, such as lost or duplicated work, if the framework's problem
+    /// persists.</summary>
     public Damage Damage => Kind switch
     {
         ProblemKind.ProcessEnded or ProblemKind.Left or ProblemKind.NotSubscribed
@@ -165,7 +168,7 @@ internal enum Guess
 /// <summary>The damage that a failure has caused, the worst last.</summary>
 internal enum Damage
 {
-    /// <summary>Only the protocol was broken.</summary>
+    /// <summary>The framework violated the protocol, but no work was lost or duplicated.</summary>
     Wrong,
 
     /// <summary>Work ran twice.</summary>
@@ -194,12 +197,13 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     /// <summary>The allocator's reason for a lack of offers; may be empty.</summary>
     public string Detail { get; init; } = "";
 
-    /// <summary>Whether the doubt may be permanent, as when the framework has rightly
-    /// left.</summary>
+    /// <summary>Whether the reason not to blame the framework may be permanent, as when it has
+    /// rightly left.</summary>
     public bool IsFinal =>
         Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore;
 
-    /// <summary>Whether the doubt lasts for a known time, which is worth waiting for.</summary>
+    /// <summary>Whether the reason not to blame the framework lasts for a known time, which is
+    /// worth waiting for.</summary>
     public bool EndsByItself => Kind is DoubtKind.MayWait or DoubtKind.SilenceUnnoticed;
 
     public string Text => JudgementText.Of(this);
@@ -230,7 +234,8 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
         new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
 }
 
-/// <summary><see cref="JudgementText"/> has the sentence for each kind of doubt.</summary>
+/// <summary>The kinds of reasons not to blame a framework. <see cref="JudgementText"/> has the
+/// sentence for each.</summary>
 internal enum DoubtKind
 {
     NoRoom,

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The sentences for problems and doubts. No code parses them.</summary>
+/// <summary>The sentences that say why a framework is not steady, or not to blame. No code parses
+/// them.</summary>
 internal static class JudgementText
 {
     public const string SameWork = "that the same work runs (compared by number)";
@@ -56,7 +57,7 @@ internal static class JudgementText
         return output.Concat(GuessOf(problem));
     }
 
-    /// <summary>A problem as the reason of a verdict.</summary>
+    /// <summary>Describes a framework's problem as the reason for a verdict.</summary>
     public static string Of(Problem problem)
     {
         var name = problem.Framework;
@@ -101,7 +102,8 @@ internal static class JudgementText
             ProblemKind.RecentChange =>
                 $"its stream and tasks have not stayed the same for {problem.Expected}s",
 
-            // A newer mock may send a console a kind that it does not know.
+            // A fallback text, since a newer mock may send a kind of problem that this console does
+            // not know.
             _ => $"{name} is not steady",
         };
     }
@@ -139,7 +141,7 @@ internal static class JudgementText
     public static string StillWaits(Problem problem, string time) =>
         $"still waits for {Counts.Of(problem.Lack, "unreachable task")}{time}";
 
-    /// <summary>The reason of a doubt, and what would end it.</summary>
+    /// <summary>Describes why the framework cannot be judged, and what would change that.</summary>
     public static string Of(Doubt doubt)
     {
         var subject = doubt.Subject;
@@ -170,7 +172,8 @@ internal static class JudgementText
             DoubtKind.UnhealthyBefore => $"the framework was not healthy before: {subject}",
             DoubtKind.TimeUsedUp => $"the mock's own delays took {subject} of the timeout",
 
-            // A newer mock may send a console a kind that it does not know.
+            // A fallback text, since a newer mock may send a reason that this console does not
+            // know.
             _ => "the mock cannot tell",
         };
         return doubt.EndLine is { } line ? $"{reason}; \"{line}\" ends that" : reason;

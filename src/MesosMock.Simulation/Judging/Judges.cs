@@ -6,10 +6,12 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class Judges(Simulator simulator)
 {
-    // With more frameworks, only the numbers of tasks are compared.
+    // With more frameworks than this, the judges compare only task counts, not which work the tasks
+    // do.
     private const int CensusFrameworksMax = 8;
 
-    // A poll costs about two microseconds for each task, which is 1 % of this pause.
+    // The pause between the judges' polls, per task. A poll costs about two microseconds per task,
+    // which is 1 % of it.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
@@ -24,7 +26,8 @@ internal sealed class Judges(Simulator simulator)
     /// null if none has.</summary>
     public Problem? BystanderFailure { get; set; }
 
-    /// <summary>The more tasks there are, the longer the pause until the next poll.</summary>
+    /// <summary>The uncapped pause between the judges' polls, which grows with the number of
+    /// tasks.</summary>
     public TimeSpan FullPause => PausePerTask * CostOfLook();
 
     /// <summary>The pause until the next poll while somebody waits for a verdict.</summary>
@@ -36,7 +39,8 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
-    /// <summary>Whether the next poll would not delay the cluster.</summary>
+    /// <summary>Whether enough time has passed for the judges to poll again without slowing the
+    /// cluster.</summary>
     public bool MayLook => simulator.Observers.RealTime.Now >= _nextLookAt;
 
     /// <summary>Takes the present state of each framework as its baseline.</summary>
@@ -75,8 +79,8 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
-    /// <summary>An earlier action has had another effect. A framework gets more time only if it has
-    /// reacted to the previous effect.</summary>
+    /// <summary>Handles a delayed effect of an earlier action. A framework gets more time to
+    /// recover only if it reacted to the previous effect.</summary>
     public void OnEffect()
     {
         foreach (var watched in _watched)
@@ -101,7 +105,8 @@ internal sealed class Judges(Simulator simulator)
             judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
         }
 
-        // Under a doubt that lasts, any number of batch jobs may come and go.
+        // Drop departed frameworks that are not to blame: while a verdict stays unclear, any number
+        // of batch jobs may come and go.
         if (_watched.Count > CensusFrameworksMax)
         {
             _watched.RemoveAll(watched => IsGoneWithoutBlame(watched.Judge));
@@ -139,7 +144,8 @@ internal sealed class Judges(Simulator simulator)
     private static (long Launches, string? Stream) ProgressOf(Judge judge) =>
         (judge.Framework.Launches, judge.Framework.StreamId);
 
-    /// <summary>A poll costs one unit for each framework and for each task.</summary>
+    /// <summary>Estimates the cost of the judges' poll: one unit per framework and per
+    /// task.</summary>
     private int CostOfLook()
     {
         var frameworks = simulator.FrameworkTable.Known;
@@ -187,12 +193,14 @@ internal sealed class Judges(Simulator simulator)
 
         public Recovery Recovery { get; set; } = recovery;
 
-        /// <summary>What the framework had done when the deadline began.</summary>
+        /// <summary>The framework's launch count and stream id when its recovery time
+        /// began.</summary>
         public (long Launches, string? Stream) Progress { get; set; }
 
         public bool HasFailed { get; set; }
 
-        /// <summary>Tasks that the framework has failed to replace may still come back.</summary>
+        /// <summary>The expected replica count when the framework failed to recover. It is kept,
+        /// since the unreplaced tasks may still come back.</summary>
         public int ReplicasAtFailure { get; set; }
     }
 }

@@ -4,21 +4,25 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>Finds obstacles in the mock that keep a framework from fixing a problem.</summary>
 internal sealed class Obstacles(Framework framework, Simulator simulator)
 {
-    // The most distinct sizes of missing tasks that are examined.
+    // The most distinct resource sizes of missing tasks that are checked against the agents' free
+    // resources.
     private const int SizesMax = 8;
 
-    // Below this speed of simulated time, offer filters and offers use up much of any time limit.
+    // Below this simulation speed the framework is excused, since waiting for offers and filters
+    // uses up much of any time limit.
     private const double SpeedMin = 0.2;
 
     private const double Median = 0.5;
 
-    // How long a fault that spares some attempts excuses a framework after each hit.
+    // How long a framework is excused after each hit of a fault that fires on only some attempts.
     private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(10);
 
-    // A framework that waits longer before it launches a failing task again has given up.
+    // The longest accepted backoff. A framework that waits longer to relaunch a failing task counts
+    // as having given up.
     private static readonly TimeSpan BackoffMax = TimeSpan.FromMinutes(5);
 
-    // A task that the mock starts more slowly would use up much of any limit.
+    // If the mock takes longer than this to start a task, the framework is excused, since that uses
+    // up much of any time limit.
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>When the framework was last steady.</summary>
@@ -35,7 +39,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     {
         if (simulator.Breakpoints.IsStopped)
         {
-            // The framework may be paused in a debugger, so this excuses every problem.
+            // A paused cluster excuses every problem, since the framework may be stopped in a
+            // debugger.
             return FindSlowClock(problem);
         }
 
@@ -99,7 +104,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return Doubt.OfShortage(samples.Count > 0 ? samples[0].Info.Name : "a task");
         }
 
-        // Without a subject, the doubt says that no agent is alive and active.
+        // With an empty subject, the verdict's text says that no agent is alive and active.
         var subject = samples.Count > 0 && active.Any() ? Describe(samples[0]) : "";
         return new(DoubtKind.NoRoom, subject, FindWayToRoom());
 
@@ -173,14 +178,16 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return null;
         }
 
-        // A failover ends by itself, so nobody should be told to heal it.
+        // Tell a blocked election from a master failover, which ends by itself and needs no advice
+        // to heal it.
         var isBlocked = masters.Group.OutagesOfElection > 0;
         return new(DoubtKind.NoLeader, EndLine: isBlocked ? Doubt.HealAll : null);
     }
 
     private Doubt? FindFault(Blocks needs)
     {
-        // A fault that ends running tasks is no reason never to launch one again.
+        // A fault that ends running tasks excuses the framework only if it has tried to relaunch
+        // one.
         var relevant = HasLaunched ? needs : needs & ~Blocks.Running;
         var blockingRule = simulator.Faults.Rules.FirstOrDefault(IsBlocking);
         return blockingRule is null ? FindServiceRatio(relevant) : Doubt.Of(blockingRule);
@@ -189,8 +196,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             !rule.IsOver && (BlockedBy(rule) & relevant) != Blocks.Nothing;
     }
 
-    /// <summary>A ratio that keeps ending services excuses the framework, as a crash loop
-    /// does.</summary>
+    /// <summary>Finds a failure ratio that keeps ending long-running tasks. It excuses the
+    /// framework, as a crash loop does.</summary>
     private Doubt? FindServiceRatio(Blocks needs)
     {
         if (!needs.HasFlag(Blocks.Running))
@@ -230,7 +237,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
         var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
-        // Only a task that has ended is a sure sign for the framework to try again.
+        // The framework may not notice other faults: only a task's end is a sure signal to retry.
         var mayBeUnnoticed = hitsEveryAttempt && rule.Fault.BlocksWhenFiring != Blocks.Running;
         return isRecent || mayBeUnnoticed;
     }

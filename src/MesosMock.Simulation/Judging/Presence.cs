@@ -9,7 +9,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
 
-    /// <summary>The framework's newest record, which a new master may not know yet.</summary>
+    /// <summary>The newest object that any master had for the framework; a new master may not know
+    /// it yet.</summary>
     public Framework Framework { get; private set; } = framework;
 
     /// <summary>The framework's own stream; null without one.</summary>

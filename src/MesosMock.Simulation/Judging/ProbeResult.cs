@@ -1,11 +1,12 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The newest run of the command of <c>--probe</c>. Runs never overlap.</summary>
+/// <summary>The result of the latest execution of the <c>--probe</c> command. Executions never
+/// overlap.</summary>
 /// <param name="Number">Counts the runs that have ended, from 1.</param>
 /// <param name="State">How the run has ended.</param>
 internal sealed record ProbeResult(long Number, ProbeState State)
 {
-    /// <summary>A probe that runs longer is killed.</summary>
+    /// <summary>The timeout after which the <c>--probe</c> command is killed.</summary>
     public static readonly TimeSpan TimeMax = TimeSpan.FromSeconds(10);
 
     /// <summary>There is a probe, and its first run has not ended.</summary>
@@ -26,6 +27,7 @@ internal enum ProbeState
     Unhealthy,
     TimedOut,
 
-    /// <summary>The shell or the program was not found, or is not executable.</summary>
+    /// <summary>The probe could not start: the shell or the program was not found, or is not
+    /// executable.</summary>
     NotStarted,
 }

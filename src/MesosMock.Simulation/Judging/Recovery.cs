@@ -9,11 +9,11 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="simulator">The cluster.</param>
 internal sealed class Recovery(Limits limits, Simulator simulator)
 {
-    /// <summary>No verdict waits longer for a failure to end.</summary>
+    /// <summary>The longest time that a verdict waits for an injected failure to end.</summary>
     public static readonly TimeSpan HorizonMax = TimeSpan.FromMinutes(10);
 
-    // A search for the failure's next planned step reads every story, and a wait asks after every
-    // turn.
+    // Limits how often the failure's next scheduled event is looked up: that scans every story, and
+    // a wait asks after every turn.
     private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(200);
 
     private TimeSpan _start = simulator.Observers.RealTime.Now;
@@ -25,15 +25,16 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     private TimeSpan? _waitsSince;
     private bool _hasWaitedLong;
 
-    /// <summary>How long the verdict may wait for the planned steps of a failure.</summary>
+    /// <summary>How long the verdict may wait for an injected failure's scheduled events, such as
+    /// an agent's return.</summary>
     public TimeSpan Horizon { get; init; } = HorizonMax;
 
-    /// <summary>Whether a passing verdict waits for the planned steps of a failure. If not, they
-    /// only prolong a doubt.</summary>
+    /// <summary>Whether a pass waits for an injected failure's scheduled events. If not, they only
+    /// extend the time in which the framework is excused.</summary>
     public bool AwaitsEnd { get; init; }
 
-    /// <summary>Whether a pass also waits for the return of an agent for which the user gave no
-    /// time. A test that only waits may mean to end such a partition itself.</summary>
+    /// <summary>Whether a pass also waits for a partitioned agent's return if the user gave no
+    /// duration. A test may intend to end such a partition itself.</summary>
     public bool AwaitsDefaultReturn { get; init; } = true;
 
     /// <summary>Whether it may be the framework's policy to wait for an unreachable task.</summary>
@@ -50,7 +51,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
-    /// <summary>Whether a verdict waits for a step of a failure.</summary>
+    /// <summary>Whether the verdict waits for a scheduled event of an injected failure.</summary>
     public static bool IsAwaited(PlannedStep? step, TimeSpan horizon, Simulator simulator)
     {
         if (step?.At is not { } at || simulator.Clock.IsPaused)
@@ -61,7 +62,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         return (at - simulator.Now).TotalSeconds / simulator.Clock.Speed <= horizon.TotalSeconds;
     }
 
-    /// <summary>Leaves out a part of the time since the last poll.</summary>
+    /// <summary>Excludes some of the time since the last poll from the framework's recovery
+    /// time.</summary>
     public void Skip(TimeSpan span)
     {
         _start += span;
@@ -80,8 +82,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
         return judgement;
     }
 
-    /// <summary>Why the framework is not to blame if a timeout that counts all time ends the wait
-    /// now; null if it is to blame.</summary>
+    /// <summary>Why the framework is not to blame if a wall-clock timeout, which also counts
+    /// excused time, ends the wait now; null if it is to blame.</summary>
     public Doubt? FindExcuseAtTimeout(Judgement last)
     {
         var excused = _deadline.Excused;
@@ -162,7 +164,8 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
             _waitsSince ??= Now;
             _hasWaitedLong = Now - _waitsSince >= limits.Prompt;
 
-            // Most frameworks are about to replace the tasks, so nothing is unclear yet.
+            // The verdict stays open instead of unclear, since most frameworks will soon replace
+            // the unreachable tasks.
             return new(Verdict.Open, seen.Problem);
         }
 
@@ -182,15 +185,16 @@ internal sealed record Observation(bool Holds, Problem? Problem = null, Doubt? D
     public IReadOnlyList<string> Unverified { get; init; } = [];
 }
 
-/// <summary>The next step of a failure that is not over.</summary>
+/// <summary>The next scheduled event of an injected failure that is still in progress.</summary>
 /// <param name="Text">Such as <c>S0 has yet to return</c>.</param>
 /// <param name="At">When the step comes; null if it needs another action.</param>
 internal sealed record PlannedStep(string Text, Instant? At)
 {
-    /// <summary>Whether an agent comes back.</summary>
+    /// <summary>Whether the failure's scheduled event is an agent's return.</summary>
     public bool IsReturn { get; init; }
 
-    /// <summary>Whether the step ends a partition for which the user gave no time.</summary>
+    /// <summary>Whether the scheduled event ends a partition for which the user gave no
+    /// duration.</summary>
     public bool IsDefaultReturn { get; init; }
 
     public string Unverified => $"that it survives the end of the failure ({Text})";

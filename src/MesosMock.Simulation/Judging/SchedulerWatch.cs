@@ -15,11 +15,12 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
-    /// <summary>The most services that the framework ran before an action; null for none.
-    /// </summary>
+    /// <summary>The highest number of long-running tasks that the framework had before an action;
+    /// null for none.</summary>
     public SeenReplicas? Replicas { get; private set; }
 
-    /// <summary>The stories have taken their baseline for an action.</summary>
+    /// <summary>Notes the framework's replica count once the stories' judges have taken their
+    /// baseline for an action.</summary>
     public void NoteBaseline()
     {
         var judge = judges.All.FirstOrDefault(one => one.Framework.Info.Name == Name);
@@ -77,8 +78,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
 }
 
-/// <summary>What the replay of a story knows of the framework's replicas from the cluster before
-/// it.</summary>
+/// <summary>The framework's replica count on the previous cluster, for use when a story is replayed
+/// on a fresh one.</summary>
 /// <param name="Count">How many services the framework ran.</param>
 /// <param name="MayGrow">Whether the framework may still have been starting more services.</param>
 internal sealed record SeenReplicas(int Count, bool MayGrow)

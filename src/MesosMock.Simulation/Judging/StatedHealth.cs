@@ -3,10 +3,12 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>Evaluates the setting <c>healthy</c> and the health probe for one framework.</summary>
 internal sealed class StatedHealth(Simulator simulator)
 {
-    // A probe that is running during a change may have queried the framework before the change.
+    // After a change, only the second probe result counts: a probe already running may have queried
+    // the framework before the change.
     private const int RunsUntilFresh = 2;
 
-    // A task that is stuck must not keep a healthy framework from passing.
+    // Limits the wait for a starting task, so that a stuck one does not keep a healthy framework
+    // from passing.
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(15);
 
     private long _runNeeded;
@@ -24,7 +26,8 @@ internal sealed class StatedHealth(Simulator simulator)
 
     public void OnChange() => RequireRuns(RunsUntilFresh);
 
-    /// <summary>The calm time is not over. A probe that hangs from now on must not pass.</summary>
+    /// <summary>Called while the framework must still stay healthy. Requires one more probe result,
+    /// so that a probe that hangs from now on cannot pass.</summary>
     public void OnCalmTimeLeft(TaskSurvey tasks)
     {
         RequireRuns(1);
@@ -32,10 +35,12 @@ internal sealed class StatedHealth(Simulator simulator)
         _calmTimeLeftAt = simulator.Observers.RealTime.Now;
     }
 
-    /// <summary>What the judge still waits for after the calm time; null for nothing.</summary>
+    /// <summary>What the judge still waits for after the framework has stayed healthy long enough;
+    /// null for nothing.</summary>
     public string? TrackPending()
     {
-        // A task that was launched in the calm time may be one too many once it runs.
+        // Wait for tasks launched while the framework had to stay healthy: once running, one may
+        // exceed the expected count.
         var mayStillStart = simulator.Observers.RealTime.Now - _calmTimeLeftAt < StartTimeMax;
         if (mayStillStart && _starting.Find(Steadiness.IsBusy) is { } task)
         {

@@ -5,23 +5,24 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The limits by which a framework is judged steady; all times are real.</summary>
 internal static class Steadiness
 {
-    /// <summary>With more tasks only their numbers are compared, where a census would delay the
-    /// cluster.</summary>
+    /// <summary>With more tasks than this, the judge compares only task counts, since identifying
+    /// each task's work would slow the cluster.</summary>
     public const int CensusTasksMax = 5_000;
 
-    /// <summary>The calm time while the number of replicas is not known yet. A framework that
-    /// starts one task for each round of offers pauses for 5 s.</summary>
+    /// <summary>How long a framework must stay unchanged before the judge learns its replica count.
+    /// One that starts one task per round of offers pauses for 5 s.</summary>
     public static readonly TimeSpan LearningTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a known number of replicas must run at a start.</summary>
+    /// <summary>How long the expected number of replicas must run before a starting framework
+    /// counts as steady.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a batch job that stays subscribed must run no task before its work counts
     /// as over. A service that is slow to launch again must not look like a finished job.</summary>
     public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
 
-    /// <summary>The end of a process and that of its stream are seen this far apart, in either
-    /// order.</summary>
+    /// <summary>The most time between seeing a framework's process exit and seeing its stream
+    /// close, in either order.</summary>
     public static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
 
     /// <summary>How long a recovery may take, unless the user says otherwise.</summary>
@@ -40,7 +41,7 @@ internal record Expectation
 {
     public FrameworkKind Kind { get; init; }
 
-    /// <summary>Whether this framework is not the one that the user has described.</summary>
+    /// <summary>Whether this framework is a bystander, not the framework under test.</summary>
     public bool IsBystander { get; init; }
 
     /// <summary>The number of tasks that must run before the framework's baseline is learned; null
@@ -56,7 +57,7 @@ internal record Expectation
     /// <summary>A batch job's outcome without faults; null while that outcome is learned.</summary>
     public JobOutcome? Job { get; init; }
 
-    /// <summary>Whether the tasks that end by themselves are left out.</summary>
+    /// <summary>Whether the judge ignores batch tasks, which end by themselves.</summary>
     public bool IgnoresJobs { get; init; }
 
     /// <summary>Whether the framework may have a reason to kill a healthy task or to launch it

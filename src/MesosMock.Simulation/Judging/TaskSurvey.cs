@@ -22,7 +22,8 @@ internal sealed class TaskSurvey
         }
     }
 
-    /// <summary>The services that run, or are starting or being killed.</summary>
+    /// <summary>The framework's long-running tasks, including those that are starting or being
+    /// killed.</summary>
     public List<ClusterTask> Services { get; } = [];
 
     /// <summary>The live tasks that end by themselves.</summary>
@@ -32,10 +33,11 @@ internal sealed class TaskSurvey
 
     public int Starting { get; private set; }
 
-    /// <summary>A service that is starting or being killed; null for none.</summary>
+    /// <summary>A long-running task that is starting or being killed; null for none.</summary>
     public ClusterTask? Busy { get; private set; }
 
-    /// <summary>A task whose agent is away, and not yet given up; null for none.</summary>
+    /// <summary>A task whose agent has an outage that the master has not yet given up on; null for
+    /// none.</summary>
     public ClusterTask? Away { get; private set; }
 
     /// <summary>A task that the mock is killing, as in a drain; null for none.</summary>
@@ -61,11 +63,11 @@ internal sealed class TaskSurvey
             .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);
     }
 
-    /// <summary>A number that differs for each task state, list of the master and stage of a kill,
-    /// and is never 0.</summary>
+    /// <summary>Encodes a task's state, the master's list that holds it, and its kill progress as
+    /// one nonzero number.</summary>
     private static int NumberOfState(ClusterTask task)
     {
-        // Each part has its own bits.
+        // The task's state, list and kill progress each get their own bits.
         const int PlaceShift = 2;
         const int StateShift = 6;
         var killAsked = task.IsKillAsked ? 0b01 : 0;

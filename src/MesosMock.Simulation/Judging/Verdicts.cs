@@ -4,7 +4,8 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal static class Verdicts
 {
-    // A failure outranks even a verdict that has ended the test.
+    // The verdicts from best to worst. Fail ranks worse even than a verdict that ended the test
+    // early.
     private static readonly Verdict[] BestFirst =
     [
         Verdict.Skipped, Verdict.Pass, Verdict.Weak, Verdict.Open, Verdict.Unclear,
@@ -29,16 +30,16 @@ internal static class Verdicts
     public static Verdict Of(Severity severity) =>
         severity == Severity.Error ? Verdict.Fail : Verdict.Weak;
 
-    /// <summary>Adds a mistake in the protocol, which neither a recovery nor a doubt hides.
-    /// </summary>
+    /// <summary>Combines a judgement with a lint finding, which counts even if the framework
+    /// recovered or was excused.</summary>
     public static Judgement WithMistake(Judgement judgement, Severity severity)
     {
         var verdict = judgement.Verdict == Verdict.Fail ? Verdict.Fail : Of(severity);
         return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
     }
 
-    /// <summary>Nothing is tested unless the framework is healthy as stated before the
-    /// failure.</summary>
+    /// <summary>The judgement on the framework's health before a failure. If the user's health
+    /// condition does not hold then, nothing is tested.</summary>
     public static Judgement OfPrecondition(Judgement judgement) =>
         judgement is { Verdict: Verdict.Fail, Problem: { IsOfStatedHealth: true } problem }
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
@@ -51,7 +52,8 @@ internal static class Verdicts
 
     private static (int Verdict, bool IsHarmed) RankOf(Judgement judgement)
     {
-        // Another framework's doubt must not hide a problem that is about to become a failure.
+        // One framework's unclear verdict must not hide another's problem that is about to become a
+        // failure.
         var isFailing = judgement is { Verdict: Verdict.Open, Problem.EndsByItself: false };
         var rank = isFailing ? RankOf(Verdict.Unclear) + 1 : RankOf(judgement.Verdict);
         return (rank, judgement.Problem is { Kind: not ProblemKind.RecentChange });

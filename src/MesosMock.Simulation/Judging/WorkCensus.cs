@@ -3,9 +3,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// Sorts tasks into pieces of work: what a task is for, whatever its id. That is its name, else the
-/// stem of its id (<see cref="WorkKey"/>). Tasks that ran in parallel under one such key have no
-/// piece, and only their numbers are compared. Made on request from what the master remembers.
+/// Groups tasks by the piece of work that they do, so that a replacement matches its predecessor.
+/// The key is the task's name, else the stem of its id (<see cref="WorkKey"/>). Tasks that ran in
+/// parallel under one key are only counted. Built on request from the master's task lists.
 /// </summary>
 internal sealed class WorkCensus
 {
@@ -61,7 +61,8 @@ internal sealed class WorkCensus
         }
     }
 
-    /// <summary>Whether there are tasks, and each of their names is one piece of work.</summary>
+    /// <summary>Whether there are tasks, and each task name identifies exactly one piece of
+    /// work.</summary>
     public bool IsByNames =>
         !HasNameless && _pieces.Count > 0 && _pieces.TrueForAll(piece => piece.Key.IsName);
 
@@ -85,16 +86,18 @@ internal sealed class WorkCensus
         return idIdentifiesWork ? id.Text : task.Info.Name;
     }
 
-    /// <summary>The grouping of work that a later census should assume.</summary>
+    /// <summary>Saves how tasks are grouped into work, so that later comparisons group them the
+    /// same way.</summary>
     public KnownWork ToKnownWork() => new(_isPieceByKey, _nameless.Count(Runs));
 
-    /// <summary>The ids of the running tasks of the piece of work that has the most.</summary>
+    /// <summary>The ids of the largest group of running tasks that do the same work.</summary>
     public IReadOnlyList<string> FindCopies()
     {
         var groups = new List<IEnumerable<ClusterTask>>();
         foreach (var piece in _pieces)
         {
-            // Two frameworks may have the same name and nothing else in common.
+            // Look for duplicates per framework, since two unrelated frameworks may have the same
+            // name.
             groups.AddRange(piece.Tasks.Where(Runs).GroupBy(task => task.Framework));
         }
 
@@ -161,15 +164,18 @@ internal sealed class WorkCensus
         }
     }
 
-    /// <summary>If more tasks run than were learned, two of them do the same work: a task that came
-    /// back and the next launch after its loss, or else the two newest tasks.</summary>
+    /// <summary>
+    /// Guesses duplicates among tasks whose work is unknown. If more run than in the steady state,
+    /// they are a returned task and the next launch after its loss, or else the two newest.
+    /// </summary>
     private IEnumerable<ClusterTask> FindNamelessCopies()
     {
         var running = _nameless.FindAll(Runs);
         var hasSurplus = _baseline is not null && running.Count > _baseline.Nameless;
         if (!hasSurplus)
         {
-            // Each task is the only copy of its work, so any one stands for all.
+            // Without surplus tasks there are no duplicates, so any single task serves as the
+            // largest group.
             return running.TakeLast(1);
         }
 
@@ -207,7 +213,8 @@ internal sealed class WorkCensus
         return !RunConcurrently(tasks);
     }
 
-    /// <summary>Whether a task was launched although the one before was known to run.</summary>
+    /// <summary>Whether any of these tasks was launched while the framework knew that the previous
+    /// one was running.</summary>
     public static bool RunConcurrently(IEnumerable<ClusterTask> tasks)
     {
         var neighbours = tasks.Zip(tasks.Skip(1));

@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>
-/// The baseline of a framework's services, and the guess that it wants them again: as many, under
-/// the same names, and each piece of work once.
-/// </summary>
+/// <summary>A framework's long-running tasks in its steady state, which it is assumed to restore
+/// after a failure: as many, under the same names, and without duplicates.</summary>
 internal sealed class WorkComparison
 {
     private readonly Simulator _simulator;
@@ -14,7 +12,8 @@ internal sealed class WorkComparison
     private readonly HashSet<string>? _steadyPieces;
     private Dictionary<string, int>? _countsByName;
 
-    // The number of agents, if each had one service; else null.
+    // The number of agents, if each ran exactly one of the framework's long-running tasks; else
+    // null.
     private readonly int? _agentsCovered;
     private readonly long _launchesAtBaseline;
     private bool _isDaemon;
@@ -62,17 +61,20 @@ internal sealed class WorkComparison
     /// <summary>How many services the framework keeps running.</summary>
     public int Replicas { get; set; }
 
-    /// <summary>The framework's known work; null if it was not learned.</summary>
+    /// <summary>How the framework's tasks were grouped into work when it was steady; null if that
+    /// was not learned.</summary>
     public KnownWork? Known { get; }
 
     /// <summary>How the framework's pieces of work are distinguished; null if that was not
     /// learned.</summary>
     public string? Naming { get; }
 
-    /// <summary>Whether the framework may need more services than it had.</summary>
+    /// <summary>Whether the framework may still have been scaling up when its baseline workload was
+    /// taken.</summary>
     public bool MayGrow { get; set; }
 
-    /// <summary>Whether the last comparison could not verify that the same work runs.</summary>
+    /// <summary>Whether the last comparison could check only task counts, not that the same work
+    /// runs.</summary>
     public bool IsByNumber { get; private set; }
 
     /// <summary>The ids of the largest group of services that do the same work, or none.</summary>
@@ -161,7 +163,8 @@ internal sealed class WorkComparison
             return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Replicas };
         }
 
-        // While an agent is away, a task beyond the replicas may be a replacement.
+        // Learn a new replica count only while no agent is away, since an extra task may then be a
+        // replacement.
         if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
         {
             if (takesCensus && tasks.Running > Replicas)
@@ -186,13 +189,14 @@ internal sealed class WorkComparison
         return null;
     }
 
-    /// <summary>Such as <c>web: 2 running, not 3; api: 3, not 2</c>.</summary>
+    /// <summary>Describes task counts by name that differ from the steady state, such as <c>web: 2
+    /// running, not 3; api: 3, not 2</c>.</summary>
     /// <returns>Null unless instances of one app have replaced instances of another app.</returns>
     private string? DescribeOtherTasks(TaskSurvey tasks)
     {
         var found = CountByName(tasks);
 
-        // A replacement under a new name may do any work.
+        // Skip the comparison by name if a task has a new name, since it may replace any task.
         if (_countsByName is not { } expected || !found.Keys.All(expected.ContainsKey))
         {
             return null;
@@ -209,8 +213,8 @@ internal sealed class WorkComparison
         int CountOf(string name) => found.GetValueOrDefault(name);
     }
 
-    /// <summary>Spread replicas also move to a new agent, but only a daemon launches there while
-    /// no task is missing.</summary>
+    /// <summary>Detects a framework that runs one task on every agent. Replicas may also move to a
+    /// new agent, but only such a daemon launches there while no task is missing.</summary>
     private void LearnDaemon(TaskSurvey tasks)
     {
         var hasGrown = Framework.Launches > _launchesSeen && tasks.Services.Count > _agentsCovered;
@@ -218,8 +222,8 @@ internal sealed class WorkComparison
         _launchesSeen = Framework.Launches;
     }
 
-    /// <summary>Whether each active agent has exactly one service, as those of a daemon do.
-    /// </summary>
+    /// <summary>Whether each active agent runs exactly one of the framework's long-running tasks,
+    /// as for a per-agent daemon.</summary>
     private bool RunsOnEachAgent(TaskSurvey tasks)
     {
         var agents = _simulator.AgentTable.All
@@ -249,7 +253,8 @@ internal sealed class WorkComparison
             return lost;
         }
 
-        // The census leaves out the work that the framework has killed itself.
+        // WorkCensus does not report work as missing if the framework killed it itself, so look for
+        // that here.
         var live = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
         var expected = _steadyPieces ?? [];
         var absent = expected.Except(live).Order(StringComparer.Ordinal).ToArray();
@@ -261,7 +266,7 @@ internal sealed class WorkComparison
         var hasEndedSince = task.OverAt is { } overAt && overAt >= _steadyAt;
         var isWell = task.State is TaskState.Finished or TaskState.Running;
 
-        // A KILL for a job that has failed already does not make up for its retry.
+        // A KILL for a job that had already failed does not excuse the framework from retrying it.
         var isKilled = task.IsKillAsked && (task.State == TaskState.Killed || _isService(task));
         return hasEndedSince && !isWell && !isKilled;
     }

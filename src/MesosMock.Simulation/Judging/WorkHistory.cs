@@ -42,7 +42,7 @@ internal sealed class WorkHistory
         var ofName = FindPiece(_byName, name);
         var ofCommand = FindPiece(_byCommand, CommandOf(lost));
 
-        // An id of unknown form may be new at each launch.
+        // A task id of unknown format may change at each launch, so it cannot identify a retry.
         var stem = StemOf(lost);
         var ofStem = stem == lost.Id.Value ? [] : FindPiece(_byStem, stem);
         if (!ofName.Any() && !ofCommand.Any() && !ofStem.Any())
@@ -53,7 +53,7 @@ internal sealed class WorkHistory
         var isPeriodic = ofName.Any(task => task.State == TaskState.Finished && !IsLater(task));
         if (isPeriodic && ofName.Any(IsLater))
         {
-            // The job's next run looks like a retry.
+            // Undecidable for a periodic job, whose next scheduled run looks like a retry.
             return null;
         }
 
@@ -68,7 +68,7 @@ internal sealed class WorkHistory
             return false;
         }
 
-        // Under a new name, the same stem may also be that of the next job.
+        // A task with a new name and the same id stem may be the next job instead of a retry.
         return ofName.Any() ? null : true;
 
         bool IsLater(ClusterTask task) => task.LaunchedAt > lost.LaunchedAt;
@@ -106,7 +106,7 @@ internal sealed class WorkHistory
 
     private static string StemOf(ClusterTask task) => WorkKey.StemOf(task.Id.Value).ToString();
 
-    /// <summary>A name without the UUID that is new at each launch.</summary>
+    /// <summary>A task's name without the UUID that changes at each launch.</summary>
     private static string SharedNameOf(ClusterTask task) => Guid.TryParse(task.Id.Value, out _)
         ? task.Info.Name.Replace(task.Id.Value, "", StringComparison.Ordinal)
         : task.Info.Name;
@@ -117,7 +117,8 @@ internal sealed class WorkHistory
         ? string.Join('\n', command.Arguments.Prepend(command.Value))
         : "";
 
-    /// <summary>Such as <c>job-12</c> and <c>job</c> of <c>job-12-retry</c>.</summary>
+    /// <summary>A task name's shorter prefixes, such as <c>job-12</c> and <c>job</c> for
+    /// <c>job-12-retry</c>.</summary>
     private static IEnumerable<string> WithoutSuffixes(string name) =>
         Enumerable.Range(0, name.Length)
             .Where(end => !char.IsLetterOrDigit(name[end]))

@@ -12,15 +12,16 @@ internal abstract class AcknowledgementRule : FrameworkRule
     // acknowledged.
     private readonly Dictionary<string, PendingStatus> _pending = [];
 
-    /// <summary>Agents resend the statuses that are still pending on the new stream.</summary>
+    /// <summary>Forgets the unacknowledged statuses at a new subscription, since agents resend them
+    /// on the new stream.</summary>
     public override void OnSubscribed(SeenStream stream) => _pending.Clear();
 
     public override void OnTick(SeenStream stream)
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
-            // The framework may have tried to acknowledge, and now waits for the status to be
-            // resent.
+            // While a fault refuses its calls, the framework may have tried to acknowledge, and now
+            // waits for a resend.
             _pending.Clear();
         }
 
@@ -40,7 +41,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
         }
     }
 
-    /// <summary>A status was sent; a copy that is sent again changes nothing.</summary>
+    /// <summary>Starts waiting for a status update's acknowledgement; a resend does not restart the
+    /// wait.</summary>
     protected void OnStatusSent(string id, Bytes uuid, string state, long entry)
     {
         var isResend = _pending.TryGetValue(id, out var status) && status.Uuid == uuid;
@@ -50,14 +52,15 @@ internal abstract class AcknowledgementRule : FrameworkRule
         }
     }
 
-    /// <summary>The framework has tried to acknowledge, whatever became of its call.</summary>
+    /// <summary>Counts a status as acknowledged once the framework has tried, even if its call
+    /// failed.</summary>
     protected void OnAcknowledged(string id, Bytes uuid)
     {
         // Removing first saves a second lookup in the usual case, where the uuid matches.
         var wasPending = _pending.Remove(id, out var status);
         if (wasPending && status.Uuid != uuid)
         {
-            // The call was about another status, so this one is still pending.
+            // The acknowledgement had another uuid, so this status is still pending.
             _pending.Add(id, status);
         }
     }

@@ -4,13 +4,14 @@ namespace MesosMock.Simulation.Lint;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Severity
 {
-    /// <summary>The behaviour is legal, but has just had a cost.</summary>
+    /// <summary>A lint hint: the framework's behaviour is allowed, but has just caused a
+    /// disadvantage.</summary>
     Hint,
 
-    /// <summary>The framework harms others, or itself under load.</summary>
+    /// <summary>A lint warning: the framework harms others, or harms itself under load.</summary>
     Warning,
 
-    /// <summary>The protocol is broken, or work is lost.</summary>
+    /// <summary>A lint error: the framework violates the protocol, or loses work.</summary>
     Error,
 }
 
@@ -18,13 +19,13 @@ public enum Severity
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Severities
 {
-    /// <summary>All words, the mildest first.</summary>
+    /// <summary>The names of all lint severities, the mildest first.</summary>
     public static IReadOnlyList<string> Names { get; } = ["hint", "warning", "error"];
 
     /// <summary>The word for a severity.</summary>
     public static string NameOf(Severity severity) => Names[(int)severity];
 
-    /// <summary>Reads a word in any case; null if it is no severity.</summary>
+    /// <summary>Parses a lint severity's name, ignoring case; null if it is unknown.</summary>
     public static Severity? Find(string? name)
     {
         foreach (var severity in Enum.GetValues<Severity>())
@@ -64,7 +65,7 @@ public sealed record Finding
     /// <summary>The finding's subject, such as a task's id; empty for the framework.</summary>
     public required string Subject { get; init; }
 
-    /// <summary>What happened.</summary>
+    /// <summary>The lint finding's description of what the framework did.</summary>
     public required string Message { get; init; }
 
     /// <summary>What the framework should do instead.</summary>
@@ -115,7 +116,8 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
     public IEnumerable<Finding> From(Severity least) =>
         Findings.Where(finding => !finding.IsIgnored && finding.Severity >= least);
 
-    /// <summary>Counts in words, such as <c>2 errors, 1 hint</c>; empty without findings.</summary>
+    /// <summary>Summarizes the lint findings, such as <c>2 errors, 1 hint</c>; empty without
+    /// findings.</summary>
     public string Summarize()
     {
         var counts = Findings.CountBy(CategoryOf);
@@ -137,8 +139,8 @@ public sealed record LintOptions
     /// <value>Default true.</value>
     public bool IsEnabled { get; init; } = true;
 
-    /// <summary>Findings that fail nothing: <c>RULE</c> or <c>RULE@FRAMEWORK</c>, with wildcards.
-    /// </summary>
+    /// <summary>Patterns of lint findings that are listed but cause no failure: <c>RULE</c> or
+    /// <c>RULE@FRAMEWORK</c>, with wildcards.</summary>
     /// <value>Default none.</value>
     public IReadOnlyList<string> Ignore { get; init; } = [];
 }

@@ -6,7 +6,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     // An ignored finding ranks below every severity.
     private const int IgnoredRank = -1;
 
-    // Frameworks choose ids and texts of any length.
+    // Limits the texts in a lint finding, since frameworks choose ids and texts of any length.
     private const int TextLengthMax = 500;
 
     private const char TruncationMark = '…';
@@ -23,7 +23,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private long _dropped;
     private LintView? _view;
 
-    // No finding that can be dropped ranks lower than this. It saves a search in a full table.
+    // A lower bound on the severity rank of the findings that may be evicted. It saves a search
+    // when the table is full.
     private int _lowestRank = IgnoredRank;
 
     public LintView View => _view ??= CreateView();
@@ -102,7 +103,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return taken;
     }
 
-    /// <summary>Reads <c>RULE</c> or <c>RULE@FRAMEWORK</c>.</summary>
+    /// <summary>Parses a lint ignore pattern: <c>RULE</c> or <c>RULE@FRAMEWORK</c>.</summary>
     private static (Glob Rule, Glob Framework) ParseIgnorePattern(string text)
     {
         var parts = text.Split('@', 2);
@@ -185,7 +186,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
                 entry => _countsByKind[(entry.Key.Rule, entry.Key.Owner)] > 1);
         }
 
-        // The lowest rank is dropped first, and within a rank the highest number.
+        // Evict the least severe finding, and among equals the newest.
         var (key, mildest) = candidates
             .OrderBy(entry => RankOf(entry.Value))
             .ThenByDescending(entry => entry.Value.Number)

@@ -51,8 +51,8 @@ internal abstract class LintRule
     protected static string SubjectOf(TaskId id) => id.Value.Length > 0 ? id.Value : "(empty id)";
 }
 
-/// <summary>A rule about one framework id; each id has its own instance. The rule sees a call or an
-/// event after the master has acted on it, and before the linter records it.</summary>
+/// <summary>A lint rule with one instance per framework id. It sees a call or an event after the
+/// master has acted on it, and before the linter updates its own state.</summary>
 internal abstract class FrameworkRule : LintRule
 {
     public WatchedFramework Framework { get; set; } = null!; // set before anything is seen
@@ -108,7 +108,7 @@ internal abstract class FrameworkRule : LintRule
         Report(new Claim(subject, message, evidence));
 }
 
-/// <summary>An obligation that a framework still has time to meet.</summary>
+/// <summary>A call that the linter expects from a framework, and that is not overdue yet.</summary>
 /// <param name="Entry">The journal entry at which the obligation began.</param>
 /// <param name="Text">The obligation in words, with the time so far and the limit.</param>
 internal sealed record Owed(long Entry, string Text);
@@ -123,7 +123,8 @@ internal abstract class AttemptRule : LintRule
 
     public abstract void OnAttempt(Attempt attempt);
 
-    /// <summary>Called about once a second for each subscribed framework of the name.</summary>
+    /// <summary>Called about once a second for each subscribed framework with the name that this
+    /// lint rule watches.</summary>
     public virtual void OnTick()
     {
     }

@@ -21,7 +21,8 @@ internal sealed class LintTurn(Linter linter)
 
     private long LastEntry => linter.Simulator.Journal.Last;
 
-    /// <summary>A command arrives; its entry is the journal's newest.</summary>
+    /// <summary>Starts collecting a simulator command's calls and events for the linter. The
+    /// command is the journal's newest entry.</summary>
     public void Begin(Command command)
     {
         switch (command)
@@ -41,7 +42,8 @@ internal sealed class LintTurn(Linter linter)
     /// <summary>The master has made an event; faults may yet change it.</summary>
     public void OnMade(Event message) => _original = message;
 
-    /// <summary>A breakpoint is no fault, so the event stays as genuine as it is now.</summary>
+    /// <summary>Notes that an event waits at a breakpoint. That does not make the linter treat it
+    /// as altered by a fault.</summary>
     public void OnStopped(Event message)
     {
         if (TakeOriginal(message))
@@ -50,10 +52,10 @@ internal sealed class LintTurn(Linter linter)
         }
     }
 
-    /// <summary>A fault decides what happens to the call.</summary>
+    /// <summary>Tells the linter that a fault has intercepted the current call.</summary>
     public void OnIntercepted() => _isIntercepted = true;
 
-    /// <summary>The master refuses a task for its content.</summary>
+    /// <summary>Tells the linter that the master has rejected a task as invalid.</summary>
     public void OnInvalid(TaskInfo task, MasterRefusal refusal)
     {
         _invalid ??= [];
@@ -65,7 +67,8 @@ internal sealed class LintTurn(Linter linter)
     public void OnDropped(OfferOperation operation, string why) =>
         _dropped ??= new(operation, why);
 
-    /// <summary>An effect leaves the simulator; its entry is the journal's newest.</summary>
+    /// <summary>Collects a simulator effect for the linter. The effect is the journal's newest
+    /// entry.</summary>
     public void OnEffect(Effect effect)
     {
         switch (effect)
@@ -137,17 +140,16 @@ internal sealed class LintTurn(Linter linter)
         var isOriginal = ReferenceEquals(message, _original);
         if (isOriginal)
         {
-            // A fault that repeats the event sends the same object, which is no original then.
+            // Only the first sending counts as genuine: a fault that duplicates the event sends the
+            // same object again.
             _original = null;
         }
 
         return isOriginal && IsTrustworthy(message);
     }
 
-    /// <summary>
-    /// An update is suspect if a fault fired in this turn, since faults invent updates. But events
-    /// about agents and offers are true even then.
-    /// </summary>
+    /// <summary>Whether the linter can trust an event. If a fault fired in this turn, updates may
+    /// be invented, but events about agents and offers are still true.</summary>
     private bool IsTrustworthy(Event message)
     {
         if (!_hasFaultFired && !_isFaultTimer)

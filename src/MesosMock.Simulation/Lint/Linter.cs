@@ -14,10 +14,11 @@ public sealed class Linter
     // The linter remembers this many frameworks without a stream, and this many framework names.
     private const int RememberedMax = 1000;
 
-    // Ids and names are kept as keys. A framework with a longer one is not judged.
+    // The linter skips a framework whose id or name is longer than this, since it keeps them as
+    // dictionary keys.
     private const int TextLengthMax = 1000;
 
-    // A longer gap between two ticks means that this process did not run.
+    // A longer gap between two linter ticks means that the mock's process was stalled.
     private static readonly TimeSpan TickGapMax = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<string, SeenStream> _streams = [];
@@ -33,14 +34,15 @@ public sealed class Linter
         Turn = new(this);
     }
 
-    /// <summary>How often the host calls <see cref="Tick"/>.</summary>
+    /// <summary>How often the server calls the linter's <see cref="Tick"/>.</summary>
     public static TimeSpan TickInterval { get; } = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether a report is about to be written, so that the next tick must not wait.
     /// </summary>
     internal bool IsTickUrgent { get; set; }
 
-    /// <summary>Real time since any fixed moment. The host sets it before each command.</summary>
+    /// <summary>The linter's clock: real time since an arbitrary origin. The server sets it before
+    /// each command.</summary>
     public TimeSpan Now
     {
         get;
@@ -61,15 +63,14 @@ public sealed class Linter
         }
     }
 
-    /// <summary>Whether ticks are of any use: some stream is open.</summary>
+    /// <summary>Whether the linter needs ticks, which is while any event stream is open.</summary>
     public bool IsWatching => _streams.Count > 0;
 
     /// <summary>The findings so far.</summary>
     public LintView View => Findings.View;
 
-    /// <summary>
-    /// Whether the client has closed the socket of a stream; null for a host without sockets.
-    /// </summary>
+    /// <summary>Tells whether the client has closed a stream's socket; null if the simulator runs
+    /// without sockets.</summary>
     internal Func<string, bool>? IsClosedByClient { get; set; }
 
     internal Simulator Simulator { get; }
@@ -80,9 +81,8 @@ public sealed class Linter
 
     internal StoppedTime Stopped { get; } = new();
 
-    /// <summary>
-    /// Whether, at the last tick, a framework wanted offers of a finite cluster and never had one.
-    /// </summary>
+    /// <summary>Whether, at the linter's last tick, a framework wanted offers under finite capacity
+    /// and had never received one.</summary>
     internal bool IsAnyStarved { get; private set; }
 
     /// <summary>Finds the calls that frameworks have not made in time.</summary>
@@ -126,7 +126,8 @@ public sealed class Linter
 
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 
-    /// <summary>A scenario kills or suspends the process of the frameworks of a name.</summary>
+    /// <summary>Tells the linter that a scenario has killed or suspended the process of the
+    /// frameworks with this name.</summary>
     internal void OnProcessStopped(string? name, bool isKilled)
     {
         foreach (var stream in _streams.Values.Where(stream => stream.Attempt.Info.Name == name))
@@ -178,7 +179,8 @@ public sealed class Linter
         var takesOver = known is { IsConnected: true };
         if (known?.StreamId is { } old && HasClientClosed(old))
         {
-            // The master does not know yet that the old stream is closed. Nobody reads its ERROR.
+            // The client has closed its old stream before the master noticed, so it never reads the
+            // failover ERROR there.
             OnEnded(old, entry, isByClient: true);
             takesOver = false;
         }
@@ -273,7 +275,8 @@ public sealed class Linter
         stream.WasDisturbed = true;
         stream.Framework?.RestartLimits();
 
-        // conn.one-way: the master has given the stream up, and it stays open.
+        // With the fault conn.one-way, the master has abandoned the stream while its connection
+        // stays open.
         if (stream.Framework is { } framework && framework.Record.StreamId != streamId)
         {
             framework.OnEnded(stream, entry, isByClient: false);
@@ -318,9 +321,8 @@ public sealed class Linter
         return IsTooLong(seen.Kill?.TaskId.Value);
     }
 
-    /// <summary>
-    /// Forgets a framework. Its next subscription counts as having an unknown past.
-    /// </summary>
+    /// <summary>Makes the linter forget a framework. If it subscribes again, its history counts as
+    /// unknown.</summary>
     private void StopWatching(WatchedFramework framework)
     {
         _streams.Remove(framework.LastStream.Id);
@@ -328,7 +330,8 @@ public sealed class Linter
         framework.Caller.Forget(framework);
     }
 
-    /// <summary>The cluster was stopped for a time, and a framework may be in a debugger.</summary>
+    /// <summary>Excludes a pause of the cluster from the linter's time limits, since a framework
+    /// may be in a debugger.</summary>
     private void LeaveOut(TimeSpan from, TimeSpan to)
     {
         Stopped.Add(from, to);
@@ -408,7 +411,7 @@ public sealed class Linter
             return streamOwner;
         }
 
-        // The usual call needs no second lookup.
+        // Fast path: a call on the framework's own stream needs no second lookup by framework id.
         var isOnOwnStream = streamOwner is not null
             && streamOwner.Id == id
             && streamOwner.Stream?.Id == seen.StreamId;
@@ -475,7 +478,8 @@ public sealed class Linter
             framework.Caller.Forget(framework);
         }
 
-        // Sweeps come at each doubling, so that their cost for each framework stays constant.
+        // Prune again when the number of frameworks has doubled, so that the amortized cost stays
+        // constant.
         _sweepAt = 2 * _frameworks.Count;
     }
 }

@@ -47,8 +47,8 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
     /// <summary>The tasks that the master found invalid, and why; null for none.</summary>
     public IReadOnlyList<(TaskInfo Task, MasterRefusal Refusal)>? Invalid { get; init; }
 
-    /// <summary>The first operation that the master dropped for its content; null for none.
-    /// </summary>
+    /// <summary>The call's first operation that the master dropped as invalid; null for
+    /// none.</summary>
     public DroppedOperation? Dropped { get; init; }
 
     /// <summary>Whether the master accepted the call, and the framework got the answer.</summary>
@@ -136,8 +136,8 @@ internal sealed record DroppedOperation(OfferOperation Operation, string Why);
 internal readonly record struct SeenEvent(
     Event Event, long Entry, bool IsGenuine, RecordDamageKind? Damage)
 {
-    /// <summary>The updated task as the framework knew it before this event; null for
-    /// none.</summary>
+    /// <summary>The task of this status update, as the framework knew it before the update; null
+    /// for none.</summary>
     public SeenTask? Task { get; init; }
 
     public TaskStatusInfo? Status => Event.Update?.Status;
@@ -175,7 +175,7 @@ public abstract record SeenRequest(string? StreamId)
     /// <param name="Type">The type of the unanswered call.</param>
     public sealed record Unanswered(string? StreamId, CallType Type) : SeenRequest(StreamId)
     {
-        /// <summary>After this time Mesos's own client gives a call up.</summary>
+        /// <summary>The request timeout of Mesos's own scheduler client.</summary>
         public static TimeSpan Limit { get; } = TimeSpan.FromSeconds(75);
     }
 

@@ -40,7 +40,7 @@ internal readonly record struct Repeats(
     public Repeats ResetIfReached(int limit) => Count < limit ? this : default;
 }
 
-/// <summary>Values by key, of which only the newest are kept.</summary>
+/// <summary>A dictionary that keeps only its most recent entries.</summary>
 internal sealed class RecentMap<T>
 {
     // At least this many values are kept, and at most twice as many.

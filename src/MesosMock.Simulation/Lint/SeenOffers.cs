@@ -18,7 +18,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
     private MasterOffers _currentMaster = new(framework.Simulator.Ids);
     private MasterOffers? _formerMaster;
 
-    // An open offer is void once this number has grown since it was sent.
+    // Counts the framework's ended subscriptions. An outstanding offer is void if this count has
+    // grown since it was sent.
     private long _endedSubscriptions;
 
     public SeenOffer? Find(OfferId id)
@@ -27,7 +28,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
         return Unsafe.IsNullRef(ref offer) ? null : WithCurrentState(offer);
     }
 
-    /// <summary>Finds the record of an offer that the master has.</summary>
+    /// <summary>Finds what the linter knows about one of the master's offers.</summary>
     public SeenOffer? Find(Offer known)
     {
         ref var offer = ref _currentMaster.Locate(known.Number);
@@ -67,7 +68,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
         }
     }
 
-    /// <summary>The end of a subscription is the end of its offers.</summary>
+    /// <summary>Voids all of the framework's offers, because its subscription has ended.</summary>
     public void InvalidateAll() => _endedSubscriptions++;
 
     private static SeenOfferState StateAfter(in SeenCall seen)
@@ -139,7 +140,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
         }
     }
 
-    /// <summary>The newest offers of one master, in two generations.</summary>
+    /// <summary>The recent offers of one master that the linter remembers, in an old and a new
+    /// generation.</summary>
     private sealed class MasterOffers(IdGenerator ids)
     {
         // At least this many offers are kept besides those that the framework holds.
@@ -150,7 +152,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
         public IdGenerator Ids => ids;
 
-        /// <summary>Ignores an offer whose id a fault has invented.</summary>
+        /// <summary>Remembers an offer for the linter, unless a fault invented its id.</summary>
         public void Add(OfferId id, in SeenOffer offer)
         {
             if (ids.TryReadOfferNumber(id, out var number))
@@ -193,7 +195,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
     }
 }
 
-/// <summary>One offer as its framework knows it. All times are real.</summary>
+/// <summary>The linter's view of an offer as its framework knows it. Times are real, not
+/// simulated.</summary>
 /// <param name="Agent">The offer's agent.</param>
 /// <param name="At">When the offer was sent.</param>
 /// <param name="Entry">The journal number of the offer's event.</param>

@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>The stream of one SUBSCRIBE. All times are real.</summary>
+/// <summary>What the linter knows about the event stream of one SUBSCRIBE. Times are real, not
+/// simulated.</summary>
 internal sealed class SeenStream(string id, Attempt attempt)
 {
     public string Id => id;
@@ -10,11 +11,12 @@ internal sealed class SeenStream(string id, Attempt attempt)
     /// <summary>The stream's framework; null until SUBSCRIBED is sent.</summary>
     public WatchedFramework? Framework { get; set; }
 
-    /// <summary>Whether another stream had the framework's id when this one asked for it.</summary>
+    /// <summary>Whether this stream's SUBSCRIBE took the framework id over from another open
+    /// stream.</summary>
     public bool TakesOver { get; init; }
 
-    /// <summary>Whether the stream that was taken over belonged to a scheduler that a fault
-    /// runs.</summary>
+    /// <summary>Whether the stream that was taken over belonged to a rival scheduler that a fault
+    /// simulates.</summary>
     public bool TakesOverInternalStream { get; init; }
 
     public TimeSpan SubscribedAt { get; set; }

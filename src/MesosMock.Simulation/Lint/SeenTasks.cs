@@ -6,8 +6,8 @@ namespace MesosMock.Simulation.Lint;
 /// <summary>The tasks that a framework has launched, and the updates that it got.</summary>
 internal sealed class SeenTasks(WatchedFramework framework)
 {
-    // This many tasks that the master no longer has are remembered. More would outlive the young
-    // generations of the garbage collector under load.
+    // The linter remembers this many tasks that the master no longer has. More would outlive the
+    // garbage collector's young generations under load.
     private const int EndedMax = 1000;
 
     private static readonly CommandInfo NoCommand = new();
@@ -17,23 +17,23 @@ internal sealed class SeenTasks(WatchedFramework framework)
     private string? _sharedName;
     private int _sweepAtCount = 2 * EndedMax;
 
-    /// <summary>Whether a task that is not recorded here may still have existed.</summary>
+    /// <summary>Whether the linter may have forgotten tasks, so that a task id unknown to it may
+    /// still have existed.</summary>
     public bool HasForgotten { get; private set; }
 
     public IEnumerable<SeenTask> All => _tasks.Values;
 
     public SeenTask? Find(TaskId id) => _tasks.GetValueOrDefault(id.Value);
 
-    /// <summary>The master's record of a task that runs and that nobody kills; else null.</summary>
+    /// <summary>The master's record of a task if it is running and not being killed; else
+    /// null.</summary>
     public ClusterTask? FindRunning(SeenTask task) =>
         framework.Record.Tasks.Find(task.Id) is { State: TaskState.Running, Kill: null } running
             ? running
             : null;
 
-    /// <summary>
-    /// Whether two commands are known, and run the same thing. Where ids give no hint, this
-    /// distinguishes a replacement from the next job of a queue that gives all jobs one name.
-    /// </summary>
+    /// <summary>Whether two tasks' commands are both known and equal. Where ids give no hint, this
+    /// tells a replacement from the next job of a queue that gives all jobs one name.</summary>
     public static bool AreSame(CommandInfo? left, CommandInfo? right) =>
         left is not null && right is not null
         && left.Value == right.Value && left.Arguments.Equals(right.Arguments);
@@ -77,7 +77,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
 
         foreach (var info in seen.Launches)
         {
-            // A second launch of a live id leaves the first one as it is.
+            // A launch that reuses a live task's id does not replace that task in the linter's
+            // table.
             var former = Find(info.TaskId);
             if (former is not null && seen.Invalid is not null && WasLaunchedEarlier(info.TaskId))
             {
@@ -157,7 +158,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
     }
 }
 
-/// <summary>One task as its framework knows it. All times are real.</summary>
+/// <summary>The linter's view of a task as its framework knows it. Times are real, not
+/// simulated.</summary>
 internal sealed class SeenTask(TaskId id)
 {
     public TaskId Id => id;
@@ -170,7 +172,8 @@ internal sealed class SeenTask(TaskId id)
 
     public long LaunchEntry { get; init; }
 
-    /// <summary>Whether the framework cannot know if the master got its launch.</summary>
+    /// <summary>Whether a fault intercepted the task's launch, so that the framework cannot know if
+    /// the master got it.</summary>
     public bool IsLaunchIntercepted { get; init; }
 
     /// <summary>The state in the last update; null before the first update.</summary>
@@ -195,7 +198,7 @@ internal sealed class SeenTask(TaskId id)
 
     public UuidSet Uuids { get; set; }
 
-    /// <summary>Orders the tasks by their last change.</summary>
+    /// <summary>A sequence number that orders tasks by their last change.</summary>
     public long Change { get; set; }
 
     public bool IsLive => !IsEnded && State != TaskState.Unreachable;
@@ -206,8 +209,9 @@ internal sealed class SeenTask(TaskId id)
     public bool IsEnded => State is { } state && (state.IsTerminal() || state == TaskState.Unknown);
 
     /// <summary>
-    /// The work that the task does, even if other work has its name: that name, and the stem of its
-    /// id (<see cref="WorkKey"/>). Null if its launch was not seen.
+    /// The key of the work that the task does: its name plus the stem of its id
+    /// (<see cref="WorkKey"/>), since other work may share the name. Null if the linter did not see
+    /// the launch.
     /// </summary>
     public string? Work => Name is null ? null : WorkKey.OfLaunch(Name, id, countsAnyId: true);
 
@@ -220,7 +224,8 @@ internal sealed class SeenTask(TaskId id)
             IsRefused = true;
         }
 
-        // Answers to RECONCILE and KILL report the same end with other states.
+        // For an ended task, answers to RECONCILE and KILL may say lost, gone or unknown. That is
+        // no new state.
         var isMissing = status.State is TaskState.Lost or TaskState.Gone or TaskState.Unknown;
         var isSameEnd = IsEnded && isMissing && status.Reason == TaskStatusReason.Reconciliation;
         if (status.State != State && !isSameEnd)
@@ -257,14 +262,14 @@ internal readonly record struct UuidSet(UInt128 Bits)
         var third = 0;
         foreach (var value in uuid.Span)
         {
-            // The three sums rotate, so each gets every third byte.
+            // Rotate the three hash sums, so that each gets every third byte of the uuid.
             var sum = first + value;
             first = second;
             second = third;
             third = sum;
         }
 
-        // A shift takes its count modulo 128, so each sum picks one of the bits.
+        // A shift count is taken modulo 128, so each hash sum picks one bit of the Bloom filter.
         return (UInt128.One << first) | (UInt128.One << second) | (UInt128.One << third);
     }
 }

@@ -1,12 +1,14 @@
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>
-/// The real time in which the cluster was stopped, and which counts towards no limit. The linter's
-/// clock itself runs on: else the calls of a long stop would look like a storm.
+/// The real time in which the cluster was paused, which counts towards no lint time limit. The
+/// linter's clock keeps running, or else the calls made during a long pause would look like a
+/// burst.
 /// </summary>
 internal sealed class StoppedTime
 {
-    // Beyond this number of stops of the cluster, the two oldest count as one.
+    // The most pauses of the cluster that the linter remembers; beyond that the two oldest are
+    // merged.
     private const int StopsMax = 100;
 
     private readonly List<(TimeSpan From, TimeSpan To)> _stops = [];

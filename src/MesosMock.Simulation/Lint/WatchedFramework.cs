@@ -7,15 +7,16 @@ internal sealed class WatchedFramework
 {
     private const int StreamsMax = 8;
 
-    /// <summary>A call that arrives so soon after an event may have been sent before it.</summary>
+    /// <summary>A call that arrives within this time after an event may have been sent before the
+    /// framework saw the event.</summary>
     public static readonly TimeSpan InFlight = TimeSpan.FromSeconds(2);
 
     private readonly Linter _linter;
     private readonly FrameworkRule[] _rules;
     private readonly List<SeenStream> _streams = [];
 
-    // Most rules ignore most messages. Asking each rule every time makes a task's life in the
-    // simulator 6 to 8 % slower (benchmark TaskLife).
+    // The lint rules with the traffic that each watches. Passing every call and event to every rule
+    // makes the simulator 6 to 8 % slower per task (benchmark TaskLife).
     private readonly (Traffic Watches, FrameworkRule Rule)[] _watchers;
 
     // Since when the framework has been free to act on events. This may be in the future.
@@ -37,7 +38,8 @@ internal sealed class WatchedFramework
         _watchers = Array.ConvertAll(_rules, rule => (rule.Watches, rule));
     }
 
-    /// <summary>The master's record: what is true, whatever the framework was told.</summary>
+    /// <summary>The framework's actual state in the master, which may differ from what the
+    /// framework was told.</summary>
     public Framework Record { get; set; }
 
     public WatchedName Caller { get; }
@@ -87,7 +89,8 @@ internal sealed class WatchedFramework
         return Now - start - _linter.Stopped.Since(start);
     }
 
-    /// <summary>Whether a call that arrives now was sent after an event had arrived.</summary>
+    /// <summary>Whether the framework must have received an event before it sent a call that
+    /// arrives now.</summary>
     public bool HasReceived(TimeSpan sent) => Since(sent) > InFlight;
 
     /// <param name="after">How long from now on the framework is still kept from working.</param>
@@ -136,7 +139,8 @@ internal sealed class WatchedFramework
 
         if (seen.Reply.Content is ReplyContent.Spoilt { After: var delay })
         {
-            // A framework may do nothing else while it waits for this answer, or to try again.
+            // Restart the lint time limits: a framework may block while it waits for this delayed
+            // response, or for a retry.
             var limit = SeenRequest.Unanswered.Limit;
             RestartLimits(delay < limit ? delay : limit);
         }
@@ -179,7 +183,8 @@ internal sealed class WatchedFramework
         stream.IsEndedByClient = isByClient && !stream.IsKilled;
         stream.RunningAtEnd = Record.TaskCounts.Tracked(TaskState.Running);
 
-        // A scheduler that a fault runs acts in the framework's name.
+        // A rival scheduler that a fault simulates acts under the framework's id, unseen by the
+        // linter.
         HasUnseenHistory |= Record.IsPhantom;
         Array.ForEach(_rules, rule => rule.OnEnded(stream));
         Offers.InvalidateAll();
@@ -194,7 +199,8 @@ internal sealed class WatchedFramework
 
         if (Simulator.Masters.RefusesCallsOf(Record))
         {
-            // The framework may pause before it tries again, or subscribe anew.
+            // Restart the lint time limits, since the framework may back off before it retries, or
+            // resubscribe.
             RestartLimits(SeenRequest.Unanswered.Limit);
             stream.WasDisturbed = true;
         }
@@ -232,7 +238,7 @@ internal sealed class WatchedName
     /// <summary>Whether two frameworks of this name were ever connected together.</summary>
     public bool IsShared { get; private set; }
 
-    /// <summary>When the name's last SUBSCRIBE came, in real time.</summary>
+    /// <summary>When the last SUBSCRIBE with this framework name arrived, in real time.</summary>
     public TimeSpan LastAttemptAt { get; set; }
 
     public void OnAttempt(Attempt attempt)

@@ -155,8 +155,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool HasGpus { get; private set; } = total.Scalar("gpus") > 0;
 
     /// <summary>
-    /// Resources that are neither offered nor used. With infinite capacity this counts only what
-    /// exists once: reserved resources, and ports and the like until somebody uses them.
+    /// The agent's resources that are neither offered nor used. With infinite capacity this covers
+    /// only exclusive ones: reservations, and ports and the like until they are used.
     /// </summary>
     public ResourceSet Unallocated
     {
@@ -202,9 +202,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>Snapshots of the tasks that the master tracks on the agent.</summary>
     public ViewList<TaskView> TrackedTasks => _tracked?.Views ?? default;
 
-    /// <summary>
-    /// Tasks that are still running, although the master was made to consider them unreachable.
-    /// </summary>
+    /// <summary>Tasks that still run on the agent, although the mock forced the master to consider
+    /// them unreachable.</summary>
     public List<ClusterTask> TasksLostByMaster => field ??= [];
 
     public LinkedDictionary<(FrameworkId Framework, ExecutorId Executor), Executor> Executors =>
@@ -216,7 +215,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public LinkedDictionary<string, ClusterOperation> Operations => field ??= new(this);
 
-    /// <summary>The frameworks that the agent runs; some may be repeated.</summary>
+    /// <summary>The frameworks that run on the agent; the sequence may contain
+    /// duplicates.</summary>
     public IEnumerable<Framework> Frameworks =>
         Tasks.Concat(TasksLostByMaster).Select(task => task.Framework)
             .Concat(Executors.Select(executor => executor.Framework))
@@ -273,8 +273,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The maintenance window that an action has given the agent; null for none.</summary>
     public Unavailability? WindowOfAction { get; set; }
 
-    /// <summary>Ends the maintenance window set by an action; null until the window has
-    /// begun.</summary>
+    /// <summary>The timer that ends a maintenance window set by an action; null until the window
+    /// has begun.</summary>
     public Timer? WindowEnd { get; set; }
 
     /// <summary>Whether the agent's host has gone down, and the agent has not started
@@ -285,8 +285,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// stand-in.</summary>
     public StandInState? StandIn { get; set; }
 
-    /// <summary>Whether only the agent's own process, and no action or fault, can bring the agent
-    /// back.</summary>
+    /// <summary>Whether only its stand-in <c>mesos-agent</c> process can bring the agent back, and
+    /// no action or fault can.</summary>
     public bool AwaitsStandIn =>
         StandIn is { } state && (state != StandInState.Running || !IsPresent);
 
@@ -320,7 +320,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's snapshot; the same object until something changes.</summary>
     public AgentView View => _view ??= new(this);
 
-    /// <summary>The id of the agent's process, as in log lines and operation errors.</summary>
+    /// <summary>The agent's libprocess PID, as in log lines and operation errors.</summary>
     public string ProcessId => $"{WireNames.AgentProcess}@{Ip}:{Port}";
 
     public bool IsStoppedByOutage => Outage is { Kind: not AgentOutageKind.Partitioned };
@@ -360,7 +360,7 @@ internal sealed class AgentTable(IdGenerator ids)
     private readonly List<Agent> _agents = [];
     private readonly PagedList<Agent, AgentView> _order = new(static agent => agent.View);
 
-    // Agents that keep the id of an earlier master; mostly there are none.
+    // Agents whose ids were assigned by an earlier master; usually there are none.
     private readonly Dictionary<AgentId, Agent> _inherited = [];
 
     public int Count => _agents.Count;
@@ -416,10 +416,8 @@ internal sealed class AgentTable(IdGenerator ids)
             || agent.Status is AgentStatus.Unreachable or AgentStatus.Awaited);
 }
 
-/// <summary>
-/// The outstanding offers of one agent, oldest first. The links are in the offers themselves,
-/// because offers are many and short-lived. The current offer may be removed during enumeration.
-/// </summary>
+/// <summary>The outstanding offers of one agent, oldest first, as an intrusive linked list, because
+/// offers are many and short-lived. The current offer may be removed during enumeration.</summary>
 internal sealed class AgentOffers : IReadOnlyCollection<Offer>
 {
     private Offer? _lastOffer;
@@ -465,7 +463,7 @@ internal sealed class AgentOffers : IReadOnlyCollection<Offer>
             _lastOffer = offer.PreviousOnAgent;
         }
 
-        // A removed offer must not keep others in memory.
+        // Clear the links, so that a removed offer does not keep other offers in memory.
         offer.PreviousOnAgent = null;
         offer.NextOnAgent = null;
         Count--;

@@ -38,7 +38,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         return agent;
     }
 
-    /// <summary>Another agent is going to register at the address of this one.</summary>
+    /// <summary>Retires an agent because another one is about to register at its address.</summary>
     public void Displace(Agent former)
     {
         if (former.IsRegistered)
@@ -51,8 +51,9 @@ internal sealed class AgentRegistration(Simulator simulator)
     }
 
     /// <summary>
-    /// An agent is going to re-register with other settings. Filters end if its attributes changed
-    /// (src/master/allocator/mesos/hierarchical.cpp, updateSlave).
+    /// Applies the new AgentInfo of an agent that is about to re-register. Its offer filters are
+    /// cleared if its attributes changed (src/master/allocator/mesos/hierarchical.cpp,
+    /// updateSlave).
     /// </summary>
     public void Update(Agent agent, AgentInfo info)
     {
@@ -322,7 +323,7 @@ internal sealed class AgentRegistration(Simulator simulator)
         simulator.Allocator.Add(agent);
         if (wasAwaitedByNewMaster)
         {
-            // A new master announces the agent before its tasks.
+            // A new master publishes AGENT_ADDED to operators before the agent's tasks.
             PublishAdded(agent);
         }
 
@@ -379,10 +380,8 @@ internal sealed class AgentRegistration(Simulator simulator)
         simulator.Metrics.Count(MasterCounter.AgentReregistrations);
     }
 
-    /// <summary>
-    /// Shuts down what belongs to frameworks that were removed meanwhile, and drops tasks that
-    /// never arrived.
-    /// </summary>
+    /// <summary>On a returning agent, shuts down the work of frameworks that were removed
+    /// meanwhile, and drops tasks that never reached it.</summary>
     private void DropOrphans(Agent agent)
     {
         foreach (var task in agent.Tasks.ToArray())

@@ -32,8 +32,8 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.Operations.HoldAll(agent);
     }
 
-    /// <summary>Without checkpoints, executors end with their agent's process. So do the tasks
-    /// that the master no longer tracks.</summary>
+    /// <summary>Discards the tasks of frameworks without checkpointing, whose executors end with
+    /// the agent's process. This includes tasks that the master no longer tracks.</summary>
     public void DiscardWithoutCheckpoint(Agent agent)
     {
         foreach (var task in agent.Tasks.Where(task => task.Place != TaskPlace.Tracked).ToArray())
@@ -103,10 +103,8 @@ internal sealed class AgentRemoval(Simulator simulator)
         ReleaseAllResources(agent);
     }
 
-    /// <summary>
-    /// The agent did not re-register with the new master, which knows none of its tasks
-    /// (src/master/master.cpp, Master::recoveredSlavesTimeout).
-    /// </summary>
+    /// <summary>Marks an agent unreachable that did not re-register with the new master, which
+    /// knows none of its tasks (src/master/master.cpp, Master::recoveredSlavesTimeout).</summary>
     public void GiveUp(Agent agent)
     {
         agent.Status = AgentStatus.Unreachable;
@@ -188,7 +186,7 @@ internal sealed class AgentRemoval(Simulator simulator)
                 .Where(task => ReferenceEquals(task.Agent, agent)),
         ];
 
-    /// <summary>The task is lost both for the master and on the agent.</summary>
+    /// <summary>Ends a lost task both in the master and on its agent.</summary>
     private void Abandon(ClusterTask task, TaskStatusInfo status)
     {
         simulator.TaskLifecycle.Stop(task);

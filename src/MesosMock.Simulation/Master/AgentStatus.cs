@@ -39,6 +39,7 @@ public sealed record Drain
     /// <summary>Whether the agent is marked gone once it is drained.</summary>
     public required bool MarkGone { get; init; }
 
-    /// <summary>Whether every task ended and every terminal update was acknowledged.</summary>
+    /// <summary>Whether the drain is complete: every task has ended and every terminal update is
+    /// acknowledged.</summary>
     public bool IsComplete { get; init; }
 }

@@ -91,10 +91,8 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     }
 
-    /// <summary>
-    /// The task's history until it last returned with its agent. The master then takes the agent's
-    /// statuses, and forgets that it called the task unreachable.
-    /// </summary>
+    /// <summary>The task's state history from before its agent last re-registered. The master then
+    /// takes the agent's statuses, and forgets that the task was unreachable.</summary>
     public ReportedState[] Earlier
     {
         get;
@@ -108,7 +106,8 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     }
 
-    /// <summary>Whether the task was lost by a random draw while its agent stayed.</summary>
+    /// <summary>Whether a random draw made the task lost while its agent stayed
+    /// registered.</summary>
     public bool IsLostByDraw { get; set; }
 
     /// <summary>When the task first ended or was unreachable, even if it came back; null before.
@@ -145,10 +144,8 @@ internal sealed class ClusterTask
     /// </summary>
     public ContainerStatus? Container { get; set; }
 
-    /// <summary>
-    /// The task's updates that are not acknowledged; null for none. A task may run, or be listed as
-    /// completed, for long without updates; stream, queue and timer would take 260 bytes meanwhile.
-    /// </summary>
+    /// <summary>The task's unacknowledged updates; null for none, which saves 260 bytes for stream,
+    /// queue and timer while the task just runs or is listed as completed.</summary>
     public StatusUpdateStream? Updates { get; set; }
 
     /// <summary>Whether a real executor has finished the task after the mock had ended
@@ -171,7 +168,8 @@ internal sealed class ClusterTask
     /// <summary>How often the task's id was used before; each use gets new random draws.</summary>
     public required long IdUse { get; set; }
 
-    /// <summary>How many updates were made; the next uuid is derived from it.</summary>
+    /// <summary>How many status updates were created for the task; the next update's uuid is
+    /// derived from it.</summary>
     public long UpdatesMade { get; set; }
 
     public TaskStage Stage { get; set; }
@@ -179,8 +177,8 @@ internal sealed class ClusterTask
     /// <summary>How the task differs from the usual lifecycle; null if it does not.</summary>
     public TaskPlan? Plan { get; set; }
 
-    /// <summary>Whether the task is a service although its plan does not say so: it came from a
-    /// saved state, or a fault has replaced its plan.</summary>
+    /// <summary>Whether the task counts as long-running despite its planned run time: it came from
+    /// a saved state, or a fault has replaced its plan.</summary>
     public bool IsKnownAsService { get; set; }
 
     public NextTaskStage StageTimer { get; }
@@ -217,8 +215,8 @@ internal sealed class ClusterTask
     /// <summary>The executor id that the agent's and the executor's updates carry.</summary>
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
 
-    /// <summary>Whether the mock lets the task run until somebody ends it: for an hour or
-    /// more.</summary>
+    /// <summary>Whether the task is a service: the mock lets it run for an hour or more, so in
+    /// practice until it is killed.</summary>
     public bool IsService(Simulator simulator)
     {
         if (IsKnownAsService)
@@ -248,13 +246,14 @@ internal sealed class ClusterTask
 
 internal enum TaskPlace
 {
-    /// <summary>Tasks on registered agents.</summary>
+    /// <summary>The master's list of tasks on registered agents.</summary>
     Tracked,
 
-    /// <summary>Tasks that were lost with their agent.</summary>
+    /// <summary>The master's list of unreachable tasks, which were lost with their agent.</summary>
     Unreachable,
 
-    /// <summary>Tasks that ended, or that are in no list any more.</summary>
+    /// <summary>The master's list of completed tasks; also used for tasks that are in no list any
+    /// more.</summary>
     Completed,
 }
 
@@ -330,7 +329,7 @@ internal sealed class TaskCounts
 
     private readonly int[] _tracked = new int[Enum.GetValues<TaskState>().Length];
 
-    /// <summary>Tasks that were lost with their agent.</summary>
+    /// <summary>The number of the framework's tasks in the master's unreachable list.</summary>
     public int Unreachable { get; private set; }
 
     /// <summary>
@@ -339,7 +338,7 @@ internal sealed class TaskCounts
     /// </summary>
     public int InUnreachableState { get; private set; }
 
-    /// <summary>Tasks on registered agents that have not ended.</summary>
+    /// <summary>The number of non-terminal tasks on registered agents.</summary>
     public int Living => LivingStates.Sum(Tracked);
 
     public int Tracked(TaskState state) => _tracked[(int)state];
@@ -379,10 +378,11 @@ internal sealed class TaskOutcomeCounts
     /// <summary>Launches that were answered with TASK_ERROR and never became tasks.</summary>
     public long Refused { get; set; }
 
-    /// <summary>Tasks that ended or are unreachable, by that state.</summary>
+    /// <summary>The number of tasks in each terminal or unreachable state.</summary>
     public IReadOnlyDictionary<TaskState, long> Ends => _ends;
 
-    /// <summary>How often each outcome was drawn, even if the task ended differently.</summary>
+    /// <summary>How often each task outcome was randomly drawn, even if the task then ended
+    /// differently.</summary>
     public IReadOnlyDictionary<TaskState, long> Draws => _draws;
 
     public void CountDraw(TaskState end) => _draws[end] = _draws.GetValueOrDefault(end) + 1;

@@ -12,7 +12,8 @@ internal sealed class DeposedMaster
     private readonly IdGenerator _ids;
     private readonly SortedSet<string> _streams = new(StringComparer.Ordinal);
 
-    /// <summary>Takes over the streams of the leader, which is about to be replaced.</summary>
+    /// <summary>Creates the deposed master of a split brain, which keeps the event streams of the
+    /// outgoing leader.</summary>
     public DeposedMaster(Simulator simulator)
     {
         _simulator = simulator;

@@ -27,9 +27,8 @@ internal sealed class Executor
     /// <summary>The executor's tasks that have not ended, in the order of their launch.</summary>
     public List<ClusterTask> LiveTasks { get; } = [];
 
-    /// <summary>The executor's tasks that its agent has: live ones, and those with an
-    /// unacknowledged end.
-    /// </summary>
+    /// <summary>The executor's tasks that its agent still tracks: live ones, and those with an
+    /// unacknowledged terminal update.</summary>
     public HashSet<ClusterTask> TasksOfAgent { get; } = [];
 
     /// <summary>Whether the master still lists the executor and counts its resources.</summary>
@@ -76,8 +75,8 @@ internal sealed class Executor
     /// null if the agent did not.</summary>
     public TaskStatusInfo? Termination { get; set; }
 
-    /// <summary>Kills the executor after its grace period; null until the executor is asked to shut
-    /// down.</summary>
+    /// <summary>The timer that kills the executor after its grace period; null until it is asked to
+    /// shut down.</summary>
     public ShutdownTimer? Shutdown { get; set; }
 
     /// <summary>The timer that makes an executor without tasks exit; null until the executor is

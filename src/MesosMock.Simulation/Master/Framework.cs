@@ -29,9 +29,8 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public bool IsConnected => StreamId is not null;
 
-    /// <summary>
-    /// Whether the framework's stream ends inside the simulator, without a client.
-    /// </summary>
+    /// <summary>Whether the framework's scheduler is simulated inside the mock, without an HTTP
+    /// client.</summary>
     public bool IsPhantom
     {
         get;
@@ -66,11 +65,11 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
         set => Set(ref field, value);
     }
 
-    /// <summary>Removes the framework if it stays disconnected for too long; null if it was never
-    /// disconnected.</summary>
+    /// <summary>The failover timer, which removes the framework if it stays disconnected; null if
+    /// it was never disconnected.</summary>
     public FailoverTimer? FailoverTimer { get; set; }
 
-    /// <summary>Ends the pause in which the framework gets no offers; null while it gets them as
+    /// <summary>The timer that ends a pause of the framework's offers; null while it gets offers as
     /// usual.</summary>
     public Timer? OfferPause
     {
@@ -103,12 +102,10 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// </summary>
     public List<RoleSubscription> Roles { get; } = [];
 
-    /// <summary>
-    /// The framework's constraints on agents, as it sent them; null if it sent none.
-    /// </summary>
+    /// <summary>The framework's offer constraints, as it sent them; null if it sent none.</summary>
     public OfferConstraints? OfferConstraints { get; private set; }
 
-    /// <summary>The framework's constraints on agents, ready to be applied.</summary>
+    /// <summary>The framework's offer constraints, compiled for matching agents.</summary>
     public OfferConstraintsFilter Constraints { get; private set; } = new(null);
 
     /// <summary>
@@ -262,6 +259,7 @@ internal sealed class RoleSubscription(Framework framework, string role)
 
     public AgentSlots Slots { get; } = new();
 
-    /// <summary>Offers made so far; decides between equal shares.</summary>
+    /// <summary>The number of offers made to this role of the framework, which breaks ties between
+    /// equal DRF shares.</summary>
     public long Allocations { get; set; }
 }

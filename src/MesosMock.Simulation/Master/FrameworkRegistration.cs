@@ -25,7 +25,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         if (simulator.Masters.IsRecovering)
         {
-            // The SUBSCRIBE was accepted before the master failed.
+            // The master failed after it accepted this SUBSCRIBE, so just end the stream.
             simulator.EndStream(streamId);
             return;
         }
@@ -121,7 +121,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         FaultInjector.OnStreamClosed(simulator.Faults.Streams, streamId);
         simulator.Faults.Shapes.Forget(streamId);
 
-        // After a failover, the old stream belongs to no framework.
+        // After a scheduler failover, the old stream belongs to no framework.
         if (simulator.FrameworkTable.FindByStream(streamId) is { } framework)
         {
             Disconnect(framework);
@@ -137,10 +137,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// The master of a framework fails. The next one does not remove the framework, however long it
-    /// stays disconnected (MESOS-4659).
-    /// </summary>
+    /// <summary>Disconnects a framework when the master fails. The next master does not remove it,
+    /// however long it stays disconnected (MESOS-4659).</summary>
     public void OnMasterFailed(Framework framework, StreamCut how)
     {
         if (framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
@@ -159,9 +157,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         framework.ReregisteredAt = default;
     }
 
-    /// <summary>
-    /// A new master knows neither ended tasks nor frameworks. It recovers those that an agent runs.
-    /// </summary>
+    /// <summary>Drops what a master failover loses of a framework: its ended tasks and its
+    /// registration. The framework is recovered later if an agent runs it.</summary>
     public void ForgetRecord(Framework framework, bool runsOnAgent)
     {
         var endedTasks = framework.UnreachableTasks.Concat(framework.CompletedTasks)
@@ -211,7 +208,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     public void StopWaitingFor(Framework framework) =>
         simulator.Timers.Cancel(framework.FailoverTimer);
 
-    /// <summary>TEARDOWN, an operator's teardown, or an expired failover timeout.</summary>
+    /// <summary>Removes a framework after its TEARDOWN, an operator's teardown, or its failover
+    /// timeout.</summary>
     public void Remove(Framework framework)
     {
         if (framework.StreamId is { } stream)
@@ -280,7 +278,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     private static Event Error(string message) =>
         new() { Type = EventType.Error, Error = new() { Message = message } };
 
-    /// <summary>Skips ids that frameworks brought from an earlier master.</summary>
+    /// <summary>Generates a framework id, skipping ids that frameworks brought from an earlier
+    /// master.</summary>
     private FrameworkId NewId()
     {
         while (true)
@@ -304,7 +303,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         var info = subscribe.FrameworkInfo with { Id = id };
         var framework = new Framework(id, info, registeredAt: default)
         {
-            // Operators first see an adopted framework as recovered, and without times.
+            // Operators first see a framework with an earlier master's id as recovered, and without
+            // registration times.
             IsRecovered = adopted is not null,
         };
         simulator.FrameworkTable.Add(framework);
@@ -402,7 +402,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         simulator.Maintenance.InverseOffers.ClearFilters(framework);
 
-        // The RESCINDs go to a closed stream, but they are counted.
+        // The rescinded offers count in the metrics, although the RESCINDs would go to a closed
+        // stream.
         framework.Metrics.OffersRescinded += framework.Offers.Count;
         simulator.FrameworkTable.Unbind(framework);
         simulator.Messages.OnDisconnected(framework);

@@ -84,7 +84,8 @@ internal sealed class FrameworkTable(int completedMax)
         return framework;
     }
 
-    /// <summary>Forgets the removed frameworks, which are in no registry.</summary>
+    /// <summary>Forgets the completed frameworks at a master failover, since the registry does not
+    /// store them.</summary>
     public void ForgetCompleted()
     {
         _completed.Clear();

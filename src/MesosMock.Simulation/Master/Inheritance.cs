@@ -13,7 +13,7 @@ internal sealed class Inheritance(Simulator simulator)
 {
     private readonly Dictionary<(FrameworkId, AgentId, ExecutorId), ExecutorInfo> _executors = [];
 
-    // Tasks of agents that have not registered yet.
+    // Tasks from a saved state whose agents have not registered yet.
     private readonly Dictionary<AgentId, List<TaskRecord>> _waitingTasks = [];
 
     // The agents' dynamic reservations and volumes.
@@ -58,7 +58,7 @@ internal sealed class Inheritance(Simulator simulator)
         }
     }
 
-    /// <summary>An agent registers, and reports the tasks that it has.</summary>
+    /// <summary>Adds the saved state's tasks for an agent that has just registered.</summary>
     public void OnRegistered(Agent agent)
     {
         if (_checkpointed.Count > 0 && _checkpointed.Remove(agent.Id, out var kept))
@@ -186,8 +186,9 @@ internal sealed class Inheritance(Simulator simulator)
     }
 
     /// <summary>
-    /// Finds resources that are free on the agent. Sums do not show which part is reserved, so any
-    /// amount that is not free as unreserved resources is taken from the role's reservations there.
+    /// Finds free resources on the agent for a task from a saved state. Saved totals do not show
+    /// which part is reserved, so any amount not free as unreserved is taken from the role's
+    /// reservations.
     /// </summary>
     private ResourceSet? FindFree(Repeated<Resource> wanted, string role, Agent agent)
     {
@@ -229,7 +230,8 @@ internal sealed class Inheritance(Simulator simulator)
         return null;
     }
 
-    /// <summary>Takes a sum from several reservations; null if they do not have enough.</summary>
+    /// <summary>Collects a resource amount from several reservations; null if they do not have
+    /// enough.</summary>
     private static ResourceSet? Gather(ResourceItem sum, ResourceSet free)
     {
         List<ResourceItem> parts = [];
@@ -250,7 +252,8 @@ internal sealed class Inheritance(Simulator simulator)
 
             var stillMissing = missing.Subtract(item);
 
-            // Items have no intersection, so the covered part is what is no longer missing.
+            // ResourceItem has no intersection method, so the covered part is computed by
+            // subtraction.
             var coveredByItem = stillMissing.IsEmpty ? missing : missing.Subtract(stillMissing);
             parts.Add(coveredByItem with { Key = item.Key });
             missing = stillMissing;

@@ -27,7 +27,8 @@ internal sealed class InverseOffers(Simulator simulator)
             _unavailable.Add(agent);
         }
 
-        // Frameworks that answered are asked again (hierarchical.cpp, updateUnavailability).
+        // Clear the filters, so that frameworks that already answered get a new inverse offer
+        // (hierarchical.cpp, updateUnavailability).
         ClearFilters(agent);
         _answers.Remove(agent);
     }
@@ -50,7 +51,8 @@ internal sealed class InverseOffers(Simulator simulator)
         }
     }
 
-    /// <summary>A framework's answer suppresses the same inverse offer for some time.</summary>
+    /// <summary>Records a framework's answer to an inverse offer, and filters that inverse offer
+    /// for some time.</summary>
     public void Answer(
         InverseOffer offer, InverseOfferStatusStatus answer, TimeSpan refused)
     {
@@ -75,7 +77,7 @@ internal sealed class InverseOffers(Simulator simulator)
     public IReadOnlyList<InverseOfferStatus> AnswersOf(Agent agent) =>
         _answers.TryGetValue(agent, out var answers) ? answers : [];
 
-    /// <summary>The number of answers that suppress inverse offers; some may be over.</summary>
+    /// <summary>The number of inverse offer filters, including any that have expired.</summary>
     public int FilterCount => _refusedUntil.Count;
 
     public void ClearFilters(Framework framework) => Clear(key => key.Framework == framework);

@@ -3,17 +3,18 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// The masters that lead one after the other. The next one knows what the registry and the agents
-/// report: agents by name only, until they re-register, and frameworks that such an agent runs
+/// Simulates master failovers. A new leader knows only what the registry and the agents report:
+/// agents by name until they re-register, and the frameworks on re-registered agents
 /// (src/master/master.cpp, Master::recover, _recover and recoverFramework).
 /// </summary>
 internal sealed class LeaderElection(Simulator simulator)
 {
-    // Agents that re-registered or are gone are removed when the queue is read.
+    // The agents that a new master waits for. Those that re-registered or are gone are removed when
+    // the queue is read.
     private readonly Queue<Agent> _awaitedAgents = [];
     private readonly GiveUpTimer _giveUp = new();
 
-    // Agents that look for a master.
+    // Agents that wait for a leader to be elected, so that they can register.
     private readonly List<Agent> _agentsSeekingMaster = [];
 
     /// <summary>
@@ -33,7 +34,8 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>How many masters led before this one.</summary>
     public int Term { get; private set; }
 
-    /// <summary>Whether calls are refused with <see cref="Refusal"/>.</summary>
+    /// <summary>Whether the new leader is still recovering its registry, and refuses calls with
+    /// <see cref="Refusal"/>.</summary>
     public bool IsRecovering { get; private set; }
 
     /// <summary>Whether a master leads and accepts calls.</summary>
@@ -126,7 +128,7 @@ internal sealed class LeaderElection(Simulator simulator)
         return Refusal with { Content = new ReplyContent.Spoilt(ReplySpoil.Reset) };
     }
 
-    /// <summary>What readers see at a master that does not lead.</summary>
+    /// <summary>The cluster snapshot that a non-leading master serves to read requests.</summary>
     public ReplyContent.Older StateOf(int number)
     {
         var master = Group.All[number - 1];
@@ -152,7 +154,8 @@ internal sealed class LeaderElection(Simulator simulator)
     /// </summary>
     public void Expect(Agent agent) => _agentsSeekingMaster.Add(agent);
 
-    /// <summary>Whether an agent is recovered and has no outage of its own.</summary>
+    /// <summary>Whether a new master knows an agent only from the registry, and no outage keeps it
+    /// from re-registering.</summary>
     public static bool IsAwaited(Agent agent) =>
         agent is { Status: AgentStatus.Awaited, Outage: null };
 
@@ -176,7 +179,8 @@ internal sealed class LeaderElection(Simulator simulator)
         }
     }
 
-    /// <summary>Ended tasks and frameworks that run on no agent are not in the registry.</summary>
+    /// <summary>At a master failover, forgets ended tasks and frameworks that run on no agent,
+    /// since the registry has neither.</summary>
     private void ForgetRecords()
     {
         var onAgents = simulator.AgentTable.All.Where(agent => agent.IsPresent)

@@ -14,7 +14,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
     // Machines that are part of the schedule; all others are up.
     private readonly Dictionary<MachineKey, Machine> _machines = [];
 
-    // Machines that were ever part of this master's schedule. It never forgets one.
+    // Machines that were ever in this master's maintenance schedule. A master never forgets one.
     private readonly HashSet<MachineKey> _everScheduled = [];
 
     // Agents that were shut down because their machine is down.
@@ -22,7 +22,7 @@ internal sealed class MaintenancePlan(Simulator simulator)
 
     public InverseOffers InverseOffers { get; } = new(simulator);
 
-    /// <summary>The schedule as posted, without machines that are up again.</summary>
+    /// <summary>The maintenance schedule as posted, without machines that are up again.</summary>
     public Schedule Schedule { get; private set; } = new();
 
     /// <summary>
@@ -88,7 +88,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
             || simulator.AgentTable.All.Any(agent => MachineKey.Of(agent) == key);
     }
 
-    /// <summary>The registry has only the machines of the present schedule.</summary>
+    /// <summary>At a master failover, forgets the machines of earlier maintenance schedules, since
+    /// the registry has only the current one.</summary>
     public void ForgetFormerMachines() => _everScheduled.IntersectWith(_machines.Keys);
 
     /// <summary>Whether a machine is part of the schedule, and down.</summary>
@@ -139,7 +140,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
         Restart(keys);
     }
 
-    /// <summary>Machines leave the schedule, whether they are down or not.</summary>
+    /// <summary>Removes machines from the maintenance schedule, whether they are down or
+    /// not.</summary>
     public void CallOff(MachineId[] ids)
     {
         var isAnyAnnounced = ids.Any(IsDraining);
@@ -172,10 +174,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
         return true;
     }
 
-    /// <summary>
-    /// A new schedule rescinds the offers of every registered agent, scheduled or not; the next
-    /// offers contain the windows.
-    /// </summary>
+    /// <summary>After a maintenance schedule update, rescinds the offers of every registered agent,
+    /// scheduled or not. The next offers carry the unavailability.</summary>
     private void Announce()
     {
         foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsRegistered))
@@ -229,10 +229,8 @@ internal sealed class MaintenancePlan(Simulator simulator)
     private sealed record Machine(MachineId Id, Unavailability Window, bool IsDown);
 }
 
-/// <summary>
-/// What makes two machine ids equal: the hostname in any case and the address
-/// (include/mesos/type_utils.hpp, operator== of MachineID).
-/// </summary>
+/// <summary>The equality key of a machine id: its hostname, ignoring case, and its IP address
+/// (include/mesos/type_utils.hpp, operator== of MachineID).</summary>
 internal readonly record struct MachineKey(string Hostname, string Ip)
 {
     public static MachineKey Of(MachineId id) =>

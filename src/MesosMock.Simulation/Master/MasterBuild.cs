@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>
-/// The build that the master reports. A mock has none of its own to report, but a master always
-/// reports one.
-/// </summary>
+/// <summary>Made-up build information for the mock to report, since a real master always reports
+/// some.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class MasterBuild
 {

@@ -83,7 +83,8 @@ public static class MasterFlags
     internal static string Print(KeyValuePair<string, double> weight) =>
         string.Create(CultureInfo.InvariantCulture, $"{weight.Key}={weight.Value}");
 
-    /// <summary>The flags that follow from options; null for a flag that is not set.</summary>
+    /// <summary>The master flags that are derived from the cluster's options; an unset flag has the
+    /// value null.</summary>
     private static (string Name, string? Value)[] Configured(ClusterOptions options) =>
     [
         ("acls", options.Acls),
@@ -156,9 +157,8 @@ internal static class DurationFlag
         ("weeks", 7 * TimeSpan.TicksPerDay),
     ];
 
-    /// <summary>
-    /// The largest unit that fits, or the next smaller one if that is not a whole number.
-    /// </summary>
+    /// <summary>Prints a duration in the largest unit that fits, or in the next smaller one if the
+    /// value is not whole.</summary>
     public static string Print(TimeSpan duration)
     {
         if (duration == TimeSpan.Zero)

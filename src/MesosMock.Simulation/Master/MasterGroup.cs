@@ -33,7 +33,8 @@ internal sealed class MasterGroup
     public IEnumerable<MasterProcess> Candidates =>
         _succession.Skip(1).Where(master => !master.IsLost);
 
-    /// <summary>How many faults keep all masters from knowing a leader.</summary>
+    /// <summary>The number of active faults that block leader election, so that no master knows a
+    /// leader.</summary>
     public int OutagesOfElection { get; set; }
 
     /// <summary>The leader's process ends, and the next candidate will be elected.</summary>
@@ -53,7 +54,7 @@ internal sealed class MasterGroup
 
         MoveToFront(successor);
 
-        // A master that succeeds itself needs no election.
+        // No election is needed if the failed leader is its own successor.
         _failedLeader = successor == oldLeader ? null : oldLeader;
         _isFailureUnnoticed = isUnnoticed;
         _electedAt = _simulator.Now;
@@ -154,7 +155,7 @@ internal sealed class MasterGroup
     {
         var (state, leader) = FindStateAndLeader(master, isRecovering);
 
-        // A dead leader keeps its place until its session with ZooKeeper has expired.
+        // A dead leader stays first in the election queue until its ZooKeeper session has expired.
         var line = _failedLeader is null ? _succession : [_failedLeader, .. _succession];
         var index = line.IndexOf(master);
         int? place = index < 0 ? null : index;

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Master;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class MasterInfos
 {
-    /// <summary>The same master at another address.</summary>
+    /// <summary>Copies a MasterInfo with another address.</summary>
     /// <param name="info">The master.</param>
     /// <param name="hostname">The master's host name.</param>
     /// <param name="ip">The IP address of the host name.</param>
@@ -49,11 +49,12 @@ public static class MasterInfos
         };
     }
 
-    /// <summary>Clients cannot connect to the wildcard address.</summary>
+    /// <summary>Whether an IP address is the wildcard address, which clients cannot connect
+    /// to.</summary>
     private static bool IsWildcard(string ip) => ip is "0.0.0.0" or "::";
 
-    // A master resolves host names. The simulator must not, and knows only localhost. Host names
-    // have no colons, so an address with one is IPv6.
+    // The IP address of a host name. Unlike a master, the simulator must not use DNS, and knows
+    // only localhost. A name with a colon is an IPv6 address.
     private static string? LiteralOf(string host)
     {
         if (host == "localhost")

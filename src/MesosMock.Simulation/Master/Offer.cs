@@ -25,9 +25,8 @@ internal sealed class Offer(
 
     public ResourceSet Resources { get; } = resources;
 
-    /// <summary>
-    /// Whether the offer's framework accepted it and uses something that exists only once.
-    /// </summary>
+    /// <summary>Whether the framework accepted the offer and uses one of its exclusive resources,
+    /// such as a port.</summary>
     public bool IsClaimed { get; set; }
 
     public OfferOutcome Outcome { get; set; }
@@ -47,7 +46,7 @@ internal sealed class Offer(
 
     public Offer? NextOnAgent { get; set; }
 
-    /// <summary>Rescinds the offer when it is too old; null without an offer timeout.</summary>
+    /// <summary>The timer that rescinds the offer at the offer timeout; null without one.</summary>
     public Timer? Timeout { get; set; }
 
     private static Repeated<ExecutorId> ExecutorsOf(Framework framework, Agent agent)

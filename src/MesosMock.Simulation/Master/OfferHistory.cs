@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>The offers that ended last. Only consoles read it; a master keeps none.</summary>
+/// <summary>The most recently ended offers. Only the mock's consoles read this history; a real
+/// master keeps none.</summary>
 internal sealed class OfferHistory
 {
     /// <summary>How many ended offers the history keeps; a new one replaces the oldest.</summary>
@@ -73,7 +74,8 @@ internal sealed class OfferUse
 
     public int TaskCount { get; private set; }
 
-    /// <summary>The types of the other operations that were carried out.</summary>
+    /// <summary>The types of the ACCEPT's operations that were carried out, other than
+    /// launches.</summary>
     public IReadOnlyList<OfferOperationType> Operations { get; set; } = [];
 
     /// <summary>The ACCEPT's last refused launch; null for none.</summary>
@@ -89,7 +91,7 @@ internal sealed class OfferUse
     }
 }
 
-/// <summary>A launch that the master has answered with a terminal update.</summary>
+/// <summary>A launch that the master refused with a terminal status update.</summary>
 /// <param name="Task">The task, which never existed.</param>
 /// <param name="Message">The message of the update.</param>
 /// <param name="Framework">The framework.</param>
@@ -101,7 +103,7 @@ internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Fr
     /// <summary>How many tasks the framework had launched before the refusal.</summary>
     public required long LaunchesBefore { get; init; }
 
-    /// <summary>Whether the refusal is recent, or the framework has launched nothing
+    /// <summary>Whether the refused launch is recent, or the framework has launched nothing
     /// since.</summary>
     public bool IsCurrent(Simulator simulator) =>
         simulator.Now - At < ShownAtLeast * simulator.Clock.Speed

@@ -51,7 +51,8 @@ internal sealed class OfferOperations(Simulator simulator)
         SendFirst(operation);
     }
 
-    /// <summary>The master refuses an operation for its content, and not for its offers.</summary>
+    /// <summary>The master refuses an operation because the operation is invalid, not because its
+    /// offers are.</summary>
     public void RefuseInvalid(Framework framework, OfferOperation info, string message)
     {
         simulator.Observers.OnOperationDropped(info, message);
@@ -91,7 +92,8 @@ internal sealed class OfferOperations(Simulator simulator)
         }
     }
 
-    /// <summary>The agent cannot reach the master; its statuses wait until it can.</summary>
+    /// <summary>Holds back an agent's operation status updates until it can reach the master
+    /// again.</summary>
     public void HoldAll(Agent agent)
     {
         foreach (var operation in agent.Operations)
@@ -100,7 +102,8 @@ internal sealed class OfferOperations(Simulator simulator)
         }
     }
 
-    /// <summary>A new master learns of an agent's operations when the agent re-registers.</summary>
+    /// <summary>Removes an agent's operations from the master's list at a failover. The new master
+    /// learns of them when the agent re-registers.</summary>
     public void Unlist(Agent agent)
     {
         foreach (var operation in agent.Operations)
@@ -153,7 +156,8 @@ internal sealed class OfferOperations(Simulator simulator)
         }
     }
 
-    /// <summary>Drops the operations of a removed agent or framework without a report.</summary>
+    /// <summary>Drops the operations of a removed agent or framework without sending status
+    /// updates.</summary>
     public void DropAll(IEnumerable<ClusterOperation> operations)
     {
         foreach (var operation in operations.ToArray())

@@ -95,10 +95,8 @@ internal sealed class Reconciliation(Simulator simulator)
         return (state, text, agentLostAt);
     }
 
-    /// <summary>
-    /// Differs from Mesos, where a task is unreachable only together with its agent: a random draw
-    /// can lose a single task, and the answer has to match what was reported before.
-    /// </summary>
+    /// <summary>When a random draw lost the task, so that RECONCILE matches the earlier update.
+    /// Differs from Mesos, where a task is unreachable only together with its agent.</summary>
     private static Instant? FindDrawnLossTime(Framework framework, TaskId taskId, Agent agent)
     {
         var task = framework.UnreachableTasks.Find(taskId);

@@ -99,11 +99,13 @@ internal sealed record RoleSettings
 
     public static readonly RoleSettings None = new();
 
-    /// <summary>The weights that were set, even to the default.</summary>
+    /// <summary>The role weights that operators have set, including those set to the default
+    /// value.</summary>
     public ImmutableSortedDictionary<string, double> Weights { get; private init; } =
         ImmutableSortedDictionary.Create<string, double>(StringComparer.Ordinal);
 
-    /// <summary>The quotas that were set, even to the default.</summary>
+    /// <summary>The quotas that operators have set, including those set to the default
+    /// value.</summary>
     public ImmutableSortedDictionary<string, Quota> Quotas { get; private init; } =
         ImmutableSortedDictionary.Create<string, Quota>(StringComparer.Ordinal);
 

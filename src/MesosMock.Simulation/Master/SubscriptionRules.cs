@@ -146,7 +146,8 @@ internal static class RoleSubscriptions
 
 internal static class OfferFilterQuantities
 {
-    /// <summary>Alternative minimum contents of an offer for a role; null if not set.</summary>
+    /// <summary>A framework's min_allocatable_resources for a role, of which an offer must satisfy
+    /// one; null if not set.</summary>
     public static IReadOnlyList<ResourceQuantities>? Of(FrameworkInfo info, string role)
     {
         foreach (var (name, filters) in info.OfferFilters)

@@ -38,10 +38,8 @@ internal sealed class TaskTable(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
-    /// <summary>
-    /// An agent's update arrives. It goes to the scheduler first, then into the record
-    /// (src/master/master.cpp, Master::statusUpdate).
-    /// </summary>
+    /// <summary>Forwards an agent's status update to the scheduler, then stores it in the master's
+    /// task record (src/master/master.cpp, Master::statusUpdate).</summary>
     /// <param name="task">The task.</param>
     /// <param name="status">The update; the same object on every resend.</param>
     /// <param name="newest">The latest state that the agent knows; part of every update.</param>
@@ -65,7 +63,8 @@ internal sealed class TaskTable(Simulator simulator)
         }
     }
 
-    /// <summary>Sends an update from the master; the task stays in its list.</summary>
+    /// <summary>Sends a status update that the master generates, without moving the task to another
+    /// of the master's task lists.</summary>
     public void SendMasterUpdate(ClusterTask task, TaskStatusInfo status) =>
         simulator.SendUpdate(task.Framework, WithExecutor(task, status));
 
@@ -160,7 +159,8 @@ internal sealed class TaskTable(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
 
-    /// <summary>Tracks a lost task again without reporting it.</summary>
+    /// <summary>Returns a lost task to the master's tracked tasks without a status
+    /// update.</summary>
     public void Retrack(ClusterTask task)
     {
         Forget(task);
@@ -169,7 +169,8 @@ internal sealed class TaskTable(Simulator simulator)
         Track(task);
     }
 
-    /// <summary>Completes a task whose terminal state needs no more reports.</summary>
+    /// <summary>Moves a terminal task to the completed tasks once it needs no more status
+    /// updates.</summary>
     public void Complete(ClusterTask task)
     {
         ReleaseResources(task);
@@ -223,10 +224,8 @@ internal sealed class TaskTable(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// Counts the resources of a task that survived its agent's absence. They are still free,
-    /// because nothing of a re-registering agent has been offered yet.
-    /// </summary>
+    /// <summary>Allocates again the resources of a task that survived its agent's absence. They are
+    /// still free, because nothing of a re-registering agent has been offered yet.</summary>
     public void HoldResources(ClusterTask task)
     {
         if (!task.HoldsResources)
@@ -254,8 +253,8 @@ internal sealed class TaskTable(Simulator simulator)
     }
 
     /// <summary>
-    /// The executor is named only where the master tracks one, and only in updates to the scheduler
-    /// (src/internal/evolve.cpp, evolve of StatusUpdateMessage).
+    /// Adds the executor id to a task status, only if the master tracks the executor and only in
+    /// updates to the scheduler (src/internal/evolve.cpp, evolve of StatusUpdateMessage).
     /// </summary>
     public static TaskStatusInfo WithExecutor(ClusterTask task, TaskStatusInfo status) =>
         task.Executor is { } executor ? status with { ExecutorId = executor.Id } : status;
@@ -348,8 +347,8 @@ internal sealed class TaskTable(Simulator simulator)
     }
 
     /// <summary>
-    /// An agent registers with its own record of a task: what it and the executor reported, and
-    /// nothing that a master said (src/slave/slave.cpp, Executor::updateTaskState).
+    /// Takes over a task's status history from its registering agent: the updates of the agent and
+    /// the executor, and none from a master (src/slave/slave.cpp, Executor::updateTaskState).
     /// </summary>
     private static void AdoptAgentStatuses(ClusterTask task)
     {

@@ -1,7 +1,9 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Actions that stand for calls of an operator. Without a leader such a call gets 503
-/// (src/master/http.cpp, Master::Http::api), so it is retried until a master accepts it.</summary>
+/// <summary>
+/// Queues the mock's actions that simulate operator calls. Without a leader such a call gets 503
+/// (src/master/http.cpp, Master::Http::api), so it is retried until a master accepts it.
+/// </summary>
 internal sealed class WaitingCalls : Timer
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);

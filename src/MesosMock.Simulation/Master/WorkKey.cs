@@ -4,8 +4,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// The key that the tasks of a piece of work share: their name, or, if tasks of that name ran in
-/// parallel, the stem of their ids. Waits, scenarios, the linter and faults all use this key.
+/// Identifies a task across its relaunches: by its name, or, if tasks of that name ran in parallel,
+/// by the stem of its id. Waits, scenarios, the linter and faults all use this key.
 /// </summary>
 /// <param name="Framework">The name of the tasks' framework.</param>
 /// <param name="Text">The tasks' name, or the stem of their ids.</param>
@@ -45,8 +45,8 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
         return prefixes.MoveNext() ? id.AsSpan(prefixes.Current.Length) : id;
     }
 
-    /// <summary>A key that all launches of a piece of work share, computed without other tasks: the
-    /// name, and the stem of the id.</summary>
+    /// <summary>A key that a task shares with its relaunches, computed without looking at other
+    /// tasks: its name and the stem of its id.</summary>
     /// <param name="name">The task's name.</param>
     /// <param name="id">The task's id.</param>
     /// <param name="countsAnyId">Whether an id without a known form distinguishes work, too. Such

@@ -52,7 +52,8 @@ internal static class CheckpointedResources
     public static ResourceSet SourceOf(ResourceSet kept) =>
         ResourceSet.Sum(kept.Items.ToArray().Select(item => SourceOfItem(item)));
 
-    /// <summary>An agent can be started with static reservations only.</summary>
+    /// <summary>The resource that a checkpointed one was made from. It keeps only static
+    /// reservations, since an agent starts with no others.</summary>
     private static ResourceSet SourceOfItem(in ResourceItem item)
     {
         var key = item.Key;

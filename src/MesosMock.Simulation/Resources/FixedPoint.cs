@@ -23,7 +23,7 @@ internal static class FixedPoint
         return rounded is >= -Limit and < Limit ? (long)rounded : long.MinValue;
     }
 
-    /// <summary>The double nearest to the amount.</summary>
+    /// <summary>Converts a resource amount in thousandths to the nearest double.</summary>
     public static double ToDouble(long thousandths)
     {
         var (whole, fraction) = Math.DivRem(thousandths, One);

@@ -27,7 +27,8 @@ internal sealed class NameSet : IEquatable<NameSet>
     /// <summary>Takes names as they are; duplicates must have been refused before.</summary>
     public static NameSet Of(Repeated<string> names) => names.IsEmpty ? Empty : new(names);
 
-    /// <summary>New names follow the existing names.</summary>
+    /// <summary>The union of two sets of names, with the new names after the existing
+    /// ones.</summary>
     public NameSet Add(NameSet other)
     {
         var added = other.Items.Where(name => !Has(name)).ToArray();

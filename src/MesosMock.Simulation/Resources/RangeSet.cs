@@ -50,7 +50,7 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         }
     }
 
-    /// <summary>Takes ranges as they are.</summary>
+    /// <summary>Creates a set from the ranges without sorting or merging them.</summary>
     public static RangeSet Of(ReadOnlySpan<ValueRange> ranges)
     {
         if (ranges.IsEmpty)
@@ -237,7 +237,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
     private static bool Touches(ulong previousEnd, ulong begin) =>
         begin <= previousEnd || begin - 1 == previousEnd;
 
-    // Needs ascending begins; neighbours and overlaps extend the last range instead.
+    // Appends a range, or extends the last one if they touch or overlap. Ranges must come in
+    // ascending order.
     private static void Append(List<ulong> merged, ulong begin, ulong end)
     {
         if (merged is [.., var lastEnd] && Touches(lastEnd, begin))
@@ -250,7 +251,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         merged.Add(end);
     }
 
-    // Appends what is left of one range; returns the first cut that a later range may still meet.
+    // Appends what a subtraction leaves of one range; returns the index of the first subtracted
+    // range that a later range may still overlap.
     private static int CutOut(List<ulong> kept, ulong begin, ulong end, RangeSet cuts, int cut)
     {
         while (cut < cuts.RangeCount && cuts.EndOf(cut) < begin)

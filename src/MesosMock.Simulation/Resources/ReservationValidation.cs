@@ -53,7 +53,7 @@ internal static class ReservationValidation
 
     private static string? ValidateRefinement(Repeated<ResourceReservationInfo> reservations)
     {
-        // Every role is set: that was checked before.
+        // Every reservation has a role: that was validated before.
         var ancestor = reservations[0].Role!;
         for (var i = 1; i < reservations.Count; i++)
         {
@@ -75,7 +75,8 @@ internal static class ReservationValidation
         return null;
     }
 
-    // One reservation may be given in both formats if they agree.
+    // A single reservation may be given in both the pre-refinement and the post-refinement format
+    // if they agree.
     private static string? ValidateBothFormats(
         Resource resource, ResourceReservationInfo reservation)
     {

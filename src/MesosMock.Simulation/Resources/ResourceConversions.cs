@@ -51,29 +51,32 @@ internal static class ResourceConversions
         return (result, null);
     }
 
-    /// <summary>Adds the innermost reservation to all resources in one step.</summary>
+    /// <summary>RESERVE: one conversion that adds the innermost reservation to all
+    /// resources.</summary>
     public static IReadOnlyList<ResourceConversion> Reserve(Repeated<Resource> resources)
     {
         var reserved = ResourceSet.FromWire(resources);
         return [new(reserved.PopReservation(), reserved)];
     }
 
-    /// <summary>Replaces some reservations with others in one step.</summary>
+    /// <summary>RESERVE with a source: one conversion that replaces some reservations with
+    /// others.</summary>
     public static ResourceConversion Move(Repeated<Resource> source, Repeated<Resource> target) =>
         new(ResourceSet.FromWire(source), ResourceSet.FromWire(target));
 
-    /// <summary>Removes the innermost reservation, in one step for each resource.</summary>
+    /// <summary>UNRESERVE: one conversion for each resource, which removes its innermost
+    /// reservation.</summary>
     public static IReadOnlyList<ResourceConversion> Unreserve(Repeated<Resource> resources)
     {
         var sets = OneSetEach(resources);
         return [.. sets.Select(set => new ResourceConversion(set, set.PopReservation()))];
     }
 
-    /// <summary>Turns disk space into volumes, in one step for each volume.</summary>
+    /// <summary>CREATE: one conversion from disk space for each persistent volume.</summary>
     public static IReadOnlyList<ResourceConversion> Create(Repeated<Resource> volumes) =>
         [.. OneSetEach(volumes).Select(set => new ResourceConversion(set.WithoutVolumes(), set))];
 
-    /// <summary>Turns volumes into disk space, in one step for each volume.</summary>
+    /// <summary>DESTROY: one conversion to disk space for each persistent volume.</summary>
     public static IReadOnlyList<ResourceConversion> Destroy(Repeated<Resource> volumes)
     {
         var steps = OneSetEach(volumes).Select(

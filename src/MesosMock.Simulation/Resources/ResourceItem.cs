@@ -30,8 +30,8 @@ internal readonly record struct ResourceItem(
         _ => Names!.IsEmpty,
     };
 
-    /// <summary>The amount in thousandths; each number of a range or name of a set counts a
-    /// thousand.</summary>
+    /// <summary>The resource amount in thousandths; each number in a range and each item of a set
+    /// counts as one whole unit.</summary>
     public long Quantity => Key.Kind switch
     {
         ValueKind.Scalar => Amount,
@@ -107,7 +107,7 @@ internal readonly record struct ResourceItem(
     public bool IsSameAs(in ResourceItem other) =>
         Copies == other.Copies && Key.Equals(other.Key) && HasSameValue(other);
 
-    /// <summary>A hash that is the same in every run.</summary>
+    /// <summary>A hash code that is the same in every process.</summary>
     public int StableHashCode()
     {
         var hash = StableHash.Add(StableHash.Seed, Key.GetHashCode());
@@ -144,7 +144,7 @@ internal readonly record struct ResourceItem(
 /// </remarks>
 internal sealed class ResourceKey : IEquatable<ResourceKey>
 {
-    /// <summary>Processors; the unit is one.</summary>
+    /// <summary>The name of the CPU resource; its unit is one CPU.</summary>
     public const string CpusName = "cpus";
 
     /// <summary>Memory; the unit is a megabyte.</summary>
@@ -209,9 +209,9 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
     public bool IsPersistentVolume => Disk?.Persistence is not null;
 
     /// <summary>
-    /// True if amounts of this key never merge and are only taken whole: persistent volumes,
-    /// mount and block disks, raw disks with an id, and shared resources
-    /// (src/common/resources.cpp, <c>addable</c> and <c>subtractable</c>).
+    /// True if resources of this kind never merge and are only taken whole: persistent volumes,
+    /// mount and block disks, raw disks with an id, and shared resources (src/common/resources.cpp,
+    /// <c>addable</c> and <c>subtractable</c>).
     /// </summary>
     public bool IsExclusive => Details.IsShared || IsPersistentVolume || IsExclusiveDisk(Disk);
 
@@ -385,7 +385,8 @@ internal static class ResourceIdentity
 
         text.Append('T').Append((int)source.Type);
 
-        // The letter distinguishes a missing path or mount from one without a root.
+        // The letter distinguishes a disk source with no path or mount field from one whose field
+        // has no root.
         text.Append(source.Path is null ? 'a' : 'b');
         Append(text, source.Path?.Root);
         text.Append(source.Mount is null ? 'a' : 'b');

@@ -167,7 +167,8 @@ internal static class ResourcePrinter
 /// </param>
 internal readonly record struct ResourceFormat(string? AllocationRole, bool HasRefinement)
 {
-    /// <summary>With <c>reservations</c>, and without <c>allocation_info</c>.</summary>
+    /// <summary>The wire format of resources with <c>reservations</c> and without
+    /// <c>allocation_info</c>.</summary>
     public static ResourceFormat Unallocated => new(AllocationRole: null, HasRefinement: true);
 }
 

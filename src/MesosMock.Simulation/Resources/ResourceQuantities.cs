@@ -66,7 +66,8 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
         where resource.Key.Kind == ValueKind.Scalar
         select new ResourceQuantity(resource.Key.Name, resource.Amount));
 
-    /// <summary>All amounts; a number or name of RANGES or SET resources counts one.</summary>
+    /// <summary>The amounts of all resources; each number in RANGES and each item of a SET counts
+    /// as one unit.</summary>
     public static ResourceQuantities CountOf(ResourceSet resources) => Of(
         resources.Items.ToArray()
             .Select(item => new ResourceQuantity(item.Key.Name, item.Quantity)));
@@ -74,7 +75,7 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
     public ResourceQuantities Add(ResourceQuantities other) =>
         other.IsEmpty ? this : Of(items.Concat(other.items));
 
-    /// <summary>The differences by name; negative ones are dropped.</summary>
+    /// <summary>Subtracts the amounts by resource name, and drops negative results.</summary>
     public ResourceQuantities Subtract(ResourceQuantities other)
     {
         if (other.IsEmpty)

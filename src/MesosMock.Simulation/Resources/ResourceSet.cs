@@ -21,7 +21,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     // Above this number of items, a linear search for each is too slow.
     private const int SearchedMax = 32;
 
-    // Each addition copies the ranges so far, so more sets than this are summed in parts.
+    // Each addition copies the ranges summed so far, so more resource sets than this are summed in
+    // batches.
     private const int SummedAtOnceMax = 32;
 
     private readonly ResourceItem[] items;
@@ -51,28 +52,25 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     public ResourceSet NonShared => Where(static (key, _) => !key.Details.IsShared);
 
-    /// <summary>Items with at most one reservation: the older format has no more.</summary>
+    /// <summary>The resources with at most one reservation, which the pre-refinement format can
+    /// express.</summary>
     public ResourceSet Unrefined => Where(static (key, _) => key.Reservations.Count < 2);
 
-    /// <summary>
-    /// The part that exists only once, whatever the capacity: names such as ports, disks that are
-    /// taken whole, and what a role has reserved.
-    /// </summary>
+    /// <summary>The resources that stay limited even with infinite capacity: named ones such as
+    /// ports, indivisible disks, and reservations.</summary>
     public ResourceSet Limited => field ??= Where(static (key, _) => IsLimited(key));
 
-    /// <summary>The resources that are not limited: unreserved amounts.</summary>
+    /// <summary>The resources that infinite capacity makes unlimited: unreserved scalars.</summary>
     public ResourceSet Unlimited => Where(static (key, _) => !IsLimited(key));
 
-    /// <summary>
-    /// In the order of offers: unreserved amounts are last (src/master/allocator/mesos/
-    /// hierarchical.cpp, <c>toOffer</c> in __generateOffers).
-    /// </summary>
+    /// <summary>The resources in the order that an offer lists them: unreserved amounts last
+    /// (src/master/allocator/mesos/hierarchical.cpp, <c>toOffer</c> in __generateOffers).</summary>
     public ResourceSet InOfferOrder => field ??= ToOfferOrder();
 
     /// <summary>Scalar amounts by name, over all items of that name.</summary>
     public ResourceQuantities Quantities => field ??= ResourceQuantities.From(items);
 
-    /// <summary>Adds the items one after the other; drops empty ones.</summary>
+    /// <summary>Creates a resource set by adding the items in order; drops empty ones.</summary>
     public static ResourceSet Of(params IEnumerable<ResourceItem> items) =>
         Merge([.. items.Where(item => !item.IsEmpty)]);
 
@@ -164,7 +162,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
         return total;
     }
 
-    /// <summary>The other set's new items follow the items of this set.</summary>
+    /// <summary>The sum of two resource sets; resources that only the other set has come
+    /// last.</summary>
     public ResourceSet Add(ResourceSet other)
     {
         if (IsEmpty)
@@ -299,7 +298,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public ResourceSet ToRevocable() =>
         MapKeys(key => key.With(key.Details with { IsRevocable = true }));
 
-    /// <summary>The disks that the volumes were made from; everything else stays.</summary>
+    /// <summary>Replaces each persistent volume with the disk it was made from; other resources
+    /// stay.</summary>
     public ResourceSet WithoutVolumes()
     {
         if (PersistentVolumes.IsEmpty)
@@ -396,12 +396,13 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
         if (given.Length > SummedAtOnceMax)
         {
-            // Each addition copies the ranges so far, so the halves are merged first.
+            // Each addition copies the ranges summed so far, so each half of the resources is
+            // summed separately first.
             var half = given.Length / 2;
             return Merge(given[..half]).Add(Merge(given[half..]));
         }
 
-        // The array is its own buffer: the first item is in place, and the others are appended.
+        // Merges the array in place: the first item stays, and the others are appended to it.
         var count = Append(added: given.AsSpan(1), merged: given, count: 1);
         return new ResourceSet(Trim(given, count));
     }

@@ -51,7 +51,7 @@ internal static class ResourceValidation
         _ => Enum.IsDefined(resource.Type) ? "Unsupported resource type" : "Invalid resource type",
     };
 
-    // Zero passes here: it is dropped wherever resources are counted.
+    // A scalar of zero is valid: it is dropped wherever resources are counted.
     private static string? ValidateScalar(double value) =>
         value != 0 && FixedPoint.FromDouble(value) <= 0
             ? "Invalid scalar resource: value <= 0"
@@ -59,7 +59,7 @@ internal static class ResourceValidation
 
     private static string? ValidateRanges(Repeated<ValueRange> ranges)
     {
-        // Ascending ranges are the common case and need no search.
+        // Ascending ranges are the common case and need no search for overlaps.
         if (IsAscending(ranges))
         {
             return null;

@@ -18,7 +18,7 @@ internal static class ValueText
     private static readonly (char Open, char Close)[] Brackets =
         [('{', '}'), ('[', ']'), ('(', ')')];
 
-    /// <summary>Parses one value; blanks are ignored.</summary>
+    /// <summary>Parses the value of one resource or attribute; spaces are ignored.</summary>
     /// <returns>The value and null, or null and the error.</returns>
     public static (Value? Value, string? Error) Parse(string text)
     {
@@ -142,7 +142,7 @@ internal static class ValueText
 /// </summary>
 internal static class ResourceSetText
 {
-    // Characters shown of an invalid text.
+    // The most characters of an invalid resource text that an error message quotes.
     private const int ShownMax = 60;
 
     /// <summary>Parses all resources as a set.</summary>
@@ -218,7 +218,8 @@ internal static class ResourceSetText
         }
         catch (JsonException error)
         {
-            // The rest of the JSON parser's error message is about its own options.
+            // Reports only the position: the rest of the JSON parser's error message is about the
+            // parser's options.
             var place = $"line {error.LineNumber + 1}, byte {error.BytePositionInLine + 1}";
             return [(null, $"is not JSON at {place}")];
         }

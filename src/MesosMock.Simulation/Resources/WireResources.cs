@@ -32,7 +32,8 @@ internal static class WireResources
         };
     }
 
-    /// <summary>Writes the items that the format can express.</summary>
+    /// <summary>Converts resources to their wire form, omitting those that the reservation format
+    /// cannot express.</summary>
     public static Repeated<Resource> Write(ResourceItem[] items, ResourceFormat format)
     {
         var allocation = format.AllocationRole is { } role
@@ -90,7 +91,8 @@ internal static class WireResources
         return upgraded.ToRepeated();
     }
 
-    /// <summary>Upgrades the resources of an operation other than a launch.</summary>
+    /// <summary>Converts the resources of an operation other than a launch to the post-refinement
+    /// format, allocated to the role.</summary>
     public static OfferOperation Upgrade(OfferOperation sent, string role) => sent with
     {
         Reserve = sent.Reserve is { } reserve

@@ -84,9 +84,8 @@ public sealed class Selector
         && MatchesName(task.Info.Name, task.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(task, field, view));
 
-    /// <summary>
-    /// Whether the selector is for frameworks and matches this one; agents match only by id.
-    /// </summary>
+    /// <summary>Whether the selector is for frameworks and matches this one; an agent named in the
+    /// selector is matched only by its id.</summary>
     /// <param name="framework">The framework.</param>
     public bool IsFor(FrameworkView framework) => IsFor(framework, view: null);
 
@@ -213,7 +212,8 @@ public sealed class Selector
     }
 }
 
-/// <summary>A field and the patterns for its value.</summary>
+/// <summary>One condition of a selector: a field, and the patterns that its value may
+/// match.</summary>
 /// <param name="Field">The field.</param>
 /// <param name="Key">The key of a label or the name of an attribute; else null.</param>
 /// <param name="Globs">The patterns; one match is enough.</param>

@@ -13,17 +13,17 @@ internal enum TargetField
     Framework,
     Agent,
 
-    /// <summary>A label, by its key.</summary>
+    /// <summary>The selector field that matches a Mesos label with a given key.</summary>
     Label,
 
-    /// <summary>An attribute of the agent, by its name.</summary>
+    /// <summary>The selector field that matches an agent attribute with a given name.</summary>
     Attribute,
 }
 
-/// <summary>The fields of each kind of target, and their names.</summary>
+/// <summary>The selector fields of each kind of target, and their names.</summary>
 internal static class TargetFields
 {
-    // A name that ends in a dot takes a key, as in label.tier.
+    // A selector field whose name ends in a dot takes a key, as in label.tier.
     private static readonly (string Name, TargetField Field)[] Named =
     [
         ("id", TargetField.Id),

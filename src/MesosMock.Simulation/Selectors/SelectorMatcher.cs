@@ -14,7 +14,8 @@ internal static class SelectorMatcher
 
     public static string ShortIdOf(Offer offer) => Suffix(offer.Id.Value);
 
-    /// <summary>All words for the state of an agent, the most specific first.</summary>
+    /// <summary>All state names by which a selector matches this agent, the most specific
+    /// first.</summary>
     public static IEnumerable<string> StatesOf(Agent agent) =>
         StateWords(agent.Status, agent.IsPartitioned, agent.Drain, agent.IsDeactivated);
 
@@ -169,7 +170,8 @@ internal static class SelectorMatcher
         Accepts(condition, id.Value, Suffix(id.Value))
         || Accepts(condition, hostname, ignoreCase: true);
 
-    /// <summary>Whether a pattern of the condition matches the text or its alias.</summary>
+    /// <summary>Whether a pattern of the selector's condition matches a field's value or its
+    /// alias.</summary>
     private static bool Accepts(
         FieldCondition condition, string? text, string? alias = null, bool ignoreCase = false)
     {
@@ -184,7 +186,8 @@ internal static class SelectorMatcher
         return false;
     }
 
-    /// <summary>Whether one of the labels matches. A key may occur twice.</summary>
+    /// <summary>Whether one of the Mesos labels matches the selector's condition. A label key may
+    /// occur twice.</summary>
     private static bool HasLabel(FieldCondition condition, Labels? labels)
     {
         foreach (var label in labels?.Items ?? [])

@@ -166,8 +166,8 @@ internal static class SelectorParser
     }
 
     /// <summary>
-    /// Splits the list at commas and each match at its first equals sign. Quotes protect both; two
-    /// quotes within quotes stand for one. An open quote leaves an empty match.
+    /// Splits a selector's list at commas, and each term at its first equals sign. Quotes protect
+    /// both; two quotes within quotes stand for one. An unclosed quote gives an empty term.
     /// </summary>
     public static List<(string? Name, string Value)> Split(string list)
     {
@@ -215,7 +215,7 @@ internal static class SelectorParser
 
         if (isQuoted)
         {
-            // The quote is still open. The caller reports the empty match as an error.
+            // An unclosed quote gives an empty selector term, which the caller reports as an error.
             part.Clear();
         }
 
@@ -266,7 +266,7 @@ internal static class SelectorWriter
         ? $"{SelectorParser.WordOf(kind)}({ListOf(PartsOf(selector))})"
         : SelectorParser.AllWord;
 
-    /// <summary>Formats a selector of single targets.</summary>
+    /// <summary>Formats a selector that lists its targets by name.</summary>
     public static string Write(TargetKind kind, IEnumerable<string> names) =>
         Join(kind, names.Select(Quote));
 

@@ -35,8 +35,8 @@ internal sealed class TargetFinder(Simulator simulator)
             .Where(selector.Matches)
             .ToArray();
 
-        // An ended task stays among the others until its terminal update is acknowledged, so a
-        // selector with a state searches both lists.
+        // An ended task stays in the active list until its terminal update is acknowledged, so a
+        // selector with a state searches both active and completed tasks.
         var isNamedTaskMissing = found.Length == 0 && selector.IsExact;
         if (AsksForState(selector) || isNamedTaskMissing)
         {
@@ -87,7 +87,8 @@ internal sealed class TargetFinder(Simulator simulator)
         _ => Frameworks(selector),
     };
 
-    /// <summary>The names of all targets, for suggestions.</summary>
+    /// <summary>The names of all targets of a kind, to suggest one when a selector matches
+    /// nothing.</summary>
     public IEnumerable<string> NamesOf(TargetKind kind) => kind switch
     {
         TargetKind.Agent => simulator.AgentTable.All.Where(agent => agent.IsPresent)

@@ -17,7 +17,7 @@ public readonly record struct TargetMode(int? Count, int? Percent)
     /// <summary>Any one of the selected targets.</summary>
     public static TargetMode One => new(Count: 1, Percent: null);
 
-    /// <summary>Parses the text form.</summary>
+    /// <summary>Parses a target mode: one, all, a count or a percentage.</summary>
     /// <param name="text"><c>one</c>, <c>all</c>, <c>3</c> or <c>30%</c>.</param>
     /// <param name="mode">The mode.</param>
     /// <returns>Whether the text is valid.</returns>

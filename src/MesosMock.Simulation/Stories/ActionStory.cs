@@ -22,10 +22,12 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public TimeSpan? RecoveredAfter { get; init; }
 
-    /// <summary>The other actions that were followed during the same disturbance.</summary>
+    /// <summary>The numbers of the other actions whose stories were being recorded during the same
+    /// disturbance.</summary>
     public IReadOnlyList<long> Overlaps { get; init; } = [];
 
-    /// <summary>Another action to try, because this one hits nothing; null for none.</summary>
+    /// <summary>Another action to suggest to the user, because this story's action affects nothing;
+    /// null for none.</summary>
     public Suggestion? Suggestion { get; init; }
 
     /// <summary>
@@ -34,11 +36,12 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public LastingProblem? Unmended { get; init; }
 
-    /// <summary>A mistake that counts even after a recovery; null for none.</summary>
+    /// <summary>A mistake of the framework that fails the story even after a recovery; null for
+    /// none.</summary>
     public Lapse? Lapse { get; init; }
 
-    /// <summary>The judgement from which the outcome and the end are derived; null from an older
-    /// mock.</summary>
+    /// <summary>The judgement from which the story's outcome and last line are derived; null from
+    /// an older mock.</summary>
     public Judgement? Judgement { get; init; }
 
     /// <summary>The other actions that a test exported from this story needs; see
@@ -48,8 +51,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>The linter's findings during the story.</summary>
     public IReadOnlyList<StoryFinding> Findings { get; init; } = [];
 
-    /// <summary>The headline: what the user did. An older mock sends none, so the effect stands
-    /// in for it.</summary>
+    /// <summary>The story's title: what the user did. An older mock sends none, so the action's
+    /// effect is shown instead.</summary>
     public string Title
     {
         get => field.Length > 0 ? field : Effect;
@@ -63,7 +66,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// story's own action.</summary>
     public long LastAction => Repair?.Sequence ?? Sequence;
 
-    /// <summary>The end of the story, as if its repair had begun it; null without one.</summary>
+    /// <summary>The part of the story from its <c>undo</c> or <c>heal</c> on, as a story of its
+    /// own; null without such a repair.</summary>
     public ActionStory? SinceRepair()
     {
         if (Repair is not { } repair)
@@ -106,13 +110,14 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
 /// <summary>The kinds of a story's steps; the control API shows these names.</summary>
 internal enum StoryStepKind
 {
-    /// <summary>Something happened to an agent, a master or a fault.</summary>
+    /// <summary>A story step in which something happened to an agent, a master or a
+    /// fault.</summary>
     Cluster,
 
-    /// <summary>A framework got an event.</summary>
+    /// <summary>A story step in which a framework got an event.</summary>
     Told,
 
-    /// <summary>A framework made a call.</summary>
+    /// <summary>A story step in which a framework made a call.</summary>
     Did,
 
     /// <summary>The frameworks recovered before the next disturbance.</summary>
@@ -128,13 +133,15 @@ internal enum StoryStepKind
 
 internal enum StoryOutcome
 {
-    /// <summary>More may follow, or a doubt keeps the judge from a verdict.</summary>
+    /// <summary>The story has no verdict yet: more effects may follow, or the judge has a
+    /// doubt.</summary>
     Open,
 
     /// <summary>A framework is not steady.</summary>
     Disturbed,
 
-    /// <summary>The recovery only waits for tasks to start or end, or for the calm time.</summary>
+    /// <summary>The framework is recovering: it only remains for tasks to start or end, or for the
+    /// calm time to pass.</summary>
     Recovering,
 
     Recovered,
@@ -158,6 +165,7 @@ internal sealed record Suggestion(string Reason, string Text, string Line);
 /// <param name="Text">What was wrong.</param>
 internal sealed record LastingProblem(TimeSpan From, TimeSpan Length, string Text)
 {
-    /// <summary>A shorter problem may only have been the framework's usual delay.</summary>
+    /// <summary>The minimum duration of a lasting problem. A shorter one may only be the
+    /// framework's usual delay in reacting.</summary>
     public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(15);
 }

@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="stories">The stories, the oldest first.</param>
 internal sealed class CauseTracer(List<StoryDraft> stories)
 {
-    // Entries whose effects can still be traced to an action; older ones are forgotten.
+    // The most journal entries whose effects can still be traced to an action; older ones are
+    // forgotten.
     private const int CausesMax = 100_000;
 
     // Maps each journal entry to the number of the action that caused it.
@@ -14,7 +15,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     private readonly Queue<long> _causeOrder = new();
     private readonly Dictionary<int, StoryDraft> _storiesByRule = [];
 
-    // The stories by the ids of launched tasks that their faults are going to fail.
+    // Maps the id of each launched task that a fault is going to fail to that fault's story.
     private readonly Dictionary<string, StoryDraft> _storiesByFailingTask = [];
 
     public void Add(StoryDraft story)
@@ -58,7 +59,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         }
     }
 
-    /// <summary>Traces a new journal entry.</summary>
+    /// <summary>Traces a new journal entry back to the action that caused it.</summary>
     /// <returns>The story of the entry's cause; null for none.</returns>
     public StoryDraft? Trace(in JournalEntry entry)
     {
@@ -73,8 +74,8 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
     public StoryDraft? FindByRule(int number) => _storiesByRule.GetValueOrDefault(number);
 
-    /// <summary>The action that caused an entry, or else the newest action that was followed at
-    /// that time.</summary>
+    /// <summary>The story of the action that caused a journal entry, or else the newest story that
+    /// was being recorded at that time.</summary>
     public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
         ?? stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
 

@@ -18,7 +18,8 @@ internal sealed class FailureCount
 
     public int Count { get; private set; }
 
-    /// <summary>Such as <c>6 failures, 6 mended, after 0.6 to 8.0 s</c>.</summary>
+    /// <summary>The failure count as text, such as <c>6 failures, 6 mended, after 0.6 to 8.0
+    /// s</c>.</summary>
     public string Text
     {
         get
@@ -36,7 +37,8 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Handles a journal entry that the cause has led to.</summary>
+    /// <summary>Updates the failure count for a journal entry that the ongoing fault or ratio has
+    /// caused.</summary>
     public void OnEffect(in JournalEntry entry)
     {
         var isOfStream = entry.Kind == JournalKind.End;
@@ -64,7 +66,8 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Handles any journal entry: a stream or a lost task may be back.</summary>
+    /// <summary>Checks whether a journal entry ends a counted failure, because a stream or a lost
+    /// task is back.</summary>
     public void Observe(in JournalEntry entry)
     {
         var isBack =
@@ -76,8 +79,8 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>A launch repairs a failure of its piece of work. A service whose id does not show
-    /// its work repairs the oldest task failure of its framework.</summary>
+    /// <summary>Counts a relaunch as the recovery from its task's failure. A service whose id does
+    /// not show which task it replaces counts for its framework's oldest task failure.</summary>
     public void OnLaunch(ClusterTask task, bool isService)
     {
         if (_open.Count == 0)

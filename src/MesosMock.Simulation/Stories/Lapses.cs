@@ -6,13 +6,16 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="Never">A scenario expression that is true at the moment of the mistake.</param>
 internal sealed record Lapse(TimeSpan After, string Text, string Never);
 
-/// <summary>Knows the faults that give a framework no reason to give up its stream.</summary>
+/// <summary>Identifies the harmless faults after which it is a mistake for a framework to close its
+/// event stream.</summary>
 internal static class Lapses
 {
-    // A framework that closes its stream later may have missed heartbeats.
+    // How soon a framework must close its stream for that to count as a reaction to the fault.
+    // Later, missed heartbeats may be the reason.
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(5);
 
-    /// <summary>Whether a rule has just sent a framework something unusual but valid.</summary>
+    /// <summary>Whether a fault rule has just sent a framework something unusual but valid, so that
+    /// closing the stream is a mistake.</summary>
     public static bool ForbidsClosing(FaultRule rule, Framework framework, Instant now) =>
         rule.Definition.Id is "wire.unknown" or "wire.fragment"
         && rule.LastFiredAt is { } firedAt

@@ -4,7 +4,8 @@ namespace MesosMock.Simulation.Stories;
 /// were active at its start, the actions that ended those, and jumps in time.</summary>
 internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
 {
-    // Each action checks all lasting actions again. Beyond this number, the oldest is forgotten.
+    // The most still-active actions that are tracked, since each new action rechecks them all.
+    // Beyond this, the oldest is forgotten.
     private const int LastingMax = 64;
 
     private readonly List<PastAction> _lasting = [];
@@ -28,7 +29,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             && past.Result.Line == result.Facts.UndoneLine;
     }
 
-    /// <summary>An action has run, and its story has begun if it has one.</summary>
+    /// <summary>Updates the related actions of stories after an action has run and its own story,
+    /// if any, has begun.</summary>
     public void AfterAction(ActionResult result)
     {
         if (!simulator.Journal.IsKept)
@@ -71,7 +73,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             var isItsRepair = story.End.Repair?.Sequence == done.Result.Sequence;
             if (isItsRepair)
             {
-                // The story continues under all actions that have taken effect since its start.
+                // The story goes on, so its exported test also needs the actions that have taken
+                // effect since its start.
                 RelateLastingTo(story);
             }
 
@@ -95,8 +98,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
         }
     }
 
-    /// <summary>A test exported from the story would arm a spent fault again, which would then hit
-    /// targets that it had spared.</summary>
+    /// <summary>Whether a past action's fault rule is spent. An exported test would arm it again,
+    /// and so hit targets that it had spared.</summary>
     private bool IsSpentFault(PastAction past)
     {
         if (past.Result.Facts.RuleAdded is not { } number)
@@ -126,7 +129,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return true;
         }
 
-        // A repair can be undone, too, but leaves nothing active.
+        // Skips repair actions: they can be undone too, but leave no failure active.
         if (past.Info.Danger == Danger.None || past.Result.UndoAction is not { } undoLine)
         {
             return false;

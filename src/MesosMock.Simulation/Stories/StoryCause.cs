@@ -15,7 +15,8 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The resource shortage that the action has begun; null for none.</summary>
     public Shortage? Shortage { get; init; }
 
-    /// <summary>Whether the action is a partition for which the user gave no time.</summary>
+    /// <summary>Whether the action is a network partition for which the user gave no
+    /// duration.</summary>
     public bool HasDefaultReturn { get; init; }
 
     /// <summary>When the duration in the action's parameters ends; null without a duration, and
@@ -36,8 +37,8 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether the action can cause more than one failure.</summary>
     public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
 
-    /// <summary>Whether a hit may be the last one, after which the framework must work again.
-    /// </summary>
+    /// <summary>Whether a firing of the action's fault may be its last, after which the framework
+    /// must recover.</summary>
     public bool MayBeLastHit =>
         FindLasting() is null || Rules.Any(rule => rule.Options.Max is not null);
 
@@ -91,7 +92,8 @@ internal sealed class StoryCause(Simulator simulator)
         return name is null ? null : Doubt.OfRatio(name);
     }
 
-    /// <summary>What has yet to happen before the action hits anything; null for nothing.</summary>
+    /// <summary>What has yet to happen before the action affects a target; null if nothing has
+    /// to.</summary>
     public string? FindDelay()
     {
         if (Rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } waiting)
@@ -107,7 +109,8 @@ internal sealed class StoryCause(Simulator simulator)
         return FindLasting() is null ? null : "nothing was hit yet";
     }
 
-    /// <summary>The next step of the failure; null if it is over, or has no end.</summary>
+    /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
+    /// has no end.</summary>
     public PlannedStep? FindPlannedStep()
     {
         var ending = Rules.Where(rule => !rule.IsOver && rule.State != FaultState.Armed);

@@ -31,7 +31,8 @@ internal sealed record StoryChoice(long Sequence, string Title)
             return null;
         }
 
-        // An action that came when the problem had lasted already is not its cause.
+        // An action that ran when the framework already had a lasting problem is not the cause of
+        // that problem.
         var failedSince = FindActionBeforeLastingProblem(failed) ?? failed.LastAction;
         var cause = view.Stories.FirstOrDefault(story =>
             failed.Overlaps.Contains(story.Sequence)
@@ -77,7 +78,8 @@ internal sealed record StoryChoice(long Sequence, string Title)
 
     private static bool HasGoneWrong(ActionStory story)
     {
-        // An older mock does not say what was active, so its stories cannot stand alone.
+        // An older mock does not report which other actions were active, so its stories cannot be
+        // exported on their own.
         var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
         return !isOfOlderMock && (endsBadly || FindActionBeforeLastingProblem(story) is not null);

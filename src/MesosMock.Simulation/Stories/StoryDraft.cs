@@ -3,10 +3,11 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>The story of one action while it is recorded.</summary>
 internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator simulator)
 {
-    // Beyond this number of tasks, an update that is sent again may be listed again.
+    // The most tasks whose states a story remembers. Beyond this, the story may list a resent
+    // update twice.
     private const int TasksMax = 20_000;
 
-    // Only this many known tasks are compared with a new job.
+    // The most tasks of a story that are compared with a new task to see whether it replaces one.
     private const int ReplacedMax = 20;
 
     // A snapshot has at most this many names of a problem's tasks.
@@ -16,7 +17,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // exported from the story.
     private const int RelatedMax = 1_000;
 
-    // While a story is followed, every later entry may belong to it.
+    // The last journal entry of a story that is still being recorded: any later entry may belong to
+    // it.
     private const long OpenEnded = long.MaxValue;
 
     private readonly Dictionary<string, string?> _states = [];
@@ -45,10 +47,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>The real time of the action's newest effect.</summary>
     public TimeSpan LastEffect { get; private set; }
 
-    /// <summary>The newest entry of the journal while the story was followed.</summary>
+    /// <summary>The number of the last journal entry written while the story was being
+    /// recorded.</summary>
     public long LastEntry { get; private set; }
 
-    /// <summary>The action has an effect, at once or much later.</summary>
+    /// <summary>Starts or resumes recording the story, because its action has had an effect, at
+    /// once or much later.</summary>
     public void Follow()
     {
         IsFollowed = true;
@@ -63,7 +67,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>Another action begins; it may repair what is wrong now.</summary>
+    /// <summary>Tells the story that another action begins, which may repair the framework's
+    /// current problem.</summary>
     public void OnNextAction()
     {
         End.OnNextAction();
@@ -135,7 +140,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return knownStems.Contains(WorkCensus.WithoutCounter(task.Id.Value));
     }
 
-    /// <summary>Makes a task known without a state, so that its next update is a change.</summary>
+    /// <summary>Adds a task to the story without a state, so that its next status update counts as
+    /// a change.</summary>
     public void AwaitUpdateOf(string task) => TryChange(task, state: null);
 
     /// <summary>Remembers the state of a task; false if the state is unchanged.</summary>
@@ -222,7 +228,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return story;
     }
 
-    /// <summary>The probe's output, and the guess on which a bad verdict rests.</summary>
+    /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
+    /// verdict rests.</summary>
     private IEnumerable<StoryStep> NotesOf(LastLine line)
     {
         var (verdict, problem, doubt) = line.Judgement;
@@ -279,7 +286,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return line with { Text = isStreamSilent ? owed : $"{line.Text}; {owed}" };
     }
 
-    /// <summary>Neither a recovery nor a doubt hides a finding or a lapse.</summary>
+    /// <summary>Puts a lint finding or another mistake of the framework into the story's last line,
+    /// even after a recovery or with an uncertain verdict.</summary>
     /// <returns>Null if there is neither a finding nor a lapse.</returns>
     private LastLine? WithMistake(LastLine line)
     {
@@ -305,7 +313,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return _lapse is null ? null : $"{_lapse.Text} after {SpanText.Rough(_lapse.After)}";
     }
 
-    /// <summary>A view of the story, with the texts that it was made from.</summary>
+    /// <summary>A cached snapshot of the story, with the texts that it was made from.</summary>
     private sealed record CachedView(
         ActionStory Story, string? Owed, string? Delay, PlannedStep? Planned)
     {

@@ -24,7 +24,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private Instant? _recovery;
     private bool _isRecoveryFirm;
 
-    // Since when the problem has had no excuse, and for how much real time.
+    // Since when the framework has been to blame for its problem, and for how much real time.
     private (Instant At, TimeSpan RealTime)? _blamedSince;
     private TimeSpan _blamedFor;
     private LastingProblem? _unmendedBefore;
@@ -39,8 +39,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public FailureCount Failures { get; } = new();
 
-    /// <summary>The problem at the last poll; null if there was none, or if only the calm time had
-    /// yet to pass.</summary>
+    /// <summary>The framework's problem at the judge's last poll; null if there was none, or if
+    /// only the calm time had yet to pass.</summary>
     public Problem? Problem =>
         Judgement is { Problem.Kind: ProblemKind.RecentChange, Verdict: not Verdict.Fail }
             ? null
@@ -58,7 +58,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 
-    /// <summary>The action that has ended the cause; null for none.</summary>
+    /// <summary>The <c>undo</c> or <c>heal</c> that has ended the injected failure; null for
+    /// none.</summary>
     public StoryRepair? Repair => _isRepairNewest && _repair is { } repair
         ? repair with { Unmended = FindUnmended(repair.Time) }
         : _repair;
@@ -82,7 +83,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
     }
 
-    /// <summary>Another action begins; it may repair what is wrong now.</summary>
+    /// <summary>Tells the story that another action begins, which may repair the framework's
+    /// current problem.</summary>
     public void OnNextAction()
     {
         _unmendedBefore = Unmended;
@@ -91,7 +93,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _isRepairNewest = false;
     }
 
-    /// <summary>An action has ended the cause, so the framework's time limit restarts.</summary>
+    /// <summary>Restarts the framework's time limit for recovery, because an action has ended the
+    /// injected failure.</summary>
     public void OnRepair(long action)
     {
         _repair = new StoryRepair(action, simulator.Now, Unmended: null);
@@ -138,7 +141,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="planned">The next step of the failure; null for none.</param>
     public LastLine Conclude(bool isFollowed, PlannedStep? planned)
     {
-        // Even the loss of an empty agent may end a framework.
+        // A framework may die even from the loss of an agent that has no tasks.
         var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
         var isDead = isFatal && Judgement.Doubt is null;
         var wasHarmless = cause.HasHitNothing && !isDead;
@@ -236,7 +239,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return null;
         }
 
-        // A final problem counts as lasting at once, so it gets the minimum length on top.
+        // An unrecoverable problem counts as lasting at once, so the minimum duration of a lasting
+        // problem is added to its age.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
@@ -251,7 +255,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement);
         }
 
-        // A lack of free resources or offers explains more than the lasting cause does.
+        // A lack of free resources or offers explains the missing recovery better than the ongoing
+        // fault or ratio does.
         var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
             ? other
             : lasting;
@@ -308,7 +313,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             end = $"recovered {After(first)}, and again {After(recovery)}{Running}";
         }
 
-        // If a problem had lasted long, the next action may have ended it, and not the framework.
+        // If the framework's problem had lasted long, the user's next action may have fixed it,
+        // rather than the framework.
         var promptLimit = Limits.Of(simulator.Options.Design).Prompt * simulator.Clock.Speed;
         LastingProblem?[] problems = [Unmended, Repair?.Unmended];
         if (problems.FirstOrDefault(problem => problem?.Length >= promptLimit) is { } left)

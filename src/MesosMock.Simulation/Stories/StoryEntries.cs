@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>What an entry of the journal means for stories.</summary>
 internal static class StoryEntries
 {
-    /// <summary>Whether an entry may mean that tasks or streams have changed.</summary>
+    /// <summary>Whether a journal entry may mean that tasks or event streams have
+    /// changed.</summary>
     public static bool IsChange(in JournalEntry entry) => entry.Kind switch
     {
         JournalKind.Stream or JournalKind.End or JournalKind.Note => true,

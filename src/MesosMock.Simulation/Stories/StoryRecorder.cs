@@ -12,10 +12,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <summary>The most stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
 
-    // At most so many stories get steps. Older ones only get their verdicts.
+    // The most stories that record steps at the same time. Older ones only get their verdicts.
     private const int FollowedMax = 8;
 
-    // The pause between two polls while no task and no stream changes.
+    // The interval between two polls of the frameworks' health while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
     private readonly List<StoryDraft> _stories = [];
@@ -24,7 +24,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     private readonly List<ClusterTask> _launches = [];
 
-    // The entries of the action that runs now; its story begins when it has succeeded.
+    // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
     private int _lastOldRule;
 
@@ -32,7 +32,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private Instant _changedAt;
     private TimeSpan _lookedAt;
 
-    // The story that was followed last, and until when.
+    // The story that was recorded most recently, and when its recording stopped.
     private StoryDraft? _lastFollowed;
     private TimeSpan _lastFollowedUntil;
 
@@ -56,7 +56,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
                 return [];
             }
 
-            // While the clock is paused, the interval between two polls never ends.
+            // Polls the frameworks' health at once while the clock is paused, since the poll
+            // interval would never elapse.
             if (IsFollowing && _hasChanged && simulator.Clock.IsPaused)
             {
                 Look();
@@ -75,11 +76,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
     private FrameworkDesign Design => simulator.Options.Design;
 
-    /// <summary>The next step of any failure that is not over; null for none.</summary>
+    /// <summary>The next scheduled stage of any injected failure that is not over; null for
+    /// none.</summary>
     public PlannedStep? FindPlannedStep() =>
         PlannedStep.Earliest(_stories.Select(story => story.Cause.FindPlannedStep()));
 
-    /// <summary>Whether failures were injected after an entry, and none has hit anything.</summary>
+    /// <summary>Whether failures were injected after a journal entry, and none of them has affected
+    /// a target.</summary>
     public bool HasOnlyMissed(long entry)
     {
         var failures =
@@ -89,8 +92,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             && failures.TrueForAll(story => story.Cause.HasHitNothing);
     }
 
-    /// <summary>An action is about to run, and may change the state that serves as its
-    /// baseline.</summary>
+    /// <summary>Notes the frameworks' state before an action changes it, as the reference for
+    /// judging their recovery.</summary>
     public void BeforeAction(ActionInfo info)
     {
         if (!simulator.Journal.IsKept || !info.HasStory)
@@ -212,7 +215,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>A command or a timer has been handled, or time has passed.</summary>
+    /// <summary>Updates the stories after the simulator has handled a command or a timer, or time
+    /// has passed.</summary>
     public void EndTurn()
     {
         if (_stories.Count == 0)
@@ -239,7 +243,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
         else if (_hasChanged)
         {
-            // An action may take effect much later, so the baselines are kept current.
+            // An action may take effect much later, so the frameworks' reference states for judging
+            // recovery are kept current.
             judges.AssumeBaselines(learnsWork: false);
             _hasChanged = false;
         }
@@ -268,7 +273,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             Follow(story);
         }
 
-        // An entry has one cause. Most effects of a repair are those of agents that return.
+        // A journal entry can belong to only one story. A story about agents is preferred, since
+        // most effects of a repair come from agents that return.
         var ofAgents = repaired.FindLast(story => story.Cause is { NeedsTask: true, Ratios: [] });
         Causes.Remember(result.Sequence, ofAgents ?? repaired[^1]);
     }
@@ -413,8 +419,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         if (story.Cause.MayRepeat ? story.Cause.MayBeLastHit : text.Kind == StoryStepKind.Told)
         {
-            // What the framework did before it learned of this effect says nothing about its
-            // recovery.
+            // Restarts the health condition's counts: what the framework did before it learned of
+            // this failure says nothing about its recovery.
             simulator.Observers.Health?.RestartCounts();
         }
 
@@ -459,7 +465,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>Only now is it known how long the tasks of this turn will run.</summary>
+    /// <summary>Adds the launches to the stories at the end of a simulator turn, since only then is
+    /// it known how long the tasks will run.</summary>
     private void RecordLaunches()
     {
         foreach (var task in _launches)
@@ -487,7 +494,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         _changedAt = time;
     }
 
-    /// <summary>Passes the judges' judgement to the followed stories.</summary>
+    /// <summary>Polls the judges, and passes their judgement to the stories that are being
+    /// recorded.</summary>
     private void Look()
     {
         var judgement = judges.Look();

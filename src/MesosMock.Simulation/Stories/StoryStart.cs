@@ -102,7 +102,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         return agents;
     }
 
-    /// <summary>Ratios decide how tasks end by themselves, and services never do.</summary>
+    /// <summary>Suggests another action if the ratios cannot take effect: they decide how tasks end
+    /// by themselves, and services never do.</summary>
     private Suggestion? SuggestForRatio(SettingValue[] ratios)
     {
         var endsTasks = ratios.Any(ratio => ratio.Key.EndsTasks);

@@ -27,7 +27,7 @@ internal sealed class StorySteps(Instant start)
 
     public int Count => _lines.Count;
 
-    /// <summary>Makes a text of a user or a framework short enough for a line.</summary>
+    /// <summary>Truncates text from a user or a framework to fit one line of a story.</summary>
     public static string Clip(string text)
     {
         var beginning = text[..Math.Min(text.Length, ReadCharactersMax)];
@@ -139,9 +139,8 @@ internal sealed partial record StepText(
     // In a story, the masters' log lines say more than the failover fault's own journal entries.
     private const string Failover = "master.failover";
 
-    /// <summary>
-    /// Whether the step says less than the states of tasks and the calls of frameworks.
-    /// </summary>
+    /// <summary>Whether the story step is less important than task states and framework
+    /// calls.</summary>
     public bool IsMinor => Kind switch
     {
         StoryStepKind.Cluster => !IsRepair,
@@ -152,7 +151,7 @@ internal sealed partial record StepText(
     /// <summary>The words that follow the names in a story's line if there are several.</summary>
     public string PluralAfter { get; private init; } = After;
 
-    /// <summary>The noun with which the step's names are counted.</summary>
+    /// <summary>The noun that a story line uses when it counts the step's subjects.</summary>
     public string Noun { get; private init; } = "task";
 
     public bool NamesTaskState { get; private init; }

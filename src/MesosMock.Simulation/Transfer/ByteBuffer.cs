@@ -20,7 +20,8 @@ internal sealed class ByteBuffer
 
     public void Clear() => _bytes.ResetWrittenCount();
 
-    /// <summary>Seven bits per byte, lowest first; small negative numbers are short.</summary>
+    /// <summary>Appends a ZigZag varint: seven bits per byte, lowest first, so that small negative
+    /// numbers are short too.</summary>
     public void Add(long value)
     {
         var room = _bytes.GetSpan(VarintSizeMax);

@@ -2,7 +2,8 @@ using System.Reflection;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>What a console in another process receives: the cluster, and what is new.</summary>
+/// <summary>What a console in another process receives: a snapshot of the cluster, and the new
+/// journal entries, calls and events.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterSnapshot
 {
@@ -10,7 +11,7 @@ public sealed record ClusterSnapshot
     private static readonly string[] KnownActions =
         [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
 
-    /// <summary>The cluster.</summary>
+    /// <summary>The snapshot of the cluster's state.</summary>
     public required ClusterView View { get; init; }
 
     /// <summary>New entries of the journal, oldest first; some may be left out.</summary>
@@ -57,8 +58,8 @@ public static class SnapshotHeaders
     public const string Run = "MesosMock-Run";
 
     /// <summary>
-    /// The reader's number, a dot, and the number of the answer to it. The next request repeats it
-    /// in <c>after</c>; at answer 1 the reader begins anew.
+    /// The HTTP header with the remote console's number, a dot, and the number of the response. The
+    /// next request repeats it in <c>after</c>; at response 1 the console starts afresh.
     /// </summary>
     public const string Part = "MesosMock-Part";
 }
@@ -67,7 +68,7 @@ public static class SnapshotHeaders
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ProgramVersion
 {
-    /// <summary>Numbers with dots, without the commit it was built from.</summary>
+    /// <summary>The program's version number, without the commit it was built from.</summary>
     public static string Text { get; } = Read();
 
     private static string Read()

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Sends options to a remote console as JSON, so a new option needs no line here.
-/// </summary>
+/// <summary>Sends the cluster's options to a remote console as JSON, so a new option needs no
+/// serialization code.</summary>
 [JsonSourceGenerationOptions(
     Converters = [typeof(DistributionConverter)], UseStringEnumConverter = true)]
 [JsonSerializable(typeof(ClusterOptions))]
@@ -69,7 +69,8 @@ internal sealed partial class OptionsJson : JsonSerializerContext
     }
 }
 
-/// <summary>Distributions as the configuration writes them.</summary>
+/// <summary>Converts duration distributions to and from JSON, in the syntax of the configuration
+/// file.</summary>
 internal sealed class DistributionConverter : JsonConverter<DurationDistribution>
 {
     public override DurationDistribution Read(

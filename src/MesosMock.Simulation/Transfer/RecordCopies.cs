@@ -145,7 +145,7 @@ internal static class RecordCopies
         codec.Resources(source?.Resources),
         codec.Number(source?.Until));
 
-    /// <summary>Weights and quotas by role.</summary>
+    /// <summary>Serializes the roles' weights and quotas for a remote console.</summary>
     public static RoleSettings Of(ViewCodec codec, RoleSettings? source)
     {
         var weights = codec.List<KeyValuePair<string, double>>(source?.Weights.ToArray(), Of);
@@ -182,7 +182,8 @@ internal static class RecordCopies
         return selector!; // set without an error
     }
 
-    /// <summary>Tasks by framework and name.</summary>
+    /// <summary>Serializes a set of framework id and task name pairs for a remote
+    /// console.</summary>
     public static ImmutableHashSet<(FrameworkId Framework, string Name)> Of(
         ViewCodec codec, ImmutableHashSet<(FrameworkId Framework, string Name)>? source)
     {
@@ -217,7 +218,8 @@ internal static class RecordCopies
         Content = CopyNoteContent(codec, source.Content),
     };
 
-    /// <summary>Each type of content has its own slot, and at most one slot is filled.</summary>
+    /// <summary>Serializes a note's content with one optional property per type of content; at most
+    /// one is set.</summary>
     private static NoteContent? CopyNoteContent(ViewCodec codec, NoteContent? source)
     {
         NoteContent? action =

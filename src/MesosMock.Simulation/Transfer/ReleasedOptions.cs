@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>The options in the order in which released consoles read them. This list is closed:
-/// <see cref="OptionsJson"/> sends every option after it.</summary>
+/// <summary>Serializes the cluster's options in the order that released consoles expect. Add none
+/// here: <see cref="OptionsJson"/> sends all options afterwards.</summary>
 internal static class ReleasedOptions
 {
     public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source) => new()

@@ -3,14 +3,17 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Writes resources as messages that read back as the same set.</summary>
+/// <summary>Converts a resource set to Resource messages that deserialize to the same
+/// set.</summary>
 internal static class ResourceParts
 {
-    /// <summary>Writes resources; null stays null.</summary>
+    /// <summary>Converts resources to Resource messages for a remote console; null stays
+    /// null.</summary>
     public static Repeated<Resource>? Of(ResourcesView? resources) =>
         resources is null ? null : Write(resources.Set.Items);
 
-    /// <summary>Reads what <see cref="Of"/> wrote.</summary>
+    /// <summary>Rebuilds a resource set from the Resource messages that <see cref="Of"/>
+    /// wrote.</summary>
     public static ResourcesView Read(Repeated<Resource> parts) => parts.IsEmpty
         ? ResourcesView.Empty
         : new(ResourceSet.Of(parts.Select(WireResources.Read)));

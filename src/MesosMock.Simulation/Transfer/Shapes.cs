@@ -10,8 +10,8 @@ namespace MesosMock.Simulation.Transfer;
 /// number.</summary>
 internal static class Shapes
 {
-    /// <summary>The shapes by number; null for unused numbers. Each shape adds itself, so this
-    /// field comes first.</summary>
+    /// <summary>The snapshot format's object types by number; null for unused numbers. Each type
+    /// registers itself here, so this field must be initialized first.</summary>
     public static readonly Shape?[] ByNumber = new Shape?[byte.MaxValue + 1];
 
     public static readonly Shape<ClusterSnapshot> Snapshot = new(1, ClusterSnapshot.Copy);
@@ -106,7 +106,7 @@ internal static class Shapes
         where T : class => new(number, (codec, page) => codec.Page(shape, page));
 }
 
-/// <summary>How one type of shared object is transferred.</summary>
+/// <summary>How one type of shared snapshot object is serialized for a remote console.</summary>
 internal abstract class Shape
 {
     protected Shape(byte number)
@@ -124,7 +124,7 @@ internal abstract class Shape
     public abstract object Walk(ViewCodec codec, object? source);
 }
 
-/// <summary>How one type of shared object is transferred.</summary>
+/// <summary>How one type of shared snapshot object is serialized for a remote console.</summary>
 /// <param name="number">The shape's number in the format; never reused for another type.</param>
 /// <param name="copy">Visits the object's properties.</param>
 internal sealed class Shape<T>(byte number, Copy<T> copy) : Shape(number)
@@ -136,7 +136,7 @@ internal sealed class Shape<T>(byte number, Copy<T> copy) : Shape(number)
 /// <summary>Names of properties in a readable form.</summary>
 internal static partial class PropertyNames
 {
-    /// <summary>Finds the name in the code that gives a property's value.</summary>
+    /// <summary>Extracts a property's name from the C# expression that gives its value.</summary>
     /// <param name="expression">For example <c>source?.TaskEnds</c>.</param>
     /// <returns>For example <c>task ends</c>; empty if there is no property.</returns>
     public static string Of(string expression)

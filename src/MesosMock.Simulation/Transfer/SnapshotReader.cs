@@ -6,10 +6,12 @@ public sealed class SnapshotReader
 {
     private readonly ViewReader _reader = new();
 
-    /// <summary>What the writer sends and this reader does not know, in words.</summary>
+    /// <summary>The names of snapshot properties that the mock sends and this console does not
+    /// know.</summary>
     public IReadOnlyCollection<string> Unknown => _reader.Unknown;
 
-    /// <summary>What this reader knows and the writer does not send, in words.</summary>
+    /// <summary>The names of snapshot properties that this console knows and the mock does not
+    /// send.</summary>
     public IReadOnlyCollection<string> Untold => _reader.Untold;
 
     /// <summary>Reads all complete records of the snapshot format.</summary>

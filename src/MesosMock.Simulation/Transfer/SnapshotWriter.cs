@@ -18,7 +18,8 @@ public sealed class SnapshotWriter
     private readonly ViewWriter _writer;
     private ClusterSnapshot? _previousSnapshot;
 
-    /// <summary>Creates a writer for a reader that has nothing yet.</summary>
+    /// <summary>Creates a snapshot writer for a remote console that has received nothing
+    /// yet.</summary>
     public SnapshotWriter() => _writer = new(_objects, _output);
 
     /// <summary>The number of shared snapshot objects that the remote reader has.</summary>
@@ -51,7 +52,8 @@ public sealed class SnapshotWriter
         _output.Clear();
     }
 
-    /// <summary>The large or numerous parts of a cluster; inner parts come first.</summary>
+    /// <summary>The large or numerous objects of a cluster snapshot, each before the objects that
+    /// contain it.</summary>
     private IEnumerable<(Shape Shape, object Part)> PartsOf(ClusterView view)
     {
         foreach (var framework in view.Frameworks.Concat(view.CompletedFrameworks))

@@ -101,10 +101,8 @@ internal static class TrafficCopies
     }
 }
 
-/// <summary>
-/// The head of a record. All data is sent as records: an object comes before the first one that
-/// refers to it, a snapshot after all its objects.
-/// </summary>
+/// <summary>The header of a record in the snapshot format. All data is sent as records: an object
+/// comes before the first one that refers to it, a snapshot after all its objects.</summary>
 /// <param name="Kind">The number of a shape, or one of the constants below.</param>
 /// <param name="Number">The number of the object, by which later ones refer to it.</param>
 /// <param name="Length">Bytes that follow.</param>
@@ -123,8 +121,8 @@ internal readonly record struct TransferRecord(byte Kind, int Number, int Length
     private const int NumberOffset = sizeof(byte);
     private const int LengthOffset = NumberOffset + sizeof(int);
 
-    // The record of a task or of a list's page is much smaller than this limit; a snapshot with
-    // many large messages is not.
+    // The maximum length of a serialized snapshot record. A task or a list page is far smaller, but
+    // a snapshot with many large calls and events is not.
     private const int LengthMax = 1 << 28;
 
     public static void Write(

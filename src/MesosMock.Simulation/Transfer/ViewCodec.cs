@@ -37,7 +37,8 @@ internal abstract class ViewCodec
         return CopyFlag(value ?? false);
     }
 
-    /// <summary>An integer, an enum value, an instant or a duration; 0 if missing.</summary>
+    /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration; 0
+    /// if missing.</summary>
     public T Number<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : struct
     {
@@ -45,7 +46,8 @@ internal abstract class ViewCodec
         return CopyNumber(value ?? default);
     }
 
-    /// <summary>An integer, an enum value, an instant or a duration; null if missing.</summary>
+    /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration;
+    /// null if missing.</summary>
     public T? NumberOrNull<T>(
         T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : struct
@@ -156,7 +158,7 @@ internal abstract class ViewCodec
         return CopyMessage(value);
     }
 
-    /// <summary>A wire message; null without one.</summary>
+    /// <summary>Serializes or deserializes a Mesos API message that may be null.</summary>
     public T? MessageOrNull<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class, IWireMessage<T>
     {
@@ -204,7 +206,8 @@ internal abstract class ViewCodec
         return value ?? ResourcesView.Empty;
     }
 
-    /// <summary>An object that others refer to, now or later: it is sent once.</summary>
+    /// <summary>Serializes or deserializes an object that others refer to, now or in later
+    /// snapshots: it is sent once.</summary>
     public T Shared<T>(
         Shape<T> shape, T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class =>
@@ -219,7 +222,7 @@ internal abstract class ViewCodec
         return (T?)Refer(shape, value);
     }
 
-    /// <summary>A list of shared objects, page by page.</summary>
+    /// <summary>Serializes or deserializes a paged list of shared snapshot objects.</summary>
     public ViewList<T> Views<T>(
         Shape<T[]> shape,
         ViewList<T>? value,
@@ -252,7 +255,8 @@ internal abstract class ViewCodec
         return new ViewList<T>(pages);
     }
 
-    /// <summary>Transfers one page of a paged list; its shape contains nothing else.</summary>
+    /// <summary>Serializes or deserializes one page of a paged list; the page's record contains
+    /// nothing else.</summary>
     public T[] Page<T>(Shape<T> shape, T[]? page)
         where T : class
     {
@@ -266,7 +270,7 @@ internal abstract class ViewCodec
         return items;
     }
 
-    /// <summary>A value with properties of its own.</summary>
+    /// <summary>Serializes or deserializes a nested value that has properties of its own.</summary>
     public T Part<T>(
         T? value, Copy<T> copy, [CallerArgumentExpression(nameof(value))] string name = "")
     {
@@ -274,7 +278,8 @@ internal abstract class ViewCodec
         return CopyPart(value, copy);
     }
 
-    /// <summary>A value with properties of its own; null without one.</summary>
+    /// <summary>Serializes or deserializes a nested value that has properties of its own and may be
+    /// null.</summary>
     public T? PartOrNull<T>(
         T? value, Copy<T> copy, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class
@@ -284,7 +289,8 @@ internal abstract class ViewCodec
         return isPresent ? CopyPart(value, copy) : null;
     }
 
-    /// <summary>A short list; its items are sent whenever the list is.</summary>
+    /// <summary>Serializes or deserializes a short list, whose items are sent again whenever the
+    /// list is.</summary>
     public ImmutableArray<T> List<T>(
         IReadOnlyList<T>? value,
         Copy<T> copy,
@@ -302,7 +308,7 @@ internal abstract class ViewCodec
         return items.ToImmutable();
     }
 
-    /// <summary>Begins a property.</summary>
+    /// <summary>Begins to serialize or deserialize a property.</summary>
     /// <param name="expression">The expression for the property's value, such as
     /// <c>source?.Now</c>.</param>
     protected virtual void Begin(string expression)
@@ -334,7 +340,8 @@ internal abstract class ViewCodec
 
     protected abstract object? Refer(Shape shape, object? value);
 
-    /// <summary>An object that the other side does not know, with default values.</summary>
+    /// <summary>Creates an object with default values in place of one that the sending process does
+    /// not know.</summary>
     protected virtual object Default(Shape shape) =>
         throw new FormatException($"object {shape.Number} is missing");
 
@@ -387,8 +394,8 @@ internal abstract class ViewCodec
     }
 }
 
-/// <summary>The objects that a reader already has, by reference. Each is kept as long as another
-/// kept object refers to it.</summary>
+/// <summary>The snapshot objects that a remote console already has, by identity. Each is kept as
+/// long as another kept object refers to it.</summary>
 internal sealed class SharedObjects
 {
     /// <summary>The number that stands for no object. Object numbers start at 1.</summary>
@@ -405,7 +412,7 @@ internal sealed class SharedObjects
     /// <summary>Whether the reader of the snapshots already has a shared object.</summary>
     public bool Has(object value) => _objects.ContainsKey(value);
 
-    /// <summary>Adds a reference to an object.</summary>
+    /// <summary>Increments the reference count of a shared snapshot object.</summary>
     /// <returns>The object's number; <see cref="NoObject"/> if the reader does not have
     /// it.</returns>
     public int AddReference(object value)
@@ -434,7 +441,7 @@ internal sealed class SharedObjects
         return number;
     }
 
-    /// <summary>Removes a reference to an object.</summary>
+    /// <summary>Decrements the reference count of a shared snapshot object.</summary>
     /// <returns>The object's number, now free for reuse, if no reference is left; null
     /// otherwise.</returns>
     public int? Release(object value)

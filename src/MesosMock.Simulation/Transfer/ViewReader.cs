@@ -3,7 +3,8 @@ using System.Text;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Creates objects from records. Missing properties get their defaults.</summary>
+/// <summary>Deserializes objects from the records of the snapshot format. Missing properties get
+/// their defaults.</summary>
 internal sealed class ViewReader : ViewCodec
 {
     // The index is the number of an object, and 0 stands for null.
@@ -15,10 +16,12 @@ internal sealed class ViewReader : ViewCodec
     private int _end;
     private int _propertiesRead;
 
-    /// <summary>Properties that the writer knows and this reader does not.</summary>
+    /// <summary>Snapshot properties that the sending mock knows and this console does
+    /// not.</summary>
     public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Properties that this reader knows and the writer does not.</summary>
+    /// <summary>Snapshot properties that this console knows and the sending mock does
+    /// not.</summary>
     public SortedSet<string> Untold { get; } = new(StringComparer.Ordinal);
 
     protected override bool IsReading => true;
@@ -154,7 +157,8 @@ internal sealed class ViewReader : ViewCodec
 
     private ClusterSnapshot? ReadObject(TransferRecord record)
     {
-        // A newer writer may send unknown shapes. They are skipped: no known property uses them.
+        // A newer mock may send unknown object types. They are skipped: no known property uses
+        // them.
         var shape = Shapes.ByNumber[record.Kind];
         var made = shape is null ? null : ReadProperties(shape);
         if (made is ClusterSnapshot snapshot)

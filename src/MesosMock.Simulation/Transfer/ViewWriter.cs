@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Writes objects as records, and references to those that the reader has.</summary>
+/// <summary>Serializes snapshot objects as records, or as references if the remote console already
+/// has them.</summary>
 /// <param name="objects">The objects that the reader already has.</param>
 /// <param name="output">Where the records go.</param>
 internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : ViewCodec
@@ -15,8 +16,8 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 
     private ByteBuffer Content => _levels[_depth].Content;
 
-    /// <summary>Writes an object that has no references yet, unless the reader already has
-    /// it.</summary>
+    /// <summary>Sends a snapshot object before anything refers to it, unless the remote console
+    /// already has it.</summary>
     public void Prepare(Shape shape, object value)
     {
         if (!objects.Has(value))
@@ -118,7 +119,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
         shape.Walk(this, value);
         _depth--;
 
-        // An inner object of the same shape may have sent the names meanwhile.
+        // A nested object of the same type may have sent the property names meanwhile.
         if (level.Names is not null && !_hasSentNames[shape.Number])
         {
             _hasSentNames[shape.Number] = true;
@@ -144,7 +145,8 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
     {
         public ByteBuffer Content { get; } = new();
 
-        /// <summary>The names of the properties; null if the reader knows them.</summary>
+        /// <summary>The property names to send; null if the remote console already has
+        /// them.</summary>
         public List<string>? Names { get; set; }
     }
 }

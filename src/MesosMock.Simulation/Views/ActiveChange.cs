@@ -10,7 +10,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 {
     private const int NamesMax = 3;
 
-    /// <summary>When the change ends by itself; null for never.</summary>
+    /// <summary>When the active failure or setting ends by itself; null for never.</summary>
     public Instant? Until { get; init; }
 
     /// <summary>Details of the active failure or setting; may be empty.</summary>
@@ -25,7 +25,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>The number of the change's fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
-    /// <summary>Lists all active changes. Agents that are alike share an entry.</summary>
+    /// <summary>Lists all active failures and changed settings. Agents in the same condition share
+    /// an entry.</summary>
     public static IReadOnlyList<ActiveChange> FindAll(ClusterView view) =>
     [
         .. FindAgents(view),
@@ -62,7 +63,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     private static ActiveChange[] FindPausedTasks(ClusterView view)
     {
-        // A simulated cluster may have too many tasks to look at each.
+        // Looks at single tasks only if real tasks are on: a simulated cluster may have too many.
         if (!view.Options.RunsTasks)
         {
             return [];

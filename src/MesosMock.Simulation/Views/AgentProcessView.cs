@@ -113,9 +113,8 @@ public sealed class AgentProcessView
             .Select(task => task.Task.Resources.Set)
             .Append(ResourceSet.FromWire(executor.Info.Resources));
 
-    /// <summary>
-    /// The tasks that the master remembers of an agent; the agent itself keeps no others.
-    /// </summary>
+    /// <summary>An agent's completed tasks, taken from the master's records; the simulated agent
+    /// keeps no others.</summary>
     private static IEnumerable<ClusterTask> CompletedOn(Agent agent, Simulator simulator) =>
         simulator.FrameworkTable.Completed.Concat(simulator.FrameworkTable.Known)
             .SelectMany(framework => framework.CompletedTasks)
@@ -374,7 +373,8 @@ public sealed class AgentTaskView
             : null;
     }
 
-    /// <summary>The master's own statuses, which have no uuid, never reach an agent.</summary>
+    /// <summary>The task's statuses that its agent knows: those that the master generated, which
+    /// have no uuid, never reach an agent.</summary>
     private Repeated<TaskStatusInfo> ReadStatuses()
     {
         var atMaster = Task.Statuses.Where(status => status.Uuid is not null).ToArray();

@@ -9,7 +9,8 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class AgentView : HolderView
 {
-    // A failover makes all tasks unknown at once. Only those that a screen can show are copied.
+    // The most agents whose unknown tasks a snapshot lists. A master failover makes all tasks
+    // unknown at once, far more than a screen can show.
     private const int ListingAgentsMax = 200;
     private const int UnknownTasksMax = 50;
 
@@ -60,8 +61,8 @@ public sealed partial class AgentView : HolderView
     /// <summary>How many tasks run on although no master knows them, as after a failover.</summary>
     internal int UnknownTaskCount { get; }
 
-    /// <summary>The first of the running tasks that no master knows, as a master last saw
-    /// them.</summary>
+    /// <summary>The first few of the agent's running tasks that no master knows, as a master last
+    /// saw them.</summary>
     internal ViewList<TaskView> UnknownTasks { get; }
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>

@@ -7,10 +7,12 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Description">What happens, in one sentence.</param>
 internal sealed record CheckEntry(string Id, string Description)
 {
-    /// <summary>A story that is played again is shown like a check with this id.</summary>
+    /// <summary>The id under which the replay of a story is listed among the checks of
+    /// <c>grade</c>.</summary>
     public const string ReplayId = "replay";
 
-    /// <summary>A scenario file is shown like a check with this id.</summary>
+    /// <summary>The id under which a scenario file is listed among the checks of
+    /// <c>grade</c>.</summary>
     public const string ScenarioId = "scenario";
 
     public bool IsReplay => Id == ReplayId;
@@ -46,10 +48,12 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <summary>The story of the action that injects the failure; null without one.</summary>
     public long? Story { get; init; }
 
-    /// <summary>The journal's newest entry when the check began.</summary>
+    /// <summary>The number of the journal's newest entry when the <c>grade</c> check
+    /// began.</summary>
     public long StartEntry { get; init; }
 
-    /// <summary>The journal's newest entry when the check ended.</summary>
+    /// <summary>The number of the journal's newest entry when the <c>grade</c> check
+    /// ended.</summary>
     public long LastEntry { get; init; } = long.MaxValue;
 
     /// <summary>The actions that users ran during the check.</summary>
@@ -69,14 +73,16 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
 
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
 
-    /// <summary>Whether the check itself ran the action with this number.</summary>
+    /// <summary>Whether the <c>grade</c> check, rather than a user, ran the action with this
+    /// number.</summary>
     public bool Owns(long action) =>
         action > StartEntry && action <= LastEntry && !OtherActions.Contains(action);
 }
 
 internal enum CheckState
 {
-    /// <summary>The check waits until the framework is steady.</summary>
+    /// <summary>The <c>grade</c> check waits until the framework is steady before it injects its
+    /// failure.</summary>
     Learning,
     Playing,
     Cancelled,
@@ -111,8 +117,8 @@ internal enum StepState
     Skipped,
 }
 
-/// <summary>One check's id changed after its release. Every input accepts both ids, and
-/// machine-readable output keeps the released one.</summary>
+/// <summary>The id of one <c>grade</c> check changed after its release. Every input accepts both
+/// ids, and machine-readable output keeps the released one.</summary>
 internal static class CheckIds
 {
     public const string Baseline = "baseline";

@@ -72,8 +72,8 @@ public sealed partial class ClusterView
     /// <summary>The names of frameworks that a new master has yet to learn of.</summary>
     internal IReadOnlyList<string> UnknownFrameworks { get; }
 
-    /// <summary>The frameworks of <see cref="UnknownFrameworks"/>; none from an older mock.
-    /// </summary>
+    /// <summary>Snapshots of the frameworks that a new master has yet to learn of
+    /// (<see cref="UnknownFrameworks"/>); none from an older mock.</summary>
     internal ViewList<FrameworkView> UnrecoveredFrameworks { get; }
 
     /// <summary>The tasks of <see cref="AgentView.UnknownTasks"/> that no framework lists.
@@ -100,7 +100,7 @@ public sealed partial class ClusterView
     /// if none is given.</summary>
     internal FrameworkFlags? FrameworkFlags { get; }
 
-    /// <summary>What followed the last actions, the oldest first.</summary>
+    /// <summary>The stories of the most recent actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }
 
     /// <summary>
@@ -132,10 +132,10 @@ public sealed partial class ClusterView
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }
 
-    /// <summary>The active settings of tasks.</summary>
+    /// <summary>The current ratios and delays of simulated tasks.</summary>
     public TaskStateOptions Ratios { get; }
 
-    /// <summary>The active settings of agents.</summary>
+    /// <summary>The current settings for random agent failures.</summary>
     public AgentEmulationOptions AgentRatios { get; }
 
     /// <summary>
@@ -189,7 +189,8 @@ public sealed partial class ClusterView
     /// <see cref="RatioValues"/>, because released consoles cannot read their type.</summary>
     internal IReadOnlyList<KeyValuePair<string, RatioValue>> Amounts { get; }
 
-    /// <summary>The temporary settings among <see cref="Amounts"/>.</summary>
+    /// <summary>The temporary settings of background frameworks; see
+    /// <see cref="Amounts"/>.</summary>
     internal IReadOnlyList<TemporaryRatio> TemporaryAmounts { get; }
 
     /// <summary>The resource shortage; null without one.</summary>
@@ -198,7 +199,8 @@ public sealed partial class ClusterView
     /// <summary>The number of tasks in each terminal state, and of unreachable ones.</summary>
     public IReadOnlyList<KeyValuePair<TaskState, long>> TaskEnds { get; }
 
-    /// <summary>How often each outcome was drawn; actions on tasks do not count.</summary>
+    /// <summary>How often each task outcome was drawn at random; outcomes forced by actions do not
+    /// count.</summary>
     public IReadOnlyList<KeyValuePair<TaskState, long>> DrawnEnds { get; }
 
     /// <summary>The fault rules in the order of their numbers.</summary>
@@ -232,8 +234,8 @@ public sealed partial class ClusterView
     /// <summary>How many operators' event streams are open.</summary>
     public int OperatorStreams { get; }
 
-    /// <summary>Which parts of the snapshot responses may show. The snapshot itself is always
-    /// complete.</summary>
+    /// <summary>Which parts of the snapshot the ACLs let a response show. The snapshot itself is
+    /// always complete.</summary>
     public ViewRights Rights { get; private set; } = ViewRights.All;
 
     /// <summary>The same snapshot, with a different MasterInfo.</summary>
@@ -368,7 +370,7 @@ public interface IClusterConsole
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IClusterJournal
 {
-    /// <summary>The number of the newest entry; 0 before the first.</summary>
+    /// <summary>The number of the newest journal entry; 0 before the first.</summary>
     long Last { get; }
 
     /// <summary>Copies the journal's kept entries, oldest first.</summary>
@@ -399,10 +401,11 @@ public interface IClusterTraffic
     /// <summary>The number of calls and events since the capture of traffic began.</summary>
     TrafficTotals Totals { get; }
 
-    /// <summary>How many messages were counted but not kept.</summary>
+    /// <summary>How many calls and events the traffic capture counted but did not keep.</summary>
     long Missed { get; }
 
-    /// <summary>The number of the oldest message that is kept; the next one if none is.</summary>
+    /// <summary>The number of the oldest call or event in the traffic capture; the next number if
+    /// it is empty.</summary>
     long First { get; }
 
     /// <summary>Reads the captured calls and events, oldest first.</summary>

@@ -54,19 +54,19 @@ public sealed partial class FaultView
     /// <summary>The fault rule's target selector as text.</summary>
     public string? Target { get; }
 
-    /// <summary>Whether the rule is armed, spent, healed and so on.</summary>
+    /// <summary>Whether the fault rule is armed, spent, healed and so on.</summary>
     public FaultState State { get; }
 
     /// <summary>Probability that the fault rule fires at each opportunity.</summary>
     public double Probability { get; }
 
-    /// <summary>How often the rule could have fired since it was armed.</summary>
+    /// <summary>How often the fault rule could have fired since it was armed.</summary>
     public long Opportunities { get; }
 
     /// <summary>How often the rule fired since it was armed, including dry runs.</summary>
     public long Fired { get; }
 
-    /// <summary>When the rule heals by itself; null for never.</summary>
+    /// <summary>When the fault rule heals by itself; null for never.</summary>
     public Time.Instant? HealsAt { get; }
 
     /// <summary>The fault's own parameters as text.</summary>

@@ -102,7 +102,8 @@ public sealed partial class FrameworkView : HolderView
     /// <summary>How many of the framework's tasks are in TASK_RUNNING.</summary>
     internal int RunningTasks { get; }
 
-    /// <summary>When <see cref="IsStarved"/> ends by itself; null for never.</summary>
+    /// <summary>When the withheld offers to the framework resume by themselves
+    /// (<see cref="IsStarved"/>); null for never.</summary>
     internal Instant? OfferedAgainAt { get; }
 
     /// <summary>Tasks that became unreachable with their agent; limited in number.</summary>

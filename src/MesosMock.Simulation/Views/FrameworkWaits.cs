@@ -2,17 +2,15 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>
-/// The waits of a snapshot that take longer than usual. Visits each framework once, and only as
-/// many statuses as it lists.
-/// </summary>
+/// <summary>Finds the calls that frameworks have owed the cluster for unusually long. Visits each
+/// framework once, and only as many unacknowledged statuses as it lists.</summary>
 internal sealed class FrameworkWaits
 {
     public FrameworkWaits(ClusterView view)
     {
         if (!view.HasLeader)
         {
-            // Without a leader no framework can do anything.
+            // Without a leading master no framework can make a call, so none is reported as late.
             return;
         }
 
@@ -31,7 +29,8 @@ internal sealed class FrameworkWaits
     /// not.</summary>
     public int Count { get; }
 
-    /// <summary>Uses a binary search, since the statuses are in order of their waits.</summary>
+    /// <summary>Counts the statuses whose acknowledgement is overdue, by binary search, since they
+    /// are sorted by waiting time.</summary>
     private static int CountLong(ViewList<FrameworkWait> statuses, ClusterView view)
     {
         var from = 0;
@@ -106,7 +105,8 @@ internal sealed class FrameworkWaits
 public sealed record FrameworkWait(
     WaitKind Kind, FrameworkId FrameworkId, string FrameworkName, Instant Since)
 {
-    /// <summary>The most waits that a snapshot lists, the longest ones.</summary>
+    /// <summary>The most overdue framework calls that a snapshot lists; it keeps those awaited
+    /// longest.</summary>
     public const int ListedMax = 100;
 
     /// <summary>The usual time until an acknowledgement or SUBSCRIBE, in real time.</summary>
@@ -115,10 +115,8 @@ public sealed record FrameworkWait(
     /// <summary>The usual time until an answer to an offer, in real time.</summary>
     public static readonly TimeSpan UsualForOffers = TimeSpan.FromSeconds(30);
 
-    /// <summary>
-    /// The number of offers or inverse offers, or of living tasks of a disconnected framework; 1
-    /// for other waits.
-    /// </summary>
+    /// <summary>The number of unanswered offers or inverse offers, or of live tasks of a
+    /// disconnected framework; 1 for other kinds of wait.</summary>
     public int Count { get; init; } = 1;
 
     /// <summary>
@@ -129,19 +127,20 @@ public sealed record FrameworkWait(
     /// <summary>The task whose update is not acknowledged; null without one.</summary>
     public TaskId? TaskId { get; init; }
 
-    /// <summary>The state in the update; null without one.</summary>
+    /// <summary>The task state in the unacknowledged update; null without one.</summary>
     public TaskState? State { get; init; }
 
-    /// <summary>The reason in the update; null if it has none.</summary>
+    /// <summary>The reason in the unacknowledged update; null if it has none.</summary>
     public TaskStatusReason? Reason { get; init; }
 
     /// <summary>The operation whose status is not acknowledged; null without one.</summary>
     public OperationId? OperationId { get; init; }
 
-    /// <summary>How often the status was sent again.</summary>
+    /// <summary>How often the unacknowledged status was resent.</summary>
     public int TimesSentAgain { get; init; }
 
-    /// <summary>How many further updates of the task are held back.</summary>
+    /// <summary>How many further updates of the task are queued behind the unacknowledged
+    /// one.</summary>
     public int HeldBack { get; init; }
 
     /// <summary>
@@ -167,27 +166,29 @@ public sealed record FrameworkWait(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum WaitKind
 {
-    /// <summary>ACKNOWLEDGE of a task's update.</summary>
+    /// <summary>The cluster waits for the ACKNOWLEDGE of a task's update.</summary>
     Acknowledge,
 
-    /// <summary>ACKNOWLEDGE_OPERATION_STATUS of an operation's status.</summary>
+    /// <summary>The cluster waits for the ACKNOWLEDGE_OPERATION_STATUS of an operation's
+    /// status.</summary>
     AcknowledgeOperationStatus,
 
-    /// <summary>ACCEPT or DECLINE of offers.</summary>
+    /// <summary>The cluster waits for the ACCEPT or DECLINE of offers.</summary>
     AnswerOffers,
 
-    /// <summary>ACCEPT_INVERSE_OFFERS or DECLINE_INVERSE_OFFERS.</summary>
+    /// <summary>The cluster waits for ACCEPT_INVERSE_OFFERS or DECLINE_INVERSE_OFFERS.</summary>
     AnswerInverseOffers,
 
     /// <summary>The cluster waits for the SUBSCRIBE of a disconnected framework.</summary>
     Subscribe,
 }
 
-/// <summary>Describes a wait, and what the framework has to do.</summary>
+/// <summary>Describes what the cluster awaits from a framework, and what the framework has to
+/// do.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class WaitWords
 {
-    /// <summary>Describes what waits, and for how long.</summary>
+    /// <summary>Describes what is waiting for a framework's call, and for how long.</summary>
     /// <param name="wait">The wait.</param>
     /// <param name="now">The current time.</param>
     /// <returns>For example <c>web-1 waits for ACKNOWLEDGE of TASK_STARTING (12 s)</c>.</returns>

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>A message that is held in transit. Immutable.</summary>
+/// <summary>A scheduler call or event that the mock holds in transit. Immutable.</summary>
 /// <param name="Number">The number used to forward or drop the message.</param>
 /// <param name="FrameworkId">The framework that receives or sent the message.</param>
 /// <param name="FrameworkName">The framework's name.</param>

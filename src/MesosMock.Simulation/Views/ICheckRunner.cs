@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Views;
 /// blocks; the answers appear in the properties.</summary>
 internal interface ICheckRunner
 {
-    /// <summary>The answer to the last <see cref="Survey"/>; null before the first.</summary>
+    /// <summary>The <c>grade</c> checks for a framework, as the last <see cref="Survey"/> found
+    /// them; null before the first.</summary>
     CheckList? List { get; }
 
     /// <summary>The runs of <c>grade</c> checks started from any console, the oldest first. Only
@@ -16,7 +17,7 @@ internal interface ICheckRunner
     /// <summary>Why this mock cannot play the checks of <c>grade</c>; null if it can.</summary>
     string? Unavailable => null;
 
-    /// <summary>Finds out which checks apply to a framework now.</summary>
+    /// <summary>Finds out which checks of <c>grade</c> apply to a framework now.</summary>
     void Survey(FrameworkId framework);
 
     /// <summary>Starts a check of <c>grade</c>, unless one is already running.</summary>
@@ -35,5 +36,6 @@ internal interface ICheckRunner
     void NoteUserAction(long sequence);
 }
 
-/// <summary>The checks for one framework, in the order in which they are suggested.</summary>
+/// <summary>The checks of <c>grade</c> for one framework, in the order in which they are
+/// suggested.</summary>
 internal sealed record CheckList(FrameworkId Framework, IReadOnlyList<CheckEntry> Checks);

@@ -31,6 +31,6 @@ public sealed partial class OperationView
     /// <summary>The operation's latest status.</summary>
     public OperationStatus LatestStatus { get; }
 
-    /// <summary>The key in the form of v1 messages.</summary>
+    /// <summary>The master's UUID of the operation, as a v1 message.</summary>
     public Uuid Uuid { get; }
 }

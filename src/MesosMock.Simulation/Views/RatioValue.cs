@@ -18,7 +18,8 @@ public abstract record RatioValue
         public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
     }
 
-    /// <summary>A duration, constant or drawn.</summary>
+    /// <summary>A setting's value that is a duration, constant or drawn from a
+    /// distribution.</summary>
     /// <param name="Value">The duration.</param>
     public sealed record Delay(DurationDistribution Value) : RatioValue
     {
@@ -26,7 +27,7 @@ public abstract record RatioValue
         public override string ToString() => Value.ToString();
     }
 
-    /// <summary>On or off.</summary>
+    /// <summary>A setting's value that is on or off.</summary>
     /// <param name="IsOn">Whether the setting is on.</param>
     public sealed record Switch(bool IsOn) : RatioValue
     {

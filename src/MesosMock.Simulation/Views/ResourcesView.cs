@@ -60,7 +60,7 @@ public sealed class ResourcesView
     /// </summary>
     public Repeated<Resource> ToWire()
     {
-        // A cache entry with a role belongs to the method AsSent.
+        // A cached wire form that has a role was stored by AsSent, and cannot be used here.
         if (_cache is { Role: null } cached)
         {
             return cached.Resources;

@@ -227,12 +227,13 @@ internal static class RoleSums
     public static IReadOnlyList<RoleResourcesView> Offered(ViewList<OfferView> offers) =>
         SumByRole(offers.Select(offer => (offer.Role, offer.Resources)));
 
-    /// <summary>All parts in the form of answers to operators, with their roles.</summary>
+    /// <summary>The resources of all roles as operator API answers show them, each with its
+    /// allocation role.</summary>
     public static Repeated<Resource> ToOperatorWire(IReadOnlyList<RoleResourcesView> parts) =>
         [.. parts.SelectMany(
             part => WireResources.WriteForOperators(part.Resources.Set, part.Role))];
 
-    /// <summary>The sum over some roles.</summary>
+    /// <summary>The sum of the resources of the given roles.</summary>
     public static ResourcesView Total(IEnumerable<RoleResourcesView> parts) =>
         Sum(parts.Select(part => part.Resources));
 

@@ -17,8 +17,8 @@ internal sealed record SchedulerView(string Command)
     /// <summary>The last output of the process; empty unless it has exited by itself.</summary>
     public IReadOnlyList<string> LastLines { get; init; } = [];
 
-    /// <summary>The replay or the failed check that came last on this cluster; null for none.
-    /// </summary>
+    /// <summary>The scenario of the last story replay or failed <c>grade</c> check on this cluster;
+    /// null for none.</summary>
     public PlayedScenario? Played { get; init; }
 
     /// <summary>The debugger prompt at which the process waits for input; null for none.</summary>
@@ -80,8 +80,8 @@ internal enum OutputSource
     Mock,
 }
 
-/// <summary>A scenario that represents the stories it produced. It still tests for the bug when
-/// those stories no longer show the bug.</summary>
+/// <summary>A played scenario that is exported in place of the stories it produced. It still tests
+/// for the bug when those stories no longer show the bug.</summary>
 /// <param name="Title">A short title for the scenario.</param>
 /// <param name="Body">The file without its first comment, which says how to run it.</param>
 internal sealed record PlayedScenario(string Title, string Body)

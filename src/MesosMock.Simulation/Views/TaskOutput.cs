@@ -12,7 +12,7 @@ internal sealed record ProcessView(string? Sandbox, int? Id, bool IsPaused);
 /// <param name="Stderr">The end of <c>stderr</c>.</param>
 internal sealed record TaskOutput(string Sandbox, string Stdout, string Stderr)
 {
-    /// <summary>The lines of a file, which a terminal can show as they are.</summary>
+    /// <summary>The lines of a task's output file, made safe to print in a terminal.</summary>
     public static IEnumerable<string> LinesOf(string text)
     {
         if (text.Length == 0)

@@ -97,7 +97,8 @@ public sealed partial class TaskView
                 return [.. current];
             }
 
-            // Both lists may overlap, so only the states after the last earlier one are added.
+            // The task's earlier history and the master's statuses may overlap, so only statuses
+            // after the end of that history are added.
             var lastEarlier = _earlier[^1];
             var later = current.Where(state => state.Follows(lastEarlier));
             return [.. _earlier, .. later];

@@ -16,11 +16,12 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TrafficRecord
 {
-    /// <summary>The message's number, from 1. A call is numbered at its reply, after the events it
-    /// caused.</summary>
+    /// <summary>The number of the captured call or event, from 1. A call is numbered at its reply,
+    /// after the events it caused.</summary>
     public long Sequence { get; init; }
 
-    /// <summary>How many messages before this one were counted but not kept.</summary>
+    /// <summary>How many calls and events before this one the traffic capture counted but did not
+    /// keep.</summary>
     public long Missed { get; init; }
 
     /// <summary>When a call came or an event was sent; real time.</summary>
@@ -62,7 +63,7 @@ public sealed record TrafficRecord
     /// </summary>
     public ReadOnlyMemory<byte> Body { get; init; }
 
-    /// <summary>The message; null for a call that could not be read.</summary>
+    /// <summary>The decoded call or event; null for a call that could not be parsed.</summary>
     public TrafficMessage? Message { get; init; }
 
     /// <summary>What a fault did to the message; null for nothing.</summary>
@@ -77,7 +78,7 @@ public sealed record TrafficRecord
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TrafficTotals(long Calls, long Acknowledgements, long Events)
 {
-    /// <summary>The number of all messages.</summary>
+    /// <summary>The total number of calls and events.</summary>
     public long Messages => Calls + Events;
 
     /// <summary>Adds two counts.</summary>
@@ -105,7 +106,8 @@ public abstract class TrafficMessage
     public virtual IEnumerable<string> TaskIds =>
         Describe().Task is { } task ? [task] : [];
 
-    /// <summary>Encodes the message, with the defaults that a master shows.</summary>
+    /// <summary>Encodes the call or event, including the default field values that a master
+    /// writes.</summary>
     public abstract byte[] Encode(WireFormat format);
 
     private static byte[] ToBytes<T>(T message, WireFormat format)

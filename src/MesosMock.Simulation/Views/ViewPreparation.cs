@@ -6,10 +6,11 @@ namespace MesosMock.Simulation.Views;
 /// </summary>
 internal sealed class ViewPreparation(Simulator simulator)
 {
-    // About a millisecond of work.
+    // The tasks whose snapshots are created in one batch: about a millisecond of work.
     private const int TasksPerStep = 2000;
 
-    // An agent's snapshot also lists its tasks and offers.
+    // The cost of an agent's snapshot, counted in task snapshots: it also lists the agent's tasks
+    // and offers.
     private const int TasksPerAgent = 10;
 
     private readonly IEnumerator<int> _pageCosts = PreparePages(simulator).GetEnumerator();
@@ -20,7 +21,8 @@ internal sealed class ViewPreparation(Simulator simulator)
         var cost = 0;
         while (cost < TasksPerStep)
         {
-            // Advancing the enumerator prepares the next page.
+            // Advancing the enumerator creates the snapshots for the next page of the cluster's
+            // lists.
             if (!_pageCosts.MoveNext())
             {
                 return true;

@@ -31,7 +31,7 @@ public sealed class ViewRights
     /// <summary>Whether the ACLs let the reader see the master's flags.</summary>
     public bool SeesFlags => Allows(AclAction.ViewFlags, value: null);
 
-    /// <summary>The rights of a reader.</summary>
+    /// <summary>What the ACLs let one caller see.</summary>
     /// <param name="authorizer">The master's authorizer; null if it has none.</param>
     /// <param name="principal">The reader's principal; null for an anonymous reader.</param>
     public static ViewRights Of(Authorizer? authorizer, string? principal) =>
@@ -68,9 +68,8 @@ public sealed class ViewRights
     public Repeated<Resource> Filter(Repeated<Resource> resources) =>
         Restricts(AclAction.ViewRoles) ? [.. resources.Where(Sees)] : resources;
 
-    /// <summary>
-    /// An event as this reader gets it (src/master/master.cpp, Subscribers::Subscriber::send).
-    /// </summary>
+    /// <summary>An operator event, filtered by the ACLs for this subscriber (src/master/master.cpp,
+    /// Subscribers::Subscriber::send).</summary>
     /// <returns>The same event, a filtered copy, or null if the event is hidden.</returns>
     public Event? Filter(Event message)
     {
@@ -134,7 +133,8 @@ public sealed class ViewRights
         return allocatedRole is null || SeesRole(allocatedRole);
     }
 
-    /// <summary>The ACLs for tasks hide no operator event that is not about a task.</summary>
+    /// <summary>Whether the ACLs let the subscriber see the task of an operator event; true for
+    /// events that are not about a task.</summary>
     private bool SeesTaskOf(Event message)
     {
         if (!UsersOfEvents.TryGetValue(message, out var users))

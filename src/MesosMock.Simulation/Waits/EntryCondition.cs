@@ -28,7 +28,8 @@ internal sealed class EntryCondition(
     private int _count;
     private bool _hasMissedEntries;
 
-    // The entry that came closest to a match, and how many of its fields matched.
+    // The journal entry that came closest to matching the wait condition, and how many of its
+    // fields matched.
     private string? _nearestText;
     private int _nearestMatches;
 

@@ -60,8 +60,10 @@ internal sealed class HealthCondition
         ? null
         : string.Join("; ", _expression.FindUnmet().Select(unmet => unmet.Seen));
 
-    /// <summary>A task launched before the failure finishes even if its framework hangs, so its
-    /// progress does not count as health. Nor does a repeated update.</summary>
+    /// <summary>
+    /// Counts a status update as a sign of the framework's health, unless it is repeated or its
+    /// task was launched before the failure: such a task finishes even if its framework hangs.
+    /// </summary>
     private bool TryCountUpdate(string task, TaskState? state)
     {
         var isNews = _newTasks.TryGetValue(task, out var before) && before != state;

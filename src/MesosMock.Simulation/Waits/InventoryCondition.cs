@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Waits;
 
 /// <summary>
-/// A number of reservations, volumes or operations: <c>count(volume(used=false)) == 0</c>. No
-/// action has them as targets, so they are no kinds of a <see cref="Selector"/>.
+/// A wait condition that counts reservations, volumes or operations: <c>count(volume(used=false))
+/// == 0</c>. No action targets them, so a <see cref="Selector"/> does not support them.
 /// </summary>
 internal sealed class InventoryCondition(
     string text, string kind, ILookup<string, Glob> fields, Comparison comparison) : StateCondition
@@ -38,7 +38,8 @@ internal sealed class InventoryCondition(
         return Array.Find(Kinds, kind => word == kind || word == $"{kind}s");
     }
 
-    /// <summary>Parses a selector of a kind; returns the problem, or null.</summary>
+    /// <summary>Parses a selector of reservations, volumes or operations; returns the error, or
+    /// null.</summary>
     public static string? Parse(string text, string kind, out ILookup<string, Glob> fields)
     {
         // A selector is written as KIND(LIST) or KIND:LIST.
@@ -90,7 +91,8 @@ internal sealed class InventoryCondition(
         return ToTruth(isMet);
     }
 
-    /// <summary>The fields of a kind. The first one is the default field.</summary>
+    /// <summary>The selector fields of reservations, volumes or operations. The first one is the
+    /// default field.</summary>
     private static string[] FieldsOf(string kind) => kind switch
     {
         Reservation => ["name", "role", "principal", "agent", "used", $"{Label}KEY"],
@@ -140,7 +142,8 @@ internal sealed class InventoryCondition(
 
     private int CountOn(Agent agent)
     {
-        // An agent with a new id has inherited the replaced agent's reservations and volumes.
+        // Skips a replaced agent: its successor with a new id has inherited its reservations and
+        // volumes.
         if (!agent.IsPresent || agent.IsReplaced)
         {
             return 0;

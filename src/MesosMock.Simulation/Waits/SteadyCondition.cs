@@ -1,12 +1,13 @@
 namespace MesosMock.Simulation.Waits;
 
-/// <summary>The wait condition <c>steady</c>. Outside a scenario, it holds the
-/// <see cref="Recovery"/> of its wait.</summary>
+/// <summary>The wait condition <c>steady</c>. Outside a scenario, it tracks the framework's
+/// <see cref="Recovery"/> itself.</summary>
 internal sealed class SteadyCondition : StateCondition
 {
     public const string Word = "steady";
 
-    // The delay lets the story and the linter see the consequences of a failure, for the report.
+    // Delays the report of a failed wait, so that the story and the linter can first record the
+    // consequences of the failure.
     private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
 
     // An error of the linter explains itself, so the failed wait is reported after a shorter delay.
@@ -26,7 +27,7 @@ internal sealed class SteadyCondition : StateCondition
 
     public override Doubt? Doubt => _recovery?.FindExcuseAtTimeout(Judgement);
 
-    /// <summary>Whether the verdict is final and is not a recovery. Not set in a
+    /// <summary>Whether the final verdict is that the framework has not recovered. Not set in a
     /// scenario.</summary>
     public bool HasFailed { get; private set; }
 
@@ -71,7 +72,8 @@ internal sealed class SteadyCondition : StateCondition
         var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
         if (Judgement.Problem is { Kind: ProblemKind.NewId } && isOver && !HasFailed)
         {
-            // The linter can report the old id's tasks as soon as one of their agents is back.
+            // Runs the linter soon: it can report the tasks left under the framework's old id as
+            // soon as one of their agents is back.
             simulator.Observers.Linter?.IsTickUrgent = true;
         }
 
@@ -83,7 +85,8 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.False;
         }
 
-        // The client may just have done something to the framework that has not shown yet.
+        // The waiting client may just have disturbed the framework without a visible effect yet, so
+        // the calm time must pass.
         var calmTime = simulator.Options.Design.CalmTime;
         var isKnownHealthy = Question.PrecedesAction && !simulator.Options.Design.NeedsLearning();
         if (now - _began < calmTime && !isKnownHealthy)
@@ -108,10 +111,10 @@ internal sealed class SteadyCondition : StateCondition
     }
 }
 
-/// <summary>How a wait asks for <c>steady</c>.</summary>
+/// <summary>The parameters of a wait for <c>steady</c>.</summary>
 internal sealed record SteadyQuestion
 {
-    // Longer than any wait.
+    // A timeout longer than any wait, which stands for no limit.
     private static readonly TimeSpan Unlimited = TimeSpan.FromDays(365);
 
     /// <summary>The time after which the caller gives up, whatever has delayed the framework; null
@@ -122,10 +125,12 @@ internal sealed record SteadyQuestion
     /// limit.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>Whether an action follows, so that earlier failures need not be over.</summary>
+    /// <summary>Whether the wait for <c>steady</c> precedes an action, so that earlier failures
+    /// need not be over.</summary>
     public bool PrecedesAction { get; init; }
 
-    /// <summary>The number of the action that must hit something; null for none.</summary>
+    /// <summary>The number of the action that must have affected a target for the wait to pass;
+    /// null for none.</summary>
     public long? Action { get; init; }
 
     /// <summary>The journal entry after which a linter error counts as a failure; null if linter
@@ -166,7 +171,8 @@ internal sealed record SteadyQuestion
         return linter.View.From(Severity.Error).FirstOrDefault(found => found.LastEntry > after);
     }
 
-    /// <summary>The end of the failure must leave the framework time to react.</summary>
+    /// <summary>How soon an injected failure must end to leave the framework time to react before
+    /// the wait's timeout.</summary>
     private static TimeSpan FindHorizon(TimeSpan timeout, FrameworkDesign design)
     {
         var half = (timeout - design.CalmTime) / 2;

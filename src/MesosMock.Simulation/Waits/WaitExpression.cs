@@ -17,7 +17,8 @@ public sealed class WaitExpression
         Counters = parser.Counters;
         Steady = parser.Steady;
 
-        // Another condition may apply during the failure, so the failure need not be over.
+        // Another condition of the wait may hold only during the injected failure, so steady does
+        // not require the failure to be over.
         Steady?.Question = new() { HardTimeout = TimeSpan.Zero };
     }
 
@@ -43,14 +44,14 @@ public sealed class WaitExpression
     /// <summary>The expression's <c>steady</c> condition; null if it has none.</summary>
     internal SteadyCondition? Steady { get; }
 
-    /// <summary>Why nobody is to blame that <c>steady</c> does not hold; null for no such reason.
-    /// </summary>
+    /// <summary>Why the framework is not to blame that <c>steady</c> does not hold; null for no
+    /// such reason.</summary>
     internal Doubt? Doubt => _root.Doubt;
 
     /// <summary>Whether the expression is only <c>steady</c>, and can no longer hold.</summary>
     internal bool HasFailed => _root is SteadyCondition { HasFailed: true };
 
-    /// <summary>Parses an expression.</summary>
+    /// <summary>Parses a wait expression.</summary>
     /// <param name="text">The text.</param>
     /// <param name="expression">The expression; null on an error.</param>
     /// <param name="error">What is wrong and what is allowed, or empty.</param>
@@ -79,10 +80,11 @@ public sealed class WaitExpression
         return expression;
     }
 
-    /// <summary>Says how a <c>steady</c> that stands alone is judged.</summary>
+    /// <summary>Sets the parameters for judging <c>steady</c>, if that is the whole wait
+    /// expression.</summary>
     internal void Ask(SteadyQuestion question) => (_root as SteadyCondition)?.Question = question;
 
-    /// <summary>Counts an entry of the journal.</summary>
+    /// <summary>Passes a journal entry to the wait conditions that count entries.</summary>
     public void Observe(in JournalEntry entry) => _root.Observe(entry);
 
     /// <summary>Records that some entries are no longer in the journal: conditions that depend on

@@ -2,7 +2,8 @@ namespace MesosMock.Simulation.Waits;
 
 internal abstract class WaitNode(params WaitNode[] parts)
 {
-    /// <summary>Why nobody was to blame at the last evaluation; null for no such reason.</summary>
+    /// <summary>Why the framework was not to blame for the unmet wait condition at its last
+    /// evaluation; null for no such reason.</summary>
     public virtual Doubt? Doubt =>
         parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
 
@@ -30,7 +31,8 @@ internal abstract class WaitNode(params WaitNode[] parts)
 
     protected static Truth ToTruth(bool holds) => holds ? Truth.True : Truth.False;
 
-    /// <summary>Evaluates every part, so that each can describe what is missing.</summary>
+    /// <summary>Evaluates all operands of a wait expression without short-circuiting, so that each
+    /// can report why it is unmet.</summary>
     protected (bool AnyTrue, bool AnyFalse, bool AnyUnknown) EvaluateParts(in WaitFacts facts)
     {
         var anyTrue = false;
@@ -62,11 +64,13 @@ internal enum Truth
     False,
     True,
 
-    /// <summary>Facts are missing, such as entries that are no longer in the journal.</summary>
+    /// <summary>The wait condition cannot be decided, for example because entries are no longer in
+    /// the journal.</summary>
     Unknown,
 }
 
-/// <summary>Parts that must all hold at the same time.</summary>
+/// <summary>The <c>and</c> of a wait expression: all its conditions must hold at the same
+/// time.</summary>
 internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 {
     public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
@@ -80,7 +84,7 @@ internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
         Parts.SelectMany(part => part.FindUnmet());
 }
 
-/// <summary>Parts of which at least one must hold.</summary>
+/// <summary>The <c>or</c> of a wait expression: at least one of its conditions must hold.</summary>
 internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 {
     public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
@@ -124,7 +128,8 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
     };
 }
 
-/// <summary>A number of targets: <c>count(task(state=RUNNING)) == 6</c>.</summary>
+/// <summary>A wait condition that counts the targets of a selector: <c>count(task(state=RUNNING))
+/// == 6</c>.</summary>
 /// <param name="selector">The targets.</param>
 /// <param name="comparison">The comparison applied to the number of targets.</param>
 /// <param name="expression">The whole expression, as the user wrote it.</param>
@@ -171,7 +176,7 @@ internal enum ComparisonOperator
 /// <param name="Number">The number.</param>
 internal readonly record struct Comparison(string Sign, ComparisonOperator Operator, int Number)
 {
-    /// <summary>All operators, those with longer signs first.</summary>
+    /// <summary>All comparison operators, those with longer symbols first.</summary>
     public static readonly (string Sign, ComparisonOperator Operator)[] Operators =
     [
         ("==", ComparisonOperator.Equal),

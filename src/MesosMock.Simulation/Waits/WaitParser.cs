@@ -46,7 +46,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     public string Error { get; private set; } = "";
 
-    /// <summary>The functions that the text has named so far.</summary>
+    /// <summary>The functions that the parser has found so far in the wait expression.</summary>
     public HashSet<string> Words { get; } = [];
 
     /// <summary>The conditions parsed so far that count journal entries.</summary>
@@ -179,7 +179,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return Fail(error);
         }
 
-        // A selector by state or agent is refused: work that moves on would seem to be lost.
+        // A selector by state or agent is refused: a task that changes state or is relaunched on
+        // another agent would count as missing.
         var isOfWork = selector!.Kind is TargetKind.Task or TargetKind.Framework
             && selector.Fields.All(term => term.Field is TargetField.Id or TargetField.Name
                 or TargetField.Framework or TargetField.Role or TargetField.Label);
@@ -348,7 +349,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         return $"\"{text}\" is no type of {noun}" + NearestName.Suggest(type, types);
     }
 
-    /// <summary>Parses an operator and a number; both may be missing.</summary>
+    /// <summary>Parses a comparison operator and a number; both may be missing.</summary>
     private bool TryParseComparison(out Comparison? comparison)
     {
         comparison = null;

@@ -11,7 +11,8 @@ internal readonly record struct WaitFacts(
 /// start.</summary>
 internal interface IScenarioFacts
 {
-    /// <summary>The pieces of work before anything was broken; null if not learned.</summary>
+    /// <summary>The workload that the framework ran before any failure was injected; null if the
+    /// scenario has not learned it.</summary>
     KnownWork? KnownWork { get; }
 
     /// <summary>Whether the framework's process was started.</summary>
@@ -20,7 +21,7 @@ internal interface IScenarioFacts
     /// <summary>The exit code of the framework's process; null while it runs.</summary>
     int? ExitCode { get; }
 
-    /// <summary>Whether the framework is as healthy as before.</summary>
+    /// <summary>Whether the framework is as healthy as before the injected failure.</summary>
     /// <param name="whyNot">Why the framework is not steady; empty if it is.</param>
     Truth EvaluateSteady(out string whyNot);
 }
@@ -28,14 +29,16 @@ internal interface IScenarioFacts
 /// <summary>A condition on the current state, which needs no journal entry.</summary>
 internal abstract class StateCondition : WaitNode
 {
-    /// <summary>What was missing at the last evaluation; null if nothing was.</summary>
+    /// <summary>Why the wait condition did not hold at its last evaluation; null if it
+    /// held.</summary>
     protected string? WhyNot { get; set; }
 
     public sealed override IEnumerable<Unmet> FindUnmet() =>
         WhyNot is null ? [] : [new Unmet(WhyNot)];
 }
 
-/// <summary><c>copies(task(web-*)) == 1</c> or <c>missing(task(web-*)) == 0</c>.</summary>
+/// <summary>A wait condition on duplicated or missing tasks: <c>copies(task(web-*)) == 1</c> or
+/// <c>missing(task(web-*)) == 0</c>.</summary>
 internal sealed class WorkCondition(string word, Selector selector, Comparison comparison)
     : StateCondition
 {
@@ -76,7 +79,8 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
     }
 }
 
-/// <summary><c>process(STARTED)</c> or <c>process(EXITED, code=0)</c>.</summary>
+/// <summary>A wait condition on the framework's process: <c>process(STARTED)</c> or
+/// <c>process(EXITED, code=0)</c>.</summary>
 internal sealed class ProcessCondition(bool isExit, int? code, Comparison comparison)
     : StateCondition
 {

@@ -2,7 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The flags of a <see cref="ClientAccess"/>, the same for all commands.</summary>
+/// <summary>The command-line flags for credentials and TLS (<see cref="ClientAccess"/>), the same
+/// for all commands.</summary>
 internal static class AccessFlags
 {
     /// <summary>The only access flag without a value. It has no environment variable, so that it
@@ -34,7 +35,8 @@ internal static class AccessFlags
         new("--key-file", "FILE", nameof(ClientAccess.KeyFile), "The key of that certificate."),
     ];
 
-    /// <summary>Whether a word is one of the flags that have a value.</summary>
+    /// <summary>Whether an argument is one of the credential and TLS flags that take a
+    /// value.</summary>
     public static bool HasValue(string name) => WithValues.Any(flag => flag.Name == name);
 
     public static IEnumerable<Option> CreateOptions() =>
@@ -48,7 +50,8 @@ internal static class AccessFlags
         },
     ];
 
-    /// <summary>Reads the options of <see cref="CreateOptions"/>, and the variables.</summary>
+    /// <summary>Reads the credential and TLS options of <see cref="CreateOptions"/>, and their
+    /// environment variables.</summary>
     public static ClientAccess Read(ParseResult result) =>
         Read(result.GetValue<string?>, result.GetValue<bool>(Insecure));
 
@@ -88,7 +91,8 @@ internal static class AccessFlags
 
     private sealed record Flag(string Name, string Value, string Property, string Help)
     {
-        /// <summary>For example <c>MESOSMOCK_CA_FILE</c> for <c>--ca-file</c>.</summary>
+        /// <summary>The flag's environment variable, such as <c>MESOSMOCK_CA_FILE</c> for
+        /// <c>--ca-file</c>.</summary>
         public string Variable => $"MESOSMOCK_{Name[2..].Replace('-', '_').ToUpperInvariant()}";
     }
 }

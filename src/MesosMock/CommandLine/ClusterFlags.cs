@@ -9,7 +9,7 @@ internal sealed class ClusterFlags
     private readonly Option<string?> _agents =
         TextOptions.Create("--agents", "N", "Number of agents.");
 
-    // The original tool uses the spelling with one dash.
+    // The original mesosmock spells this option -config, with one dash.
     public Option<string?> Config { get; } =
         TextOptions.Create("--config", "FILE", "Configuration file (TOML).", "-config", "-c");
 
@@ -35,7 +35,7 @@ internal sealed class ClusterFlags
         }
     }
 
-    /// <summary>The arguments that give another run the same cluster.</summary>
+    /// <summary>The command-line arguments that give a rerun the same cluster.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line)
     {
         var words = FrameworkOptions.WordsOf(line, [Config, _agents]);

@@ -13,7 +13,8 @@ internal static class CommandLineProgram
     private const string OutOfMemory =
         $"{Name}: out of memory or threads; raise the limit (ulimit, or that of the container)";
 
-    // Bundling would read -confg=x as -c with the value onfg=x. A file name may start with @.
+    // Turns off option bundling, which would read -confg=x as -c with the value onfg=x, and
+    // response files, since a file name may start with @.
     private static readonly ParserConfiguration Parsing = new()
     {
         EnablePosixBundling = false,
@@ -29,7 +30,7 @@ internal static class CommandLineProgram
     {
         try
         {
-            // ctl parses its own arguments: the library would reject the options of actions.
+            // ctl parses its own arguments: System.CommandLine would reject the options of actions.
             if (arguments is [CtlCommand.Name, var first, ..]
                 && first is not ("--help" or "-h" or "-?"))
             {
@@ -82,8 +83,8 @@ internal static class CommandLineProgram
         }
     }
 
-    /// <summary>Ends the process with one line, not an abort, if any thread runs out of memory.
-    /// </summary>
+    /// <summary>Ends the process with a one-line error instead of an abort if any thread runs out
+    /// of memory.</summary>
     public static void ExitWhenOutOfMemory(TextWriter errors) =>
         AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
         {
@@ -230,17 +231,17 @@ internal static class CommandLineProgram
 internal sealed record CommandContext(
     Func<Stream> OpenInput, TextWriter Output, TextWriter Error, Runner Run)
 {
-    /// <summary>Whether a person would have to type the input.</summary>
+    /// <summary>Whether standard input is a terminal.</summary>
     public Func<bool> IsInputTerminal { get; init; } = () => false;
 
-    /// <summary>Whether a person reads the output.</summary>
+    /// <summary>Whether standard output is a terminal.</summary>
     public Func<bool> IsOutputTerminal { get; init; } = () => false;
 }
 
 /// <summary>Runs the mock master until it is stopped.</summary>
 internal delegate Task<int> Runner(Settings settings, CancellationToken cancellationToken);
 
-/// <summary>Prints the version of this assembly, even in another process.</summary>
+/// <summary>Prints the version of this assembly, even when another program hosts it.</summary>
 internal sealed class PrintVersionAction : SynchronousCommandLineAction
 {
     public override bool ClearsParseErrors => true;
@@ -261,7 +262,7 @@ internal sealed class ShutdownSignals : IDisposable
     // timeout(1) signals the process and then its group; both count as one signal.
     private static readonly TimeSpan SameSignalTime = TimeSpan.FromMilliseconds(500);
 
-    // Twice the time that a framework gets to end.
+    // The deadline for the mock's shutdown: twice the time that a framework's process gets to exit.
     private static readonly TimeSpan ShutdownTimeMax = TimeSpan.FromSeconds(20);
 
     private readonly ITimer _deadline;

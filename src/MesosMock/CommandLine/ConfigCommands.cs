@@ -21,7 +21,7 @@ internal static class ConfigCommands
         };
     }
 
-    /// <summary>Reads the example file with all keys.</summary>
+    /// <summary>Reads the embedded example configuration file, which lists all settings.</summary>
     public static byte[] ReadExample() => EmbeddedFiles.Read("config.example.toml");
 
     /// <summary>Writes each message on one line.</summary>
@@ -102,7 +102,7 @@ internal static class ConfigCommands
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The user has to choose another path.
+            // An unwritable path is reported as the user's error, not as an internal one.
             var reason = DescribeWriteError(path, error);
             context.Error.WriteLine($"{path}: cannot be written: {reason}");
             return ExitCodes.Usage;
@@ -128,7 +128,7 @@ internal static class ConfigCommands
         var command = new Command("validate", "Check a file and list all its problems.") { file };
         command.SetAction(result =>
         {
-            // Never missing here: parsing reports a missing argument.
+            // The file argument is never missing here: command-line parsing has already checked it.
             var path = result.GetRequiredValue(file);
             var loaded = KeyLines.Check(ConfigurationLoader.Load(path, flags: []));
             var startProblems =
@@ -178,7 +178,8 @@ internal static class ConfigCommands
         return command;
     }
 
-    /// <summary>Settings such as like_mesos change keys that the user has not given.</summary>
+    /// <summary>Marks the settings that the user has not given but that another one, such as
+    /// like_mesos, has changed.</summary>
     private static List<ConfigurationRow> MarkImplied(IReadOnlyList<ConfigurationRow> rows)
     {
         var defaultRows = ConfigurationLoader.Load(path: null, flags: []).Rows;

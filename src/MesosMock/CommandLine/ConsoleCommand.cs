@@ -122,7 +122,8 @@ internal sealed class ConsoleCommand
     }
 }
 
-/// <summary>Console options that have no key in the configuration.</summary>
+/// <summary>The console's command-line options that have no setting in the configuration
+/// file.</summary>
 internal sealed class ConsoleFlags
 {
     private static readonly TextType<ColorDepth?> Colors = TextTypes.Choice<ColorDepth?>(

@@ -12,7 +12,8 @@ internal sealed class ConsoleOption(string noun)
         Description = $"Play one {noun} in the console, to pause it and look at the cluster.",
     };
 
-    /// <summary>Opens the console, and plays a test until the user quits.</summary>
+    /// <summary>Opens the console, and plays a scenario or a <c>grade</c> check in it until the
+    /// user quits.</summary>
     /// <param name="test">The test.</param>
     /// <param name="plan">The framework's commands.</param>
     /// <param name="config">The file of <c>--config</c>, for theme and keys; null for none.</param>

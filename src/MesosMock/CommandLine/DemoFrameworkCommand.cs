@@ -69,14 +69,15 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
         catch (Exception error)
             when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            // The user has to empty the folder, or name another.
+            // The demo framework's state folder is unusable; the user has to empty it or name
+            // another.
             ConfigCommands.WriteLines(context.Error, [$"{StateVariable}: {error.Message}"]);
             return ExitCodes.Usage;
         }
     }
 
-    /// <summary>A mock that starts a framework passes it all masters in an environment
-    /// variable.</summary>
+    /// <summary>Reads the other masters' URLs from the environment variable that a mock sets when
+    /// it starts a framework.</summary>
     private static Uri[] FindOtherMasters(Uri master, ClientAccess access)
     {
         var urls = Environment.GetEnvironmentVariable("MESOSMOCK_MASTERS")?.Split(',') ?? [];

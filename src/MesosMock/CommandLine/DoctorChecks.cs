@@ -9,7 +9,7 @@ namespace MesosMock.CommandLine;
 /// <param name="readVariable">Reads an environment variable.</param>
 internal sealed class DoctorChecks(Func<string, string?> readVariable)
 {
-    /// <summary>Open files that a run with many frameworks may need.</summary>
+    /// <summary>The open file limit that a mock with many frameworks may need.</summary>
     private const int FilesWanted = 4096;
 
     /// <summary>Runs all checks of <c>doctor</c>.</summary>

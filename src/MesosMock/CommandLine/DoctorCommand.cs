@@ -2,7 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The command that checks the environment of a run.</summary>
+/// <summary><c>mesosmock doctor</c>, which checks whether the mock can run in this
+/// environment.</summary>
 internal static class DoctorCommand
 {
     private const int DiagnosisWidth = 8;

@@ -4,7 +4,8 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>explore</c>.</summary>
+/// <summary><c>mesosmock explore</c>, which searches for fault sequences that break a
+/// framework.</summary>
 internal sealed class ExploreCommand(CommandContext context, string[]? framework)
 {
     public const string Name = "explore";
@@ -101,7 +102,8 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         progress.OnNote(note);
         return await explorer.RunAsync(IsTimeUp);
 
-        // The explorer first calls this before its first fault sequence, which starts the clock.
+        // The search's time limit starts at the first call, which the explorer makes before its
+        // first fault sequence.
         bool IsTimeUp() => time.GetElapsedTime(searchStart.Value) > limit;
 
         string DescribeStatus()

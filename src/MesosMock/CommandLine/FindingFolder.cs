@@ -46,7 +46,8 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // The search goes on, and its summary prints the file.
+                // The search goes on if a scenario file cannot be written; its summary prints the
+                // file's content instead.
                 errors.WriteLine(SafeText.Of($"burst-{burst} cannot be written: {error.Message}"));
                 return null;
             }
@@ -66,7 +67,8 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // No result depends on deleting the file.
+                // A scenario file that cannot be deleted is only reported, since no result of the
+                // search depends on that.
                 errors.WriteLine(SafeText.Of($"burst-{burst} cannot be deleted: {error.Message}"));
             }
         }

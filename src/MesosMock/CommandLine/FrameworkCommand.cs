@@ -27,7 +27,7 @@ internal static class FrameworkCommand
         return (own, framework);
     }
 
-    /// <summary>The mistakes in the words after <c>--</c>.</summary>
+    /// <summary>The errors in the framework's command, which follows <c>--</c>.</summary>
     public static IEnumerable<string> FindProblems(IReadOnlyList<string>? framework)
     {
         if (framework is [] or ["", ..])

@@ -43,7 +43,7 @@ internal sealed class FrameworkOptions
     public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) =>
         _realTasks.Apply(line, server with { ZooKeeper = ZooKeeperOf(line) });
 
-    /// <summary>The line that says that real tasks are on; none if they are not.</summary>
+    /// <summary>The warning that tasks run as real processes; none if they do not.</summary>
     public IEnumerable<string> Warnings(ParseResult line) =>
         _realTasks.RunsTasks(line) ? [RealTaskSetup.WarningOf(_realTasks.IgnoresImages(line))] : [];
 
@@ -74,7 +74,8 @@ internal sealed class FrameworkOptions
         words.AddRange(_realTasks.RerunArguments(line));
         if (ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _))
         {
-            // Reports are shared, so the password is masked.
+            // The ZooKeeper password is masked, since users share reports that contain this
+            // command.
             words.AddRange([_zk.Name, $"{url}"]);
         }
 

@@ -6,7 +6,7 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>grade</c>.</summary>
+/// <summary><c>mesosmock grade</c>, which runs failure checks against a framework.</summary>
 internal sealed class GradeCommand(CommandContext context, string[]? framework)
 {
     public const string Name = "grade";
@@ -226,8 +226,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         return (plan, baseline);
     }
 
-    /// <summary>Also reads the file of <c>--write-baseline</c>, to keep the reasons in it.
-    /// </summary>
+    /// <summary>Reads the baseline file of accepted failures, and also the file of
+    /// <c>--write-baseline</c>, to keep the reasons written in it.</summary>
     private Baseline ReadBaseline(ParseResult line, List<string> problems)
     {
         if (line.GetValue(_baseline) is { } path)

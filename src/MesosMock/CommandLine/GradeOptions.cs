@@ -2,8 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The options that say what a grade does. A check is repeated with the same ones.
-/// </summary>
+/// <summary>The command-line options that say what <c>grade</c> does. The rerun command of a check
+/// repeats them.</summary>
 /// <param name="name">The command, <c>grade</c> or <c>explore</c>.</param>
 internal sealed class GradeOptions(string name)
 {
@@ -30,7 +30,7 @@ internal sealed class GradeOptions(string name)
     private readonly Option<string?> _framework = TextOptions.Create(
         "--framework", "NAME", "The framework to judge if several subscribe. Default: the first.");
 
-    // The cluster of a grade behaves like Mesos even without the flag.
+    // Hides --like-mesos, since the cluster of grade behaves like Mesos even without it.
     private readonly ClusterFlags _cluster = new() { LikeMesos = { Hidden = true } };
 
     private readonly Option<string?> _seed = TextOptions.Create(
@@ -83,8 +83,8 @@ internal sealed class GradeOptions(string name)
         || line.GetResult(_only) is not null
         || line.GetResult(_skip) is not null;
 
-    /// <summary>The options for many mocks and their logs, which a console has no use for.
-    /// </summary>
+    /// <summary>The options for parallel mocks and their logs, which do not apply with
+    /// <c>--console</c>.</summary>
     public IEnumerable<Option> HeadlessOptions => [_jobs, _output];
 
     public string? ConfigOf(ParseResult line) => line.GetValue(_cluster.Config);
@@ -96,8 +96,8 @@ internal sealed class GradeOptions(string name)
         ParseResult line, GradePlan plan, RunPlan run, TextWriter errors) =>
         new(plan, run, new FrameworkLogs(OutputOf(line), errors), TimeProvider.System);
 
-    /// <summary>The problems that keep a run with this plan and this command from
-    /// starting.</summary>
+    /// <summary>The problems that keep <c>grade</c> from starting with this plan and this framework
+    /// command.</summary>
     public IEnumerable<string> FindRunProblems(
         ParseResult line, GradePlan plan, string[]? framework)
     {
@@ -174,7 +174,7 @@ internal sealed class GradeOptions(string name)
         };
     }
 
-    /// <summary>The command line that reruns one check.</summary>
+    /// <summary>The command line that reruns one check of <c>grade</c>.</summary>
     public IEnumerable<string> RerunCommandOf(
         ParseResult line, GradePlan plan, Check check, string[]? framework)
     {
@@ -201,12 +201,13 @@ internal sealed class GradeOptions(string name)
         HelpName = "ID,…",
     };
 
-    /// <summary>A grade writes only logs to the output folder, and can do without logs that nobody
-    /// asked for.</summary>
+    /// <summary>Whether the output folder must be writable. <c>grade</c> writes only logs there,
+    /// and skips them if necessary unless the user asked for them.</summary>
     private bool NeedsOutput(ParseResult line) =>
         name != GradeCommand.Name || line.GetValue(_output) is not null;
 
-    /// <summary>The options replace the keys of <c>[framework]</c>.</summary>
+    /// <summary>Reads the settings of <c>[framework]</c>, overridden by the command-line
+    /// options.</summary>
     private FrameworkDesign ReadDesign(
         ParseResult line, FrameworkDesign stated, List<string> problems)
     {

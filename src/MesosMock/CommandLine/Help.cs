@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The end of a command's help.</summary>
+/// <summary>The examples and documentation links at the end of a command's help.</summary>
 internal sealed record HelpPage(
     string Document, IReadOnlyList<(string Line, string Purpose)> Examples);
 
@@ -197,7 +197,7 @@ internal sealed record UsageError(string Problem, string Question = "")
         return text.ReplaceLineEndings(" ");
     }
 
-    /// <summary>Finds the first error.</summary>
+    /// <summary>Finds the first error in the command line.</summary>
     /// <returns>The error, or null.</returns>
     public static UsageError? Find(ParseResult result)
     {
@@ -213,7 +213,8 @@ internal sealed record UsageError(string Problem, string Question = "")
 
         if (result.UnmatchedTokens.Count > 0 && result.Errors.Count > 0)
         {
-            // An unknown option that was read as an argument explains the words that are left over.
+            // An unknown option that was parsed as a positional argument is the real cause of the
+            // surplus arguments.
             var dashed = result.Tokens.FirstOrDefault(token =>
                 token.Type == TokenType.Argument
                 && token.Value.StartsWith("--", StringComparison.Ordinal));
@@ -225,7 +226,7 @@ internal sealed record UsageError(string Problem, string Question = "")
             return new UsageError(DescribeError(result.Errors[0], command));
         }
 
-        // The library reads an unknown option as an argument.
+        // System.CommandLine parses an unknown option as a positional argument.
         var arguments = result.CommandResult.Children.OfType<ArgumentResult>();
         var misread = arguments
             .SelectMany(argument => argument.Tokens)

@@ -12,7 +12,7 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
     private const int TextWidthMin = 30;
     private const int UngroupedMax = 10;
 
-    // An option is in the same group in every command.
+    // The sections of options in --help. An option is in the same section for every command.
     private static readonly (string Title, string[] Names)[] Groups =
     [
         ("What to test", ["--profile", "--only", "--skip", "--list", "--show", "--for", "--set",

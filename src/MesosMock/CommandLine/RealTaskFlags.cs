@@ -3,7 +3,8 @@ using MesosMock.Server.Processes;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The options that let tasks run as processes. No file has keys for them.</summary>
+/// <summary>The command-line options that let tasks run as real processes. No configuration file
+/// can set them.</summary>
 internal sealed class RealTaskFlags
 {
     public const string EnvironmentName = "--task-env";
@@ -47,8 +48,8 @@ internal sealed class RealTaskFlags
         TaskEnvironment = [.. VariablesOf(line).Select(Resolve)],
     };
 
-    /// <summary>The real-task options for a rerun command. Reports are shared, so values are left
-    /// out.</summary>
+    /// <summary>The real-task options for a rerun command. Values of environment variables are left
+    /// out, since users share reports.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line)
     {
         List<string> words = [.. SwitchesOf(line)];
@@ -61,7 +62,8 @@ internal sealed class RealTaskFlags
         return words;
     }
 
-    /// <summary>The same options for a script, which may be started in any folder.</summary>
+    /// <summary>The real-task options for a generated script, which may be started in any
+    /// folder.</summary>
     public List<string> ScriptArguments(ParseResult line)
     {
         List<string> words = [.. SwitchesOf(line)];

@@ -13,7 +13,7 @@ internal static class ReplayCommand
             file,
         };
 
-        // Never missing here: parsing reports a missing argument.
+        // The file argument is never missing here: command-line parsing has already checked it.
         command.SetAction(result => Run(result.GetRequiredValue(file), context));
         return command;
     }
@@ -22,7 +22,7 @@ internal static class ReplayCommand
     {
         try
         {
-            // Windows refuses any other mode while a mock writes the file.
+            // Windows refuses any other file sharing mode while a mock still writes the recording.
             using var record = File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             var result = Replay.Run(record);
             context.Output.WriteLine($"{path}{Describe(result)}");
@@ -43,7 +43,7 @@ internal static class ReplayCommand
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The user has to make the file readable.
+            // An unreadable recording is reported as the user's error, not as an internal one.
             context.Error.WriteLine($"{path}: cannot be read: {error.Message}");
             return ExitCodes.Usage;
         }
@@ -60,7 +60,8 @@ internal static class ReplayCommand
 
         if (result.Difference is { } difference)
         {
-            // With equal counts the text reads "had 3 effects, now 3 others".
+            // If the recording and the replay have equally many effects, the text reads "had 3
+            // effects, now 3 others".
             var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
             var entries = difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}");
             return $":{difference.Line}: differs: {difference.Command} and the time after it "

@@ -2,7 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>--json-file</c>, <c>--junit</c> and <c>--html</c>.</summary>
+/// <summary>The options that write report files: <c>--json-file</c>, <c>--junit</c> and
+/// <c>--html</c>.</summary>
 internal sealed class ReportOptions
 {
     private readonly (Option<string?> Option, Action<IReports, Stream> Write)[] _kinds =
@@ -57,7 +58,8 @@ internal sealed class ReportOptions
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The terminal has the report, and the other files may still be written.
+            // An unwritable report file is not fatal: the terminal shows the report, and the other
+            // files may still be written.
             errors.WriteLine(SafeText.Of($"{path}: cannot be written: {error.Message}"));
             return false;
         }
@@ -79,7 +81,8 @@ internal sealed class ReportOptions
 
             if (path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase))
             {
-                // "--junit *.toml" is an easy mistake.
+                // "--junit *.toml" is an easy mistake, which would overwrite a scenario file with
+                // the report.
                 yield return
                     $"{option.Name}: {path} would be replaced by the report; name another file";
             }
@@ -110,8 +113,8 @@ internal sealed class ReportOptions
         return areWritten;
     }
 
-    /// <summary>Writes the results so far. A stream gets only the final report, and only the final
-    /// write reports errors.</summary>
+    /// <summary>Writes the results so far to the report files. A pipe or device gets only the final
+    /// report, and only the final write reports errors.</summary>
     public void WriteInterim(ParseResult line, IReports reports)
     {
         foreach (var (option, write) in _kinds)
@@ -132,7 +135,7 @@ internal sealed class ReportOptions
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The caller tells the user.
+            // The caller reports this file error to the user.
             return false;
         }
     }

@@ -18,7 +18,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         Description = "Do not open the console; log to standard error.",
     };
 
-    // Scripts written for earlier releases use these two parts of --like-mesos.
+    // Two hidden options that --like-mesos includes, kept for scripts written for earlier releases.
     private readonly Option<bool> _keepsTasks = new("--keep-tasks-running") { Hidden = true };
     private readonly Option<bool> _realistic = new("--realistic") { Hidden = true };
 
@@ -122,7 +122,8 @@ internal sealed class RunOptions(Func<Stream> openInput)
 
     public ProcessOptions Process { get; } = new();
 
-    /// <summary>Adds the options that only a run with a framework of the user has.</summary>
+    /// <summary>Adds the command-line options that apply only when the mock runs with a user's
+    /// framework.</summary>
     public void AddTestOptionsTo(Command command)
     {
         Process.AddTo(command);

@@ -3,7 +3,8 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>scenario run</c> and <c>scenario check</c>.</summary>
+/// <summary>The commands <c>scenario run</c> and <c>scenario check</c>, which play and validate
+/// scenario files.</summary>
 internal sealed class ScenarioCommand(CommandContext context, string[]? framework)
 {
     public const string Name = "scenario";
@@ -227,8 +228,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         return scenario with { Server = server with { Cluster = cluster } };
     }
 
-    /// <summary>The shells of Windows leave a pattern such as <c>*.toml</c> to the program.
-    /// </summary>
+    /// <summary>Expands a file pattern such as <c>*.toml</c>, which the shells of Windows do not
+    /// do.</summary>
     private static string[] Expand(string path)
     {
         var folder = Path.GetDirectoryName(path) ?? "";

@@ -1,10 +1,11 @@
 namespace MesosMock.CommandLine;
 
-/// <summary>Finds problems that prevent a start although every key is valid. The checks leave no
-/// file behind.</summary>
+/// <summary>Finds problems that keep the mock from starting although every setting is valid. Leaves
+/// no file behind.</summary>
 internal static class StartChecks
 {
-    /// <summary>The problems of the theme and of the files, for commands that only check.</summary>
+    /// <summary>The problems of the console theme and of the configured files, for commands that
+    /// validate without starting a mock.</summary>
     public static string[] FindProblems(Settings settings) =>
     [
         .. FindThemeProblems(settings),
@@ -67,8 +68,8 @@ internal static class StartChecks
 
         if (settings.Log.File is { } log)
         {
-            // A run creates the missing folders of its log, so this tests whether it can create the
-            // first of them.
+            // The mock creates the missing folders of its log file at startup, so this tests
+            // whether it can create the first of them.
             var unusedFileBesideLog = $"{Path.GetFullPath(log)}.new";
             var firstToCreate = OutermostMissingPartOf(unusedFileBesideLog);
             if (FindCreationProblem(firstToCreate) is { } problem)
@@ -114,7 +115,7 @@ internal static class StartChecks
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A start would fail in the same way.
+            // Starting the mock would fail with the same file error.
             return error is IOException ? "no file can be created there" : "permission denied";
         }
     }

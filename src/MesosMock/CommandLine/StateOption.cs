@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The option that starts a copy of a real cluster.</summary>
+/// <summary>The option that starts the mock from the saved state of a real cluster.</summary>
 internal sealed class StateOption
 {
     /// <summary>The option's name.</summary>
@@ -34,7 +34,7 @@ internal sealed class StateOption
         command.Add(_tasks);
     }
 
-    /// <summary>Reads the file that the option names.</summary>
+    /// <summary>Reads the saved cluster state from the file that the option names.</summary>
     /// <returns>The state, or the problem; neither without the option.</returns>
     public (SavedState? State, string? Problem) Read(ParseResult result)
     {
@@ -85,7 +85,7 @@ internal sealed class StateOption
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The user has to choose another path.
+            // An unreadable path is reported as the user's error, not as an internal one.
             return (null, $"{path} {InputFile.DescribeError(path, error)}");
         }
     }

@@ -32,7 +32,8 @@ internal sealed class SupervisorOptions
     {
         foreach (var option in new[] { _work, _reset, _probe })
         {
-            // A shell exits with 0 for a line of spaces, so such a probe would always pass.
+            // Rejects a blank command: a shell exits with 0 for it, so such a health probe would
+            // always pass.
             var command = line.GetValue(option);
             if (command is "" || (option == _probe && command?.Trim() is ""))
             {

@@ -23,7 +23,8 @@ internal static class TestConfiguration
         }
     }
 
-    /// <summary>Loads the cluster of a scenario. Only flags can give it addresses.</summary>
+    /// <summary>Loads the cluster configuration of a scenario file. Only command-line flags can set
+    /// its listen addresses.</summary>
     public static LoadedConfiguration LoadScenario(string path, IReadOnlyList<FlagValue> flags)
     {
         var plain = ConfigurationLoader.Load(path: null, flags);

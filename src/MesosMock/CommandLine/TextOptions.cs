@@ -36,7 +36,7 @@ internal static class TextOptions
         return value;
     }
 
-    /// <summary>A warning for each of the options that was given.</summary>
+    /// <summary>A warning for each of these ignored options that the user has given.</summary>
     public static IEnumerable<string> WarnOfIgnored(
         ParseResult line, IEnumerable<Option> options, string when) => options
         .Where(option => line.GetResult(option) is { Implicit: false })

@@ -11,15 +11,17 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal static partial class AddressSpace
 {
-    /// <summary>With this address space limit the program started in all trials. Threads reserve
-    /// much more than they use.</summary>
+    /// <summary>The minimum address space limit, with which the program started in all trials.
+    /// Threads reserve much more than they use.</summary>
     private const long MegabytesMin = 1500;
 
-    // Each mock has a thread with a stack of 8 MB, and the runtime takes half of the limit.
+    // The address space needed per parallel mock: each has a thread with a stack of 8 MB, and the
+    // .NET runtime takes half of the limit.
     private const long MegabytesPerJob = 24;
     private const long MegabytesWithoutJobs = 1000;
 
-    // The shared runtime takes 70 % of the limit, and aborts if it cannot load a library.
+    // The address space needed per parallel mock on the shared .NET runtime, which takes 70 % of
+    // the limit and aborts if it cannot load a library.
     private const long SharedMegabytesPerJob = 40;
     private const long SharedMegabytesWithoutJobs = 2600;
 
@@ -77,7 +79,7 @@ internal static partial class AddressSpace
         }
         catch (EntryPointNotFoundException)
         {
-            // musl has no such function, and reserves nothing.
+            // musl has no mallopt, and reserves no malloc arenas.
         }
     }
 
@@ -90,7 +92,8 @@ internal static partial class AddressSpace
         Write(StandardError, bytes, bytes.Length);
     }
 
-    /// <summary>The first number of a row such as <c>Max open files  1024  524288</c>.</summary>
+    /// <summary>The soft limit in a row of <c>/proc/self/limits</c>, such as <c>Max open files
+    /// 1024  524288</c>.</summary>
     public static string? SoftLimit(IEnumerable<string> limits, string row)
     {
         var line = limits.FirstOrDefault(limit => limit.StartsWith(row, StringComparison.Ordinal));

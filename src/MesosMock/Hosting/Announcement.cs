@@ -20,8 +20,8 @@ internal sealed class Announcement(
 
     private string? CertFile => settings.Server.Tls.ClientFile is null ? null : setup.CertFile;
 
-    /// <summary>One line with the differences that would most surprise a Mesos user; none if there
-    /// are no such differences.</summary>
+    /// <summary>One startup line on how the mock's settings differ most surprisingly from Mesos;
+    /// none if they do not.</summary>
     public static IEnumerable<string> DescribeDifferences(Settings settings)
     {
         List<string> differences = [];
@@ -42,7 +42,7 @@ internal sealed class Announcement(
         }
     }
 
-    /// <summary>The first lines of a headless run.</summary>
+    /// <summary>The lines that the mock prints at startup when it runs without a console.</summary>
     public IEnumerable<string> Lines()
     {
         yield return $"listening on {server.Scheme}://{server.EndPoint}";
@@ -96,7 +96,7 @@ internal sealed class Announcement(
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A single file that is mounted into a container cannot be removed.
+            // The port file cannot be removed if it is mounted into a container as a single file.
         }
     }
 

@@ -5,8 +5,8 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Plays a check or a scenario for a test, on the cluster that the test has prepared.
-/// </summary>
+/// <summary>Plays a <c>grade</c> check or a scenario for a user's test, on the cluster that the
+/// test has prepared.</summary>
 /// <param name="live">The mock.</param>
 /// <param name="checks">Lists the runs, and lets one play at a time.</param>
 /// <param name="plan">Runs the framework on a fresh cluster.</param>
@@ -62,7 +62,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
 
         if (plan.Flags.Work is null && !StartsFramework)
         {
-            // The test itself has already given the framework its first work.
+            // Skips the scenario's opening steps except "never": the user's test has already given
+            // the framework its first work.
             var nevers = scenario.Steps.TakeWhile(IsOpening).Where(step => step.Verb == Verb.Never);
             var rest = scenario.Steps.SkipWhile(IsOpening);
             scenario = scenario with { Steps = [.. nevers, .. rest] };
@@ -77,7 +78,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             var title = $"scenario {scenario.Name}";
             if (live.Supervisor?.Process?.ExitCode is { } code)
             {
-                // The runner would restart the framework, and so hide a crash.
+                // Fails at once if the framework has exited: the scenario runner would restart it,
+                // and so hide a crash.
                 return new(title, Verdict.Fail, $"the framework exited with code {code}");
             }
 
@@ -146,7 +148,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         var design = live.Options.Cluster.Design;
         design = design with { Timeout = timeout ?? design.Timeout };
 
-        // A weak result passes a test, so a check must not end before its verdict is final.
+        // Makes the timeout of a user's test final for the grade check. Otherwise too short a
+        // timeout would give the verdict "weak", which passes the test.
         if (design.Timeout < check.TimeoutOfFull)
         {
             check = check with { TimeoutOfFull = TimeSpan.Zero };
@@ -169,7 +172,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             OtherCluster = otherCluster,
         };
 
-        // The mock's usual replay would replace this cluster, and end the test's request with it.
+        // Plays the check on a second cluster. Restarting this one would abort the request in which
+        // the user's test waits for the verdict.
         async Task<CheckResult> PlayFromStartAsync(GradePlan grade, FrameworkFacts facts)
         {
             ScenarioRunner? runner = null;
@@ -184,8 +188,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         }
     }
 
-    /// <summary>Two processes of the framework may not share a port or a store, so the test's
-    /// process is killed first.</summary>
+    /// <summary>Starts a second cluster. The framework's running process is killed first, since two
+    /// of them may conflict over a port or a store.</summary>
     private async Task<ScenarioRunner> StartOtherClusterAsync(
         MasterServerOptions options, CancellationToken cancellationToken)
     {

@@ -7,7 +7,8 @@ namespace MesosMock.Hosting;
 /// <summary>Copies text to the clipboard, if there is one.</summary>
 internal static class Clipboard
 {
-    // tmux ignores OSC 52 by default, but its own command always works.
+    // The programs that can copy to the clipboard. tmux ignores OSC 52 by default, but its own
+    // command always works.
     private static readonly string[][] Programs =
     [
         ["tmux", "load-buffer", "-w", "-"],
@@ -19,7 +20,7 @@ internal static class Clipboard
 
     private static string? _file;
 
-    /// <summary>Copies a text.</summary>
+    /// <summary>Copies a text to the clipboard.</summary>
     /// <returns>Where the text went, in a few words.</returns>
     public static string Copy(string text)
     {
@@ -33,14 +34,15 @@ internal static class Clipboard
 
         try
         {
-            // Only the user can read the file: a copied message may contain a task's secrets.
+            // Only the user can read the clipboard's fallback file: a copied call or event may
+            // contain a task's secrets.
             _file ??= Path.GetTempFileName();
             File.WriteAllText(_file, text);
             return $"to {_file}";
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // No fallback is left; the console shows the error.
+            // Neither the clipboard nor the fallback file works; the console shows the error.
             return "nowhere: " + error.Message;
         }
     }
@@ -77,7 +79,7 @@ internal static class Clipboard
         }
         catch (Exception error) when (error is Win32Exception or IOException)
         {
-            // The program is missing or failed: try the next one.
+            // This clipboard program is missing or failed: try the next one.
             return false;
         }
     }

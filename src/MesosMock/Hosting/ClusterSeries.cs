@@ -23,7 +23,7 @@ internal sealed class ClusterSeries(
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
 
-    /// <summary>Starts the frameworks and shows the cluster, until the run ends.</summary>
+    /// <summary>Starts the frameworks and shows the cluster, until the mock stops.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <returns>The internal error that ended the run; null for none.</returns>
@@ -48,7 +48,8 @@ internal sealed class ClusterSeries(
             await ReplaceClusterAsync(cancellationToken);
             Begin(await replayAsked);
 
-            // The action that follows a replay may act on the framework's process.
+            // Waits for the framework's process to start, since the action that follows a story's
+            // replay may act on it.
             var start = Current.Supervisor.Process?.FirstStart ?? Task.CompletedTask;
             await Task.WhenAny(start, Current.Checks.Playing, end);
             old.ConfirmReplay();

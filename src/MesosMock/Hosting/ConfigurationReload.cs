@@ -22,10 +22,10 @@ internal sealed class ConfigurationReload(
     private IReadOnlyList<string> _loggedProblems = [];
     private LogLevel _appliedLevel = settings.Log.Level;
 
-    /// <summary>Reads file and flags like at the start.</summary>
+    /// <summary>Reads the configuration file and the command-line flags as at startup.</summary>
     public required Func<LoadedConfiguration> Read { get; init; }
 
-    /// <summary>Applies options to the cluster.</summary>
+    /// <summary>Applies reloaded settings to the running cluster.</summary>
     public required Func<LiveOptions, Task> Reconfigure { get; init; }
 
     /// <summary>Reloads the configuration once. Not thread-safe.</summary>
@@ -41,8 +41,8 @@ internal sealed class ConfigurationReload(
         _loggedProblems = [];
         var changes = ConfigurationChanges.Between(_appliedRows, loaded.Rows, settings.Rows);
 
-        // Values that this run has saved to the file are applied too, but only edits by others are
-        // logged.
+        // Values that the mock itself has saved to the configuration file are applied too, but only
+        // edits by others are logged.
         var rowsAsSaved = ratios.ConsumeSavedValues(_appliedRows);
         var externalChanges = ConfigurationChanges.Between(rowsAsSaved, loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
@@ -50,7 +50,8 @@ internal sealed class ConfigurationReload(
             await Reconfigure(LiveOptions.Of(changed.Cluster));
         }
 
-        // The rows are stored only now, so that the next call tries again if Reconfigure throws.
+        // The settings are marked as applied only now, so that the next reload tries again if
+        // Reconfigure throws.
         _appliedRows = loaded.Rows;
         if (externalChanges.Live.Count + externalChanges.Restart.Count > 0)
         {

@@ -13,8 +13,8 @@ internal sealed class ConfigurationWatcher : IDisposable
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// The polls before an empty file is reloaded. With <c>program &gt; file</c>, a shell empties
-    /// the file before the program that fills it has started.
+    /// The number of polls before an empty configuration file is reloaded. With <c>program &gt;
+    /// file</c>, a shell empties the file before the program that fills it has started.
     /// </summary>
     public const int PollsWhileEmpty = 50;
 
@@ -28,7 +28,7 @@ internal sealed class ConfigurationWatcher : IDisposable
     private (DateTime Time, long Length)? _polledStamp;
     private int _unchangedPolls;
 
-    /// <summary>Starts to watch.</summary>
+    /// <summary>Starts to watch the configuration file.</summary>
     /// <param name="path">The file.</param>
     /// <param name="reloadsOnHangUp">Whether SIGHUP reloads the file as well.</param>
     /// <param name="time">Clock for the polls.</param>
@@ -39,7 +39,7 @@ internal sealed class ConfigurationWatcher : IDisposable
         _path = Path.GetFullPath(path);
         _reload = reload;
 
-        // Pipes and devices can only be read once.
+        // A configuration from a pipe or a device is not watched, since it can be read only once.
         if (!UserFile.IsDevice(_path))
         {
             _polledStamp = FindStamp();
@@ -70,7 +70,7 @@ internal sealed class ConfigurationWatcher : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // An editor is replacing the file.
+            // The configuration file is briefly unreadable while an editor replaces it.
             return null;
         }
     }

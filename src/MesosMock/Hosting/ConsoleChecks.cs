@@ -23,13 +23,13 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public IReadOnlyList<CheckRun> Runs => _runs;
 
-    /// <summary>Completes when the last check has ended.</summary>
+    /// <summary>Completes when the most recently started <c>grade</c> check has ended.</summary>
     public Task Playing { get; private set; } = Task.CompletedTask;
 
     public void Survey(FrameworkId framework)
     {
-        // Surveys of which checks apply run one after the other, so that the newest one sets the
-        // list last.
+        // Queries for the applicable grade checks run one after the other, so that an older result
+        // cannot overwrite a newer one.
         var earlier = _survey;
         _survey = Task.Run(async () =>
         {
@@ -67,7 +67,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         });
     }
 
-    /// <summary>Plays a check or a scenario for a test, which waits for its verdict.</summary>
+    /// <summary>Plays a <c>grade</c> check or a scenario for a user's test, which waits for its
+    /// verdict.</summary>
     public async Task<PlayOutcome> RunAsync(
         CheckRun planned,
         Func<CancellationToken, Task<PlayOutcome>> play,
@@ -112,8 +113,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         });
     }
 
-    /// <summary>Lists the test of <c>--console</c> as the first run. The caller plays it, since it
-    /// may need several clusters.</summary>
+    /// <summary>Lists the check or scenario started with <c>--console</c> as the first check run.
+    /// The caller plays it, since it may need several clusters.</summary>
     public void BeginTest(CheckEntry entry, Action cancel)
     {
         lock (_lock)
@@ -124,7 +125,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         }
     }
 
-    /// <summary>Changes the replay or the test with which this cluster has begun.</summary>
+    /// <summary>Updates the first listed check run: the story replay or the <c>--console</c> test
+    /// with which this cluster began.</summary>
     public void ChangeFirst(Func<CheckRun, CheckRun> change)
     {
         lock (_lock)

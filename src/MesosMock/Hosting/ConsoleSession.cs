@@ -78,10 +78,8 @@ internal static class ConsoleSession
         return host;
     }
 
-    /// <summary>
-    /// Completes when the user quits. After a fault of the console it does not complete: the mock
-    /// goes on without one, since a framework may be in the middle of a test.
-    /// </summary>
+    /// <summary>Completes when the user quits the console, but not if the console crashes: the mock
+    /// then goes on without one, since a framework may be in the middle of a test.</summary>
     /// <param name="console">The console.</param>
     /// <param name="onFault">Called after a fault, when the terminal is restored.</param>
     public static async Task WaitForQuitAsync(ConsoleHost console, Action<Exception> onFault)
@@ -94,7 +92,8 @@ internal static class ConsoleSession
         }
     }
 
-    /// <summary>Repeats the warnings that the console has covered when it opened.</summary>
+    /// <summary>Shows the startup warnings again, since the console hid them when it took over the
+    /// screen.</summary>
     public static void Warn(ConsoleHost console, IReadOnlyList<string> warnings, ILogger logger)
     {
         foreach (var warning in warnings)

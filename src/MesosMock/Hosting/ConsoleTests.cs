@@ -2,12 +2,13 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Hosting;
 
-/// <summary>The test that <c>--console</c> plays, as often as the user asks.</summary>
+/// <summary>The scenario or <c>grade</c> check that <c>--console</c> plays, as often as the user
+/// asks.</summary>
 internal interface IConsoleTest
 {
     CheckEntry Entry { get; }
 
-    /// <summary>Reloads the test's file.</summary>
+    /// <summary>Reloads the file of the test that <c>--console</c> plays.</summary>
     /// <returns>Why the test cannot be played; null if it can.</returns>
     string? Reload();
 
@@ -31,7 +32,7 @@ internal sealed record TestOutcome(Verdict Verdict, string Sentence, ScenarioRes
     };
 }
 
-/// <summary>A scenario file.</summary>
+/// <summary>A scenario file as the test that <c>--console</c> plays.</summary>
 /// <param name="first">The file as it was at the start.</param>
 /// <param name="load">Reloads the file.</param>
 internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : IConsoleTest
@@ -42,7 +43,7 @@ internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : 
 
     public string? Reload()
     {
-        // A pipe can be read only once.
+        // A scenario from a pipe is not reloaded, since a pipe can be read only once.
         if (UserFile.IsDevice(_scenario.File))
         {
             return null;
@@ -90,7 +91,8 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
             result = grade.Checks[0];
         }
 
-        // A grade may end with a run without the fault, to compare it with the failed one.
+        // Plays the check again for the console to show, since a grade may end with a control run
+        // without the fault.
         if (result is { Facts: { } facts, Played: { } played } && !player.Shows(played.Scenario))
         {
             var shown = await fresh.PlayAsync(Check, facts);
@@ -104,8 +106,8 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
         return new TestOutcome(result.Verdict, sentence, result.Played);
     }
 
-    /// <summary>A fix of the framework may change how it subscribes, which decides the steps of a
-    /// check.</summary>
+    /// <summary>Whether the framework now subscribes differently, as it may after a bug fix. Its
+    /// subscription decides the steps of a <c>grade</c> check.</summary>
     private static bool SubscribesDifferently(CheckResult result)
     {
         if (result.Facts?.Seen.Info is not { } old || result.Played?.Framework.Info is not { } info)
@@ -120,7 +122,8 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
             [.. framework.Capabilities.Select(capability => (int?)capability.Type)];
     }
 
-    /// <summary>Explains why steps other than the check's own are running.</summary>
+    /// <summary>Tells the console's user why <c>grade</c> is playing something other than the
+    /// requested check.</summary>
     private sealed class Listener(Check wanted, TestPlayer player) : IGradeListener
     {
         public void OnBegin(Check check)

@@ -12,7 +12,7 @@ internal sealed class DemoRun(
     private readonly Lock _lock = new();
     private Task? _run;
 
-    /// <summary>Starts the framework, unless it was started before.</summary>
+    /// <summary>Starts the demo framework, unless it was started before.</summary>
     public void Start()
     {
         lock (_lock)
@@ -33,7 +33,8 @@ internal sealed class DemoRun(
         var log = new DemoLog(loggers.CreateLogger("MesosMock.Demo"));
         try
         {
-            // The settings of a demo have these task rules already.
+            // Adds the demo's task rules, unless the mock was started as a demo and already has
+            // them.
             if (!settings.IsDemo)
             {
                 await live.AddAsync(DemoCluster.Rules());
@@ -48,7 +49,8 @@ internal sealed class DemoRun(
         }
     }
 
-    /// <summary>The setting that an error message names for an access property.</summary>
+    /// <summary>Maps a credential or TLS property of the client to the setting that an error
+    /// message names.</summary>
     private static string SettingOf(string property) => property switch
     {
         nameof(ClientAccess.Insecure) => "ctl --insecure",
@@ -65,7 +67,8 @@ internal sealed class DemoRun(
             Master = first,
             OtherMasters = [.. setup.Masters.Skip(1).Select(url => new Uri(url))],
 
-            // The configured host name may be that of a real cluster.
+            // Redirects stay on the mock's own host, since the configured host name may be that of
+            // a real cluster.
             RedirectHost = first.Host,
             Principal = token is null ? null : DemoOptions.NameDefault,
             Access = new()
@@ -84,7 +87,7 @@ internal sealed class DemoRun(
 /// <summary>A cluster for the demo framework.</summary>
 internal static class DemoCluster
 {
-    // Services only end if the user breaks them.
+    // The lifetime of the demo's services: so long that they end only if the user breaks them.
     private static readonly TimeSpan ServiceLife = TimeSpan.FromDays(365);
     private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(20);

@@ -17,7 +17,8 @@ internal sealed class HangUp(CancellationTokenSource stop) : IDisposable
             }
             catch (ObjectDisposedException)
             {
-                // A handler may still run after its registration and the run have ended.
+                // A SIGHUP handler may still run after it was unregistered and the command has
+                // ended.
             }
         });
 

@@ -5,11 +5,11 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>One cluster of a run, with its checks and the framework's process. A replay replaces
-/// all of it.</summary>
+/// <summary>One cluster of the mock process, with its <c>grade</c> checks and the framework's
+/// process. Replaying a story replaces all of it.</summary>
 internal sealed partial class HostedCluster : IAsyncDisposable
 {
-    // As in grade, the framework's own API gets this time to come up.
+    // The delay before the framework is given work, so that its own API can start, as in grade.
     private static readonly TimeSpan WorkDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
 
@@ -52,14 +52,16 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     public ConsoleChecks Checks { get; }
 
-    /// <summary>Plays the replay or the test with which this cluster begins.</summary>
+    /// <summary>Plays the story replay or the <c>--console</c> test with which this cluster
+    /// begins.</summary>
     public WatchedRun Watched { get; }
 
-    /// <summary>Completes when a replay needs a fresh cluster; null without a process.</summary>
+    /// <summary>Completes when a story replay needs a fresh cluster; null unless the mock runs the
+    /// framework's process.</summary>
     public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
 
-    /// <summary>The options of a fresh cluster at the same addresses. It writes no record and no
-    /// journal file, which would replace those of the failure.</summary>
+    /// <summary>The options of a fresh cluster at the same addresses. It writes no <c>--record</c>
+    /// file and no journal file, which would overwrite those of the original failure.</summary>
     public MasterServerOptions OptionsOfSuccessor => Options with
     {
         IsSuccessor = true,
@@ -103,8 +105,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>Starts a cluster for any plan. Without a request for replays, the cluster replays
-    /// no story.</summary>
+    /// <summary>Starts a cluster with the given plan for running the framework. It can replay
+    /// stories only if given a ReplayRequest.</summary>
     public static async Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         FrameworkPlan plan,
@@ -150,7 +152,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Shows this cluster, and lets the user answer the framework's debugger.</summary>
+    /// <summary>Shows this cluster in the console, and lets the user type at the framework's
+    /// debugger prompt.</summary>
     public void ShowIn(ConsoleHost console)
     {
         console.OfferChecks(Checks);
@@ -168,7 +171,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     public string? Advise(ScenarioProgress progress) =>
         progress.Advise(Supervisor, ScenarioRunner.DescribeAddress(Setup));
 
-    /// <summary>Starts the framework and gives it work, if the run has these commands.</summary>
+    /// <summary>Starts the framework and gives it work, if the user gave commands for
+    /// that.</summary>
     /// <param name="replay">The scenario that starts the framework and gives it work; null for
     /// none.</param>
     /// <param name="log">Receives the framework's output; null if a console shows the
@@ -194,7 +198,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             }
         }
 
-        // A scenario that came earlier would start the framework, too.
+        // Accepts scenarios from tests only now: an earlier one would start the framework a second
+        // time.
         _testsReady.TrySetResult(_tests);
     }
 
@@ -242,11 +247,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             run with { Note = run.State == CheckState.Learning ? advice ?? start : null });
     }
 
-    /// <summary>Stops the cluster while the framework waits in a debugger.</summary>
+    /// <summary>Pauses the cluster while the framework waits at a debugger prompt.</summary>
     private async Task StopAtPromptsAsync(
         SchedulerProcess process, CancellationToken cancellationToken)
     {
-        // The prompt disappears briefly after each debugger command.
+        // The polls without a debugger prompt before the cluster resumes; the prompt disappears
+        // briefly after each debugger command.
         const int LooksBeforeResume = 5;
         using var looks = new PeriodicTimer(LookInterval, TimeProvider.System);
         while (await looks.WaitForNextTickAsync(cancellationToken))

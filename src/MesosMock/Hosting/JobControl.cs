@@ -11,7 +11,8 @@ internal static class JobControl
     // A shell that controls jobs ignores SIGTSTP; sshd and init do not. Bit 0 stands for signal 1.
     private const ulong SigTstpMask = 1UL << (SigTstp - 1);
 
-    /// <summary>Reads the processes of Linux; false if that is not possible.</summary>
+    /// <summary>Whether a shell with job control runs this process, according to Linux's /proc;
+    /// false if that cannot be read.</summary>
     public static bool HasShell()
     {
         try
@@ -29,7 +30,8 @@ internal static class JobControl
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or FormatException)
         {
-            // The first process of a container has no parent to read. Going on is always safe.
+            // A container's first process has no parent to inspect. Assuming no shell, and so not
+            // suspending, is always safe.
             return false;
         }
     }

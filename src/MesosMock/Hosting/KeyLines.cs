@@ -3,16 +3,18 @@ namespace MesosMock.Hosting;
 /// <summary>Validates the command lines that <c>[keys]</c> binds to console keys.</summary>
 internal static class KeyLines
 {
-    // More warnings are not useful, and each one costs a search for a suggestion.
+    // The most warnings about key bindings. More are not useful, and each one costs a search for a
+    // suggestion.
     private const int WarningsMax = 100;
 
-    // Commands of the console itself, and panes with a filter.
+    // The first words of bound commands that are not actions: the console's own commands, and pane
+    // names that take a search text.
     private static readonly string[] ConsoleWords =
         ["quit", "q", "log", "demo", "theme", "readonly", "pane", "scenario"];
 
     private static readonly IReadOnlyList<Pane> Panes = PaneTable.Create(new ConsoleSources());
 
-    // A terminal sends the same byte for both keys.
+    // Pairs of keyboard keys for which a terminal sends the same byte.
     private static readonly Dictionary<string, string> SentAs = new(StringComparer.Ordinal)
     {
         ["Ctrl-H"] = "Backspace",
@@ -22,8 +24,8 @@ internal static class KeyLines
         ["Ctrl-["] = "Esc",
     };
 
-    /// <summary>Adds warnings about the table <c>[keys]</c>, which only the console can
-    /// judge.</summary>
+    /// <summary>Adds warnings about the key bindings in <c>[keys]</c>, which only the console's
+    /// code can validate.</summary>
     public static LoadedConfiguration Check(LoadedConfiguration loaded)
     {
         var lines = loaded.Settings?.Console.Keys.ToDictionary() ?? [];

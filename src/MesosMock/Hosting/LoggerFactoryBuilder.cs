@@ -82,11 +82,13 @@ internal static class LoggerFactoryBuilder
             standardErrorFromLevel: LogEventLevel.Verbose)
         .CreateLogger());
 
-    /// <summary>The web server logs each connection that a fault resets on purpose.</summary>
+    /// <summary>Whether a log entry is the web server's report of an aborted connection, which
+    /// faults cause on purpose.</summary>
     private static bool IsAbortedConnection(LogEvent entry) => entry.MessageTemplate.Text
         .EndsWith("the application aborted the connection.", StringComparison.Ordinal);
 
-    /// <summary>The file sink opens its file late and hides errors, so check here.</summary>
+    /// <summary>Checks that the log file is writable, since Serilog's file sink opens it late and
+    /// hides errors.</summary>
     private static void CheckIsWritable(string path)
     {
         var probe = $"{path}.{Environment.ProcessId}.probe";
@@ -99,7 +101,7 @@ internal static class LoggerFactoryBuilder
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
         {
-            // Callers expect one type of exception, which becomes one line.
+            // Callers catch only IOException, and print it as a one-line error.
             throw new IOException($"log file {path}: cannot be written: {error.Message}", error);
         }
     }
@@ -219,7 +221,7 @@ internal sealed class ServedLogSink(ServedLog log) : ILogEventSink
 /// <summary>Sends log entries to the log of the console.</summary>
 internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
 {
-    // The letter l writes texts without quotes.
+    // Serilog's format specifier l writes strings without quotes.
     private static readonly MessageTemplateTextFormatter Message =
         new("{Message:lj}", CultureInfo.InvariantCulture);
 
@@ -228,7 +230,7 @@ internal sealed class ConsoleLogSink(ConsoleHost host) : ILogEventSink
 
     private volatile TextWriter? _output;
 
-    /// <summary>Writes to a stream from now on, because the console is gone.</summary>
+    /// <summary>Writes the log to a stream from now on, because the console has closed.</summary>
     public void Redirect(TextWriter output) => _output = output;
 
     public void Emit(LogEvent logEvent)

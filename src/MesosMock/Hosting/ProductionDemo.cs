@@ -36,7 +36,8 @@ internal sealed class ProductionDemo : IDisposable
         return await RunCommand.RunAsync(settings, production, cancellationToken);
     }
 
-    /// <summary>Adds the settings that the options lack.</summary>
+    /// <summary>Adds those of the production demo's settings that the user's configuration
+    /// lacks.</summary>
     /// <exception cref="IOException">There is no place for temporary files.</exception>
     public MasterServerOptions Complete(MasterServerOptions server)
     {
@@ -52,7 +53,7 @@ internal sealed class ProductionDemo : IDisposable
                     : cluster.FollowerPorts,
                 Acls = cluster.Acls ?? Acls,
 
-                // The empty values make an exported scenario list these keys as left out.
+                // The empty values make an exported scenario list these settings as omitted.
                 ChangedKeys =
                 [
                     KeyValuePair.Create("tls.enabled", ""),

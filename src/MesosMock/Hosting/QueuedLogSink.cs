@@ -84,7 +84,7 @@ internal sealed class QueuedLogSink : ILogEventSink, IDisposable
         }
         catch (OperationCanceledException)
         {
-            // Queued lines are still written.
+            // At shutdown, the log lines that are already queued are still written.
             return _queue.TryTake(out var rest) ? rest : null;
         }
     }

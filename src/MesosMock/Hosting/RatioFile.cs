@@ -62,7 +62,8 @@ internal sealed class RatioFile(string path)
         }
         catch (TomlSyntaxException error)
         {
-            // The file may be half edited. Callers expect one type of exception.
+            // The configuration file may be invalid in the middle of an edit. Callers catch only
+            // IOException.
             throw new IOException(
                 $"{path}:{error.Position.Line}: {error.Message}; nothing is saved", error);
         }
@@ -76,7 +77,8 @@ internal sealed class RatioFile(string path)
         }
         catch (InvalidOperationException error)
         {
-            // An edit since the start may have put a value where a table belongs, or the reverse.
+            // An edit of the configuration file since startup may have put a value where a TOML
+            // table belongs, or the reverse.
             throw new IOException($"{path}: there is no place for {key}; nothing is saved", error);
         }
     }

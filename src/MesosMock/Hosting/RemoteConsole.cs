@@ -82,7 +82,7 @@ internal static class RemoteConsole
         catch (Exception error) when (error is JsonException
             or ControlException { Status: not Unauthorized })
         {
-            // Another server answers; the console reports that.
+            // A server other than a mock answers at this address; the console reports that.
             return UnknownSeed;
         }
     }

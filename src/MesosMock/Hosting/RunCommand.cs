@@ -12,7 +12,8 @@ namespace MesosMock.Hosting;
 /// <summary>The composition root: creates and starts all parts of a run.</summary>
 internal static class RunCommand
 {
-    // A terminal that does not read must not block the end of the process.
+    // The timeout for writing the last output line, so that a stalled terminal cannot block the
+    // process's exit.
     private const int LastLineTimeoutMilliseconds = 300;
 
     /// <summary>Runs the mock master until it is stopped; a <see cref="Runner"/>.</summary>
@@ -182,7 +183,8 @@ internal static class RunCommand
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
         };
 
-        // Clients must also trust the fresh cluster of a replay.
+        // Clients must also trust the TLS certificate of the fresh cluster that a story replay
+        // starts.
         var mayReplay = settings.Framework is not null;
         if (mayReplay && options.Tls is { IsEnabled: true, AuthorityFile: null })
         {
@@ -261,7 +263,7 @@ internal static class RunCommand
         }
         catch (ArgumentException)
         {
-            // The caller tells the user.
+            // No process has this id; the caller reports that to the user.
             return null;
         }
     }

@@ -6,7 +6,7 @@ namespace MesosMock.Hosting;
 /// <summary>The summary line that the mock prints when it ends.</summary>
 internal static class RunSummary
 {
-    /// <summary>Describes the figures of a run.</summary>
+    /// <summary>Formats the statistics that the mock prints when it ends.</summary>
     /// <param name="uptime">Duration in real time.</param>
     /// <param name="summary">What happened in the cluster.</param>
     public static string Describe(TimeSpan uptime, ClusterSummary summary)
@@ -26,7 +26,8 @@ internal static class RunSummary
             + $"{DescribeChaos(summary)}; seed {summary.Seed}");
     }
 
-    /// <summary>Most actions break something without a fault rule.</summary>
+    /// <summary>Reports the number of actions besides that of fired faults, since most actions
+    /// break something without a fault rule.</summary>
     private static string DescribeChaos(ClusterSummary summary)
     {
         var faults = $"{Count(summary.FaultsFired, "fault")} fired";

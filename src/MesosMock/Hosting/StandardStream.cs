@@ -70,7 +70,8 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
         return new StreamWriter(stream) { AutoFlush = true };
     }
 
-    /// <summary>The code page belongs to the window, and outlives the process.</summary>
+    /// <summary>Restores the Windows console's code page, which belongs to the window and would
+    /// outlive the process.</summary>
     private sealed class CodePage : IDisposable
     {
         private readonly Encoding _before = System.Console.OutputEncoding;

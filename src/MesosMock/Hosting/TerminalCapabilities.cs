@@ -31,7 +31,7 @@ internal static class TerminalCapabilities
 
     public static ColorDepth ColorsOf(Func<string, string?> readVariable)
     {
-        // no-color.org: any value but an empty one.
+        // NO_COLOR turns colours off if it has any non-empty value (no-color.org).
         if (!string.IsNullOrEmpty(readVariable("NO_COLOR")))
         {
             return ColorDepth.Mono;

@@ -45,7 +45,8 @@ internal sealed class TerminalGuard : IDisposable
         }
         catch (Win32Exception)
         {
-            // The console works without a guard; only SIGKILL leaves the terminal in a bad state.
+            // The console works without the shell that restores the terminal; only SIGKILL then
+            // leaves the terminal in a bad state.
             return null;
         }
     }
@@ -60,7 +61,7 @@ internal sealed class TerminalGuard : IDisposable
         }
         catch (IOException)
         {
-            // The guard has already ended.
+            // The shell that guards the terminal has already exited.
         }
 
         _shell.Dispose();
@@ -172,14 +173,14 @@ internal sealed class TerminalKeeper : ITerminalKeeper
 
     public void Abandon()
     {
-        // Discards further output of the library and the unsent data, which would block the change
-        // of the settings.
+        // Discards the UI library's further output and the unsent data, which would block restoring
+        // the terminal's settings.
         using var nowhere = File.OpenHandle("/dev/null", FileMode.Open, FileAccess.Write);
         _ = NativeTerminal.Duplicate((int)nowhere.DangerousGetHandle(), StandardOutput);
         for (var i = 0; i < FlushesMax; i++)
         {
-            // A thread may be blocked in a write while it holds the lock. A flush frees buffer
-            // space, but the thread wakes only when the settings are set again.
+            // A thread may be blocked in a terminal write while it holds the lock. A flush frees
+            // buffer space, but the thread wakes only when the terminal's settings are set again.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
             _settings?.Restore(_file);
             Thread.Yield();
@@ -241,7 +242,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
     }
 }
 
-/// <summary>Escape sequences for the end of a console.</summary>
+/// <summary>Escape sequences that reset the terminal when the console closes.</summary>
 internal static class TerminalModes
 {
     /// <summary>

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Plays the test of <c>--console</c>. Each cluster stays open until the next one starts.
-/// </summary>
+/// <summary>Plays the scenario or <c>grade</c> check started with <c>--console</c>. Each cluster
+/// stays open until the next one starts.</summary>
 /// <param name="test">The test.</param>
 /// <param name="plan">The framework's commands.</param>
 /// <param name="console">Shows the current cluster.</param>
@@ -21,12 +21,14 @@ internal sealed class TestPlayer(
     private volatile TaskCompletionSource<string?>? _freshCluster;
     private Scenario? _shown;
 
-    /// <summary>What plays before the test itself; null for nothing.</summary>
+    /// <summary>A note for the user on what is playing before the requested test; null for
+    /// none.</summary>
     public string? Note { get; set; }
 
     public Task<string?>? FreshCluster => _freshCluster?.Task;
 
-    /// <summary>Plays the test, and again whenever the user asks, until the run ends.</summary>
+    /// <summary>Plays the test of <c>--console</c>, and again whenever the user asks, until the
+    /// mock stops.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
     /// <returns>The outcome of the test's last run.</returns>
     public async Task<TestOutcome> ServeAsync(Task end)
@@ -59,7 +61,8 @@ internal sealed class TestPlayer(
             }
             else
             {
-                // A start that was cut short has left no cluster on which to show the mistake.
+                // If the cluster's start was interrupted, there is no cluster in whose console to
+                // show the error.
                 var shown = _cluster ?? throw new IOException(problem);
                 shown.Checks.ChangeFirst(run => run with { Steps = [] });
                 console.Warn(problem);
@@ -130,8 +133,8 @@ internal sealed class TestPlayer(
         }
     }
 
-    /// <summary>Remote consoles, and a framework that the user starts, keep their address.
-    /// </summary>
+    /// <summary>Reuses the previous cluster's ports, so that remote consoles and a framework that
+    /// the user started can reconnect.</summary>
     private static MasterServerOptions WithPortsOf(
         MasterServerOptions old, MasterServerOptions options)
     {
@@ -178,7 +181,8 @@ internal sealed class TestPlayer(
     /// does not change its verdict.</summary>
     private async Task<TestOutcome> WeighAsync(TestOutcome outcome)
     {
-        // A grade turns a failure of --reset into a verdict, and no cluster is left then.
+        // If --reset has failed, grade reports that as a verdict, but there is no cluster in which
+        // to show it.
         var cluster = _cluster ?? throw new IOException(outcome.Sentence);
         await ThrowIfFailedAsync(cluster);
         if (outcome.Played is not { } played)

@@ -9,7 +9,7 @@ namespace MesosMock.Manual;
 /// <summary>Lays a page of Markdown out as plain text, as <c>man</c> does.</summary>
 internal sealed class PageWriter
 {
-    /// <summary>The width of text. Blocks of code keep their lines.</summary>
+    /// <summary>The column at which manual text wraps. Code blocks are not wrapped.</summary>
     public const int Columns = 80;
 
     private const string Step = "    ";
@@ -49,7 +49,7 @@ internal sealed class PageWriter
         _ => "",
     };
 
-    /// <summary>A terminal cannot follow a link, so the text says where it leads.</summary>
+    /// <summary>Describes a link's target in words, since a terminal cannot follow links.</summary>
     private static string PlaceOf(string url)
     {
         var path = url.Split('#')[0];
@@ -151,7 +151,8 @@ internal sealed class PageWriter
         }
     }
 
-    /// <summary>Writes columns if they fit, and otherwise a paragraph for each row.</summary>
+    /// <summary>Writes a Markdown table as columns if they fit, and otherwise as a paragraph for
+    /// each row.</summary>
     private void WriteTable(Table table, string indent)
     {
         var rows = table.OfType<TableRow>().Select(CellsOf).ToArray();

@@ -41,7 +41,7 @@ internal static class Pager
         }
         catch (Win32Exception)
         {
-            // There is no shell; the caller prints the text.
+            // There is no shell to run the pager; the caller prints the text instead.
             return false;
         }
     }

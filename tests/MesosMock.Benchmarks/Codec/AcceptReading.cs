@@ -5,8 +5,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Benchmarks.Codec;
 
-/// <summary>Reading an ACCEPT that launches one task. The baseline reads all tokens and keeps
-/// none.</summary>
+/// <summary>Benchmarks parsing an ACCEPT that launches one task. The reference implementation reads
+/// all JSON tokens and keeps none.</summary>
 [MemoryDiagnoser]
 public class AcceptReading
 {

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Benchmarks.Codec;
 
-/// <summary>An UPDATE written by hand with .NET's writer and with fixed names.</summary>
+/// <summary>The benchmark's reference encoder: writes an UPDATE directly with .NET's JSON writer
+/// and fixed field names.</summary>
 internal sealed class PlainUpdate(TaskStatusInfo status)
 {
     private static readonly JsonEncodedText Type = JsonEncodedText.Encode("type");

@@ -6,8 +6,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Benchmarks.Codec;
 
-/// <summary>Writing one UPDATE. The baseline reuses .NET's own writer, with pre-encoded field
-/// names, as a server would that handles only this message.</summary>
+/// <summary>Benchmarks encoding one UPDATE. The reference implementation reuses .NET's JSON writer
+/// with pre-encoded field names, as a server for only this event would.</summary>
 [MemoryDiagnoser]
 public class UpdateWriting : IDisposable
 {

@@ -36,7 +36,7 @@ public class FrameDrawing : IDisposable
         _ = _app.Update(_views[0]);
         _ = _app.Press("4");
 
-        // Ten thousand rows are sorted in the background.
+        // Waits for the console to sort the ten thousand rows in the background.
         SpinWait.SpinUntil(() =>
         {
             Paint();

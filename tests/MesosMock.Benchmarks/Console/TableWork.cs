@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Benchmarks.Console;
 
-/// <summary>The cost of filtering and sorting many tasks. Above five thousand rows, the work is
-/// done in the background.</summary>
+/// <summary>Benchmarks filtering and sorting the console's task list. Above five thousand rows, the
+/// console does that in the background.</summary>
 [MemoryDiagnoser]
 public class TableWork
 {

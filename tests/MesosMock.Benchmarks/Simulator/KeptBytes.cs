@@ -16,7 +16,8 @@ internal static class KeptBytes
     {
         var cluster = new BenchCluster(Agents, running: runTime, hasLinter: true);
 
-        // These tasks fill the bounded lists, such as that of completed tasks.
+        // Warm-up tasks fill the bounded lists, such as that of completed tasks, before memory is
+        // measured.
         cluster.Fill(Tasks);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         cluster.Fill(Tasks);

@@ -2,8 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>A day of tasks in the simulator alone, to see whether the simulator grows over
-/// time.</summary>
+/// <summary>Runs a simulated day of tasks without a server, to see whether the simulator's memory
+/// grows over time.</summary>
 internal static class SimulatedDay
 {
     private const int Agents = 1000;

@@ -2,8 +2,10 @@ using System.Diagnostics;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>The cost that a story adds to a task's lifecycle. Two clusters alternate in short runs
-/// in one process, since the difference is far below the noise between two servers.</summary>
+/// <summary>
+/// Benchmarks the overhead per task of recording an action's story. Two clusters alternate in short
+/// runs in one process, since the difference is far below the noise between two servers.
+/// </summary>
 internal static class StoryCost
 {
     private const int Agents = 1000;
@@ -11,7 +13,8 @@ internal static class StoryCost
     private const int WarmUpTurns = 200;
     private const int Turns = 1000;
 
-    // The tasks use one round of offers, so the story is tracked the whole time.
+    // Few enough tasks for one round of offers, so that the story is recorded during the whole
+    // measurement.
     private const int Tasks = 1000;
 
     public static void Run(TextWriter output)
@@ -20,7 +23,7 @@ internal static class StoryCost
         List<(double Plain, double Told)> times = [];
         for (var turn = -WarmUpTurns; turn < Turns; turn++)
         {
-            // This action changes nothing here, but has a story.
+            // This action changes nothing in the cluster, but starts the recording of a story.
             told.Act("panic");
             var isPlainFirst = turn % 2 == 0;
             var first = Measure(isPlainFirst ? plain : told);

@@ -3,8 +3,8 @@ using BenchmarkDotNet.Attributes;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>The cost of a console in another process: sending its first view, sending the next one
-/// after a launch, and reading the first view in the console.</summary>
+/// <summary>Benchmarks a remote console's snapshots: sending the first one, sending the next after
+/// a launch, and decoding the first.</summary>
 [MemoryDiagnoser]
 public class ViewSending
 {

@@ -3,18 +3,15 @@ using BenchmarkDotNet.Attributes;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>
-/// What a reader costs the simulator: the turn ends once the view is taken, and the response is
-/// written from the view outside the turn. Launches wait only for taking the view, never for
-/// writing the response.
-/// </summary>
+/// <summary>Benchmarks how long a state query blocks the simulator. Launches wait only while the
+/// snapshot is taken; the response is written from it outside the simulator.</summary>
 [MemoryDiagnoser]
 public class ViewTaking
 {
     private readonly ArrayBufferWriter<byte> _output = new(1 << 20);
     private BenchCluster _cluster = new(1);
 
-    /// <summary>How many tasks run while the view is taken.</summary>
+    /// <summary>How many tasks run while the cluster snapshot is taken.</summary>
     [Params(1000, 10_000, 100_000)]
     public int Tasks { get; set; }
 

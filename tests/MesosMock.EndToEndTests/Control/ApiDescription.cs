@@ -15,13 +15,15 @@ internal sealed class ApiDescription(string text)
 
     public JsonNode Root { get; } = JsonNode.Parse(text)!; // a document is an object
 
-    /// <summary>All operations, by names such as <c>GET state</c>.</summary>
+    /// <summary>All operations of the OpenAPI document, by names such as <c>GET
+    /// state</c>.</summary>
     public Dictionary<string, JsonNode> Operations => Root["paths"]!.AsObject()
         .SelectMany(path => path.Value!.AsObject().Select(method => (
             $"{method.Key.ToUpperInvariant()} {path.Key[1..]}", method.Value!)))
         .ToDictionary();
 
-    /// <summary>Resolves a reference; any other node is returned unchanged.</summary>
+    /// <summary>Resolves an OpenAPI <c>$ref</c>; any other JSON node is returned
+    /// unchanged.</summary>
     public JsonNode Resolve(JsonNode node) => (string?)node["$ref"] is { } path
         ? path.Split('/')[1..].Aggregate(Root, (at, name) => at[name]!)
         : node;

@@ -3,7 +3,8 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The control API over sockets, and what web pages cannot do with it.</summary>
+/// <summary>Tests the control API over sockets, and its protection against requests from other web
+/// sites.</summary>
 public sealed class ControlApiTests
 {
     [Fact]
@@ -224,7 +225,8 @@ public sealed class ControlApiTests
                     : path.Name is "/journal/stream" or "/journal" ? (200, default)
                     : await master.Control.GetAsync(path.Name.TrimStart('/'));
 
-                // Routes that need an argument say so. With "{}", a recovery would wait.
+                // Routes that need an argument answer 400. The body is not "{}", since the recovery
+                // route would then block.
                 Assert.True(status is 200 or 400, $"{method.Name} {path.Name}: {status}");
             }
         }

@@ -4,7 +4,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The executable as the test library of another language starts it.</summary>
+/// <summary>A mock process, started the way that the test libraries of other languages start
+/// it.</summary>
 internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisposable
 {
     private const int SignalTerminate = 15;
@@ -14,7 +15,7 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
 
     public static string[] Demo { get; } = ["--", "mesosmock", "demo-framework", "{url}"];
 
-    /// <summary>The output of <c>--json</c>.</summary>
+    /// <summary>The startup information that the mock prints with <c>--json</c>.</summary>
     public JsonNode Started => started;
 
     public Uri ControlUrl { get; } = new($"{started["control_url"]}");

@@ -2,20 +2,23 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>No failure locks a test out of its mock, even with TLS and credentials.</summary>
+/// <summary>No injected failure blocks a test's access to the control API, even with TLS and
+/// credentials.</summary>
 public sealed class LockOutTests
 {
     private static readonly string Protected =
         Path.Combine(Checkout.Root, "bindings", "protected.toml");
 
-    // All faults but the one that needs ZooKeeper, and closes only the relay's port.
+    // All faults except the one that needs ZooKeeper; that one closes only the ZooKeeper relay's
+    // port.
     private static readonly string[] Faults =
     [
         .. FaultCatalogue.All.Where(fault => fault.Id != "zookeeper.away")
             .Select(fault => $"fault add {fault.Id}"),
     ];
 
-    // These actions affect the leader, or all messages. The others aim at one target.
+    // The actions that affect the leading master or all calls and events. The others affect only
+    // one target.
     private static readonly string[] Actions =
         ["master failover --gap 24h --down 24h", "break call(KILL)", "time stop"];
 

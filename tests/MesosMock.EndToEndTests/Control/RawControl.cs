@@ -39,7 +39,8 @@ internal sealed class RawControl(int port) : IDisposable
         }
     }
 
-    /// <summary>Waits for an expression that must come to hold, over the whole journal.</summary>
+    /// <summary>Waits until a wait expression holds, counting from the journal's start, and fails
+    /// otherwise.</summary>
     public async Task WaitAsync(string expr)
     {
         var (status, body) = await PostAsync(

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary><c>[control] read_only</c>.</summary>
+/// <summary>Tests the control API with the setting <c>[control] read_only</c>.</summary>
 public sealed class ReadOnlyTests
 {
     private const string Actions = "/mesosmock/v1/actions";

@@ -3,7 +3,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The route <c>recovery</c>, with the demo framework.</summary>
+/// <summary>Tests the control API's route <c>recovery</c> with the demo framework.</summary>
 public sealed class RecoveryTests
 {
     [Theory]
@@ -36,7 +36,7 @@ public sealed class RecoveryTests
         await using var cluster = await StartAsync();
         using var control = new RawControl(cluster.Url.Port);
 
-        // The gap takes 12 s of real time.
+        // The failover's time without a leader takes 12 s of real time.
         var request = new { action = "master failover --gap 2m", timeout = "4s" };
         var (status, body) = await control.PostAsync("recovery", JsonSerializer.Serialize(request));
 
@@ -92,7 +92,8 @@ public sealed class RecoveryTests
         Assert.Equal(1, Assert.Single(await cluster.Control.GetFaultsAsync()).Fired);
     }
 
-    /// <summary>Starts a cluster and the demo framework, whose health is stated.</summary>
+    /// <summary>Starts a cluster and the demo framework, with a <c>[framework]</c> setting that
+    /// defines when it is healthy.</summary>
     internal static async Task<MockCluster> StartAsync(string statement = "replicas = 3")
     {
         using var file = new TemporaryFile($"[framework]\ncalm_time = '1s'\n{statement}");

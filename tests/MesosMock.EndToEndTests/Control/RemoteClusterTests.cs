@@ -189,7 +189,8 @@ public sealed class RemoteClusterTests
         await told;
     }
 
-    /// <summary>Waits for what a console would see.</summary>
+    /// <summary>Polls a remote console's data sources until they show what a test
+    /// expects.</summary>
     private sealed class Looker : IAsyncDisposable
     {
         private readonly ConcurrentQueue<string> _problems = [];
@@ -225,8 +226,8 @@ public sealed class RemoteClusterTests
             return view!; // it fits
         }
 
-        /// <summary>Completes when a problem is reported, or when there is no longer a
-        /// problem.</summary>
+        /// <summary>Completes when the remote console reports the given connection problem, or no
+        /// longer reports one.</summary>
         public Task UntilProblemAsync(string problem) => Patience.UntilAsync(() => Task.FromResult(
             Problem == problem || (problem.Length > 0 && _problems.Contains(problem))
                 ? null

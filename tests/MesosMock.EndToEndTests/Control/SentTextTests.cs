@@ -46,7 +46,8 @@ public sealed class SentTextTests : IDisposable
     [Fact]
     public async Task Text_in_a_scenario_action_reaches_the_framework_unchanged()
     {
-        // Each "work" waits for the framework: first for its task, then for a text.
+        // Each "work" step of the scenario waits for the framework: first to run its task, then to
+        // receive a text.
         var cases = CasesOf(AwkwardTexts.Generate());
         var steps = cases.Select(sent => sent.Line.Replace("{", "{{").Replace("}", "}}"))
             .Select(line => $"{{ do = [{ScenarioWriter.Quote(line)}, 'work'] }},\n");
@@ -96,7 +97,8 @@ public sealed class SentTextTests : IDisposable
         }
     }
 
-    /// <summary>An ERROR ends the stream, so it comes last and has all the texts.</summary>
+    /// <summary>The test cases for sending the texts. An ERROR event ends the stream, so it comes
+    /// last and carries all texts at once.</summary>
     private static List<SentText> CasesOf(IEnumerable<string> texts)
     {
         var some = texts.Take(20).ToList();
@@ -151,7 +153,8 @@ public sealed class SentTextTests : IDisposable
 
     private sealed record SentText(string Action, string Parameter, string Text)
     {
-        /// <summary>The words before the text. TEXT is positional.</summary>
+        /// <summary>The action's words before the user's text. The parameter TEXT is positional;
+        /// others need their option name.</summary>
         public string[] Words =>
             Parameter == "text" ? Action.Split(' ') : [.. Action.Split(' '), $"--{Parameter}"];
 

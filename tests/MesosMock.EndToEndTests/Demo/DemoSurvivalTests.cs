@@ -1,6 +1,7 @@
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>The demo's framework against the faults that come first in the catalogue.</summary>
+/// <summary>Tests that the demo framework survives the highest-ranked faults of the
+/// catalogue.</summary>
 public sealed class DemoSurvivalTests
 {
     /// <summary>The faults up to this rank are those of the first tier.</summary>
@@ -8,7 +9,8 @@ public sealed class DemoSurvivalTests
 
     private const string Reset = "frameworks reset all";
 
-    // Scarcity is not an event; this parameter provides an event to wait for.
+    // Resource scarcity causes no event by itself; this fault parameter gives the test one to wait
+    // for.
     private static readonly Dictionary<string, string> Parameters = new()
     {
         ["offer.hoard-pressure"] = "offer_timeout=5s",
@@ -56,10 +58,8 @@ public sealed class DemoSurvivalTests
         await heard.WaitAsync(Patience.Max);
     }
 
-    /// <summary>
-    /// Lets the fault act for a while. Tasks are restarted, and the stream is reset until the fault
-    /// has fired, so that there is an opportunity for every kind.
-    /// </summary>
+    /// <summary>Exposes the demo framework to the fault. Tasks are restarted and the stream is
+    /// reset until the fault has fired, so that every kind of fault gets an opportunity.</summary>
     private static async Task SufferAsync(DemoWorld world)
     {
         var start = world.Now;

@@ -13,7 +13,8 @@ internal sealed class DemoWorld : IAsyncDisposable
     private const int Accepted = (int)HttpStatusCode.Accepted;
     private const int NotesMax = 30;
 
-    // Also the heartbeat interval: each step produces one heartbeat.
+    // The step by which the test clock advances. It equals the heartbeat interval, so each step
+    // produces one heartbeat.
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(60);
@@ -76,9 +77,8 @@ internal sealed class DemoWorld : IAsyncDisposable
         await SettleAsync();
     }
 
-    /// <summary>
-    /// Lets time pass until nothing is missing, for a minute at most. No fault may be in force.
-    /// </summary>
+    /// <summary>Advances the clock until the demo framework has recovered, for a minute at most. No
+    /// fault may be active.</summary>
     public async Task RecoverAsync(Func<Task<string?>> missing)
     {
         var deadline = Now + Recovery;
@@ -86,7 +86,8 @@ internal sealed class DemoWorld : IAsyncDisposable
         {
             Assert.True(Now < deadline, $"{what} after {Recovery}\n{Notes}");
 
-            // The step's heartbeat comes after all earlier events of the stream.
+            // Once this clock step's heartbeat arrives, the framework has received all earlier
+            // events.
             var heard = _tap.ExpectHeartbeatAsync();
             _clock.Advance(Step);
             await heard.WaitAsync(Patience.Max);
@@ -152,7 +153,7 @@ internal sealed class DemoWorld : IAsyncDisposable
         Task[] calls = [];
         do
         {
-            // A call that fails is the framework's business.
+            // Ignores failed calls: the framework has to handle them, not the test.
             await Task.WhenAny(Task.WhenAll(calls)).WaitAsync(Patience.Max);
             await Framework.WhenIdleAsync().WaitAsync(Patience.Max);
             calls = _tap.OpenCalls;

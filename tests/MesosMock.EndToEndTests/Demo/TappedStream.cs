@@ -2,9 +2,8 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>
-/// An event stream. The framework reads on only when it has handled what it has read.
-/// </summary>
+/// <summary>Wraps a framework's event stream to observe its progress: the framework reads more only
+/// after handling what it has read.</summary>
 internal sealed class TappedStream(Stream events) : MemoryStream
 {
     private const string Heartbeat = "HEARTBEAT";
@@ -15,7 +14,8 @@ internal sealed class TappedStream(Stream events) : MemoryStream
     private volatile TaskCompletionSource? _expected;
     private TaskCompletionSource? _read;
 
-    // A read may end in the middle of the word, so its last characters are searched again.
+    // The end of the previous read, searched again because the word HEARTBEAT may be split between
+    // two reads.
     private string _tail = "";
 
     public Task ExpectHeartbeatAsync()

@@ -8,7 +8,7 @@ public sealed partial class PageTests
 {
     private const string Script = ".ci/run";
 
-    // These test classes compile the C# blocks that name them.
+    // The test classes that compile the documentation's C# blocks marked as run by them.
     private static readonly string[] Compilers = ["TestingManualTests", "GeneratedClientTests"];
 
     [Fact]
@@ -42,7 +42,8 @@ public sealed partial class PageTests
         Assert.Empty(Directory.GetFiles(folder, "*.md").Select(Path.GetFileName).Except(linked));
     }
 
-    /// <summary>The named tests run the manual's blocks, not the README's copies.</summary>
+    /// <summary>Tests run only the manual's code blocks, so the README's copies must be identical
+    /// to them.</summary>
     [Fact]
     public void Parts_of_the_manual_repeated_in_the_readme_are_identical()
     {

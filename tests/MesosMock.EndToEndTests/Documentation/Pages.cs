@@ -45,7 +45,8 @@ internal static class Pages
         }
     }
 
-    /// <summary>An indented block goes on over empty lines.</summary>
+    /// <summary>Finds the end of an indented Markdown code block, which may contain empty
+    /// lines.</summary>
     private static int EndOf(string[] lines, int start)
     {
         var end = start;
@@ -65,7 +66,7 @@ internal static class Pages
     }
 }
 
-/// <summary>A piece of code in a page.</summary>
+/// <summary>A code block in a documentation page.</summary>
 /// <param name="Page">The page, from the project's root.</param>
 /// <param name="Line">The line on which the code begins.</param>
 /// <param name="Language">The language of the code fence; empty for an indented block.</param>
@@ -99,7 +100,8 @@ internal sealed record CodeBlock(
     /// <summary>Why the documentation's code block is not run; null if it is.</summary>
     public string? Excuse => After("not run:");
 
-    /// <summary>The test that runs the block; null if the test of its page does.</summary>
+    /// <summary>The test class that runs the documentation's code block; null if the general test
+    /// of its page does.</summary>
     public string? OtherTest => After("run by:");
 
     /// <summary>Text that the block's output must contain; null if unspecified.</summary>

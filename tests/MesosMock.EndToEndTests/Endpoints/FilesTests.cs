@@ -100,7 +100,8 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
         return response with { Body = FromUtf8(response.Body) };
     }
 
-    /// <summary>The connection reads each byte as one character.</summary>
+    /// <summary>Decodes UTF-8 from a string in which the raw connection has stored each byte as one
+    /// character.</summary>
     private static string FromUtf8(string bytes) =>
         System.Text.Encoding.UTF8.GetString(System.Text.Encoding.Latin1.GetBytes(bytes));
 }

@@ -228,7 +228,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         Assert.Contains("/master/state", links);
         foreach (var link in links)
         {
-            // Endpoints that need a parameter say so.
+            // Endpoints that need a parameter answer with an error that says so.
             var status = (await AskAsync("GET", link)).Status;
             Assert.True(status is 200 or 307 or 400, $"{link}: {status}");
         }

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>What configuration files do to a run.</summary>
+/// <summary>Tests how configuration files affect the running executable.</summary>
 public sealed class ConfigurationTests
 {
     private const string OriginalFile =

@@ -8,7 +8,8 @@ public sealed class DemoCommandTests
     [LinuxFact(Linux.Processes)]
     public async Task The_demo_keeps_its_services_running_after_injected_failures()
     {
-        // At a higher speed, a short stall makes the demo give a task up before the test fails it.
+        // Runs at normal speed: at a higher one, a short stall makes the demo framework time a task
+        // out before the test fails it.
         await using var mock = await MockProcess.StartAsync("demo");
         await mock.Control.WaitAsync(ServicesRun);
 

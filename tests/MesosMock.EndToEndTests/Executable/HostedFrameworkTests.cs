@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary><c>mesosmock --headless -- COMMAND</c>.</summary>
+/// <summary>Tests a headless mock that starts the framework itself: <c>mesosmock --headless --
+/// COMMAND</c>.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class HostedFrameworkTests
 {
@@ -102,7 +103,8 @@ public sealed class HostedFrameworkTests
 
         await File.WriteAllTextAsync(keepAlive.Path, "");
 
-        // The log reports the exit a moment before a wait sees it, so this uses a wait.
+        // Detects the framework's exit with a control API wait, since the log reports it a moment
+        // before waits can see it.
         await mock.Control.PostAsync(
             "wait", """{"expr":"count(agent(*)) == 0","timeout":"2m","fail_on_exit":true}""");
         var (status, _) = await mock.Control.PostAsync(

@@ -2,11 +2,8 @@ using MesosMock.CommandLine;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>
-/// Runs a command that starts no mock, such as <c>ctl</c>. A build for the shared runtime compiles
-/// itself at each start, so its command runs in this process. A program that MESOSMOCK_PROGRAM
-/// names is started.
-/// </summary>
+/// <summary>Runs a command that starts no mock, such as <c>ctl</c>. It runs in this process to save
+/// JIT time, unless MESOSMOCK_PROGRAM names an executable to start.</summary>
 internal static class MockCommand
 {
     public static async Task<(int ExitCode, string Output, string Errors)> RunAsync(

@@ -91,8 +91,8 @@ internal sealed class MockProcess : IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    // A shell that runs the tests in the background has its children ignore SIGINT, and nohup
-    // has them ignore SIGHUP.
+    // Starts the mock with default signal handling: a shell that runs the tests in the background
+    // has its children ignore SIGINT, and nohup has them ignore SIGHUP.
     private static ProcessStartInfo StartOf(string[] wrapper, string[] arguments) =>
         new("env", ["--default-signal=INT,HUP", .. wrapper, MockProgram.Path, .. arguments])
         {
@@ -117,7 +117,7 @@ internal sealed class MockProcess : IAsyncDisposable
 /// MESOSMOCK_PROGRAM names.</summary>
 internal static class MockProgram
 {
-    /// <summary>Null if MESOSMOCK_PROGRAM is not set.</summary>
+    /// <summary>The executable that MESOSMOCK_PROGRAM names; null if it is not set.</summary>
     public static string? Named { get; } =
         Environment.GetEnvironmentVariable("MESOSMOCK_PROGRAM") is { Length: > 0 } path
             ? path

@@ -5,7 +5,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>How a probe is run, and what the observers learn of it.</summary>
+/// <summary>Tests how the health probe of <c>--probe</c> is run, and how its result reaches the
+/// simulator's observers.</summary>
 public sealed class ProbeProcessTests
 {
     [LinuxTheory(Linux.Processes)]

@@ -52,7 +52,7 @@ public sealed class ReloadTests
         Assert.DoesNotContain("ratio_task_failed: ", errors);
     }
 
-    // The program may read the file at this very moment, and must not find it half written.
+    // Replaces the configuration file atomically, so that the mock never reads it half written.
     private static void ReplaceAtOnce(string path, string text)
     {
         File.WriteAllText(path + ".new", text);

@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary><c>mesosmock replay FILE</c> on records of the executable.</summary>
+/// <summary>Tests <c>mesosmock replay FILE</c> on files that the executable wrote with
+/// <c>--record</c>.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed partial class ReplayCommandTests
 {

@@ -26,7 +26,8 @@ public sealed class SeedTests
         List<IReadOnlyDictionary<string, List<string>>> runs = [];
         if (isCrowded)
         {
-            // All at the same time, and each in two launches from the last task to the first.
+            // All frameworks run concurrently, and each launches its tasks in reverse order, in two
+            // batches.
             runs.AddRange(await Task.WhenAll(
                 Frameworks.Reverse().Select(name => RunBackwardsAsync(mock.Port, name))));
         }

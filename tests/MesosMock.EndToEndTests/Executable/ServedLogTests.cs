@@ -2,8 +2,8 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>Web pages can read Mesos's endpoints, even where they cannot reach the control
-/// API.</summary>
+/// <summary>Tests the log that Mesos's endpoints serve, which other web sites can read even if they
+/// cannot reach the control API.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class ServedLogTests : IDisposable
 {

@@ -10,8 +10,8 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>All parts of the mock that start a framework treat its real process alike.</summary>
 public sealed class SupervisorTests : IDisposable
 {
-    // The script counts its starts in the state folder. Three loops on one processor starve each
-    // other.
+    // The script counts its starts in the state folder. Three busy loops on one processor starve
+    // each other of CPU time.
     private const string Script = """
         echo >> "$1/starts"
         printf 'first\r\nstart %s, unbuffered %s\n' $(wc -l < "$1/starts") "$PYTHONUNBUFFERED"
@@ -75,7 +75,7 @@ public sealed class SupervisorTests : IDisposable
         await UntilStartAsync(1);
         await UntilAsync("probe", seen => seen.Probe is { State: ProbeState.Healthy, Number: > 1 });
 
-        // Not every kernel keeps these files.
+        // Not every kernel provides the scheduler statistics in /proc.
         if (File.Exists("/proc/self/schedstat") && File.Exists("/proc/thread-self/children"))
         {
             await UntilAsync("excuse", seen => seen.RealTime.Starved > TimeSpan.Zero);

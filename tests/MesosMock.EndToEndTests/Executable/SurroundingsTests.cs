@@ -14,7 +14,7 @@ public sealed class SurroundingsTests
         using var control = new RawControl(port);
         try
         {
-            // Each action is logged, and a pipe holds 64 KiB.
+            // Runs enough actions for their log lines to fill the pipe, which holds 64 KiB.
             for (var i = 0; i < 100; i++)
             {
                 await control.ActAsync($"agents kill agent({new string('x', 900)})")

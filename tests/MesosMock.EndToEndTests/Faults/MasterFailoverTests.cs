@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Faults;
 
-/// <summary>What clients see between two masters.</summary>
+/// <summary>Tests what clients see during a master failover, while there is no leader.</summary>
 public sealed class MasterFailoverTests
 {
     private const string OperatorPath = "/api/v1";

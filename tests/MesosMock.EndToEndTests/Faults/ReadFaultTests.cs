@@ -97,7 +97,7 @@ public sealed class ReadFaultTests
     private static Uri Url(OwnMaster master, string path) =>
         new($"http://127.0.0.1:{master.Port}{path}");
 
-    /// <summary>Starts a master where the first read fails.</summary>
+    /// <summary>Starts a master with a fault that makes the first state query fail.</summary>
     private static Task<OwnMaster> StartAsync(string fault, params string[] parameters) =>
         OwnMaster.StartAsync(options => options with
         {

@@ -15,7 +15,8 @@ public sealed class WireFaultTests
 
     private static readonly TimeSpan Heartbeats = new ClusterOptions().HeartbeatInterval;
 
-    // No other timer of the server has this length.
+    // The fault's delay. No other timer of the server has this duration, so the test can recognize
+    // it.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(7);
 
     [Fact]

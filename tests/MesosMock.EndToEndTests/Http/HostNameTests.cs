@@ -170,7 +170,8 @@ public sealed class HostNameTests
         Assert.Equal(200, health.Status);
     }
 
-    /// <summary>The cluster believes that it listens on all addresses.</summary>
+    /// <summary>Starts a mock whose cluster is configured as if it listened on all
+    /// addresses.</summary>
     private static Task<OwnMaster> StartForAllAsync(string hostname) =>
         OwnMaster.StartAsync(options => options with
         {

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>Peers that break rules, and their effect on other peers.</summary>
+/// <summary>Tests clients that violate the protocol, and their effect on other clients.</summary>
 public sealed class HostilePeerTests
 {
     private const string Subscribe =

@@ -5,10 +5,10 @@ namespace MesosMock.EndToEndTests.Http;
 /// <summary>Shortcuts for reading JSON.</summary>
 internal static class JsonPaths
 {
-    /// <summary>The text at the end of a path of names.</summary>
+    /// <summary>The JSON string at a path of property names.</summary>
     public static string Text(this JsonElement element, params string[] path) =>
         path.Aggregate(element, (at, name) => at.GetProperty(name)).GetString()!;
 
-    /// <summary>The text of an id.</summary>
+    /// <summary>The string value of a Mesos id in JSON.</summary>
     public static string Id(this JsonElement element, string name) => element.Text(name, "value");
 }

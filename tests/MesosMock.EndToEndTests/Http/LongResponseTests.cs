@@ -41,14 +41,15 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
         using var stalled = Ask("/counted");
         await stalled.ReadBytesAsync(1);
 
-        // Meanwhile the server has time to write much more.
+        // While this second request is served, the server has time to write much more to the slow
+        // client.
         using var reading = Ask("/");
         for (var megabytes = 0; megabytes < 96; megabytes++)
         {
             await reading.ReadBytesAsync(1 << 20);
         }
 
-        // The system's buffers take some megabytes.
+        // The limit allows for the operating system's socket buffers, which hold some megabytes.
         Assert.InRange(_response.Written, 1, 24 << 20);
     }
 

@@ -130,7 +130,8 @@ public sealed class OperatorStreamTests
         using var stream = RawConnection.WithSmallBuffer(master.Port);
         await OpenAsync(stream);
 
-        // Far more data than the limit is waiting for a client that has read almost nothing so far.
+        // Far more data than the stream's backlog limit is waiting for a client that has read
+        // almost nothing so far.
         var chunks = new List<byte[]> { await stream.ReadChunkBytesAsync() };
         var line = Array.IndexOf(chunks[0], (byte)'\n');
         var left = int.Parse(Encoding.ASCII.GetString(chunks[0][..line])) + line + 1;
@@ -151,7 +152,7 @@ public sealed class OperatorStreamTests
     [LinuxFact(Linux.Sockets)]
     public async Task An_operator_stream_client_that_stops_reading_does_not_block_shutdown()
     {
-        // More than the 4 MiB that Linux may keep for a connection.
+        // The stream's data exceeds the 4 MiB that Linux may buffer for a connection.
         await using var master = await OwnMaster.StartAsync(
             options => WithAgents(options, 4 * ManyAgents));
         using var stream = RawConnection.WithSmallBuffer(master.Port);

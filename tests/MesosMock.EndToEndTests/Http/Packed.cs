@@ -2,7 +2,7 @@ using System.IO.Compression;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>Compressed bodies.</summary>
+/// <summary>Helpers for compressed HTTP bodies.</summary>
 internal static class Packed
 {
     public static byte[] Gzip(byte[] bytes)

@@ -105,7 +105,7 @@ internal sealed class RawConnection : IDisposable
         return Take(count);
     }
 
-    /// <summary>Reads one answer with a length.</summary>
+    /// <summary>Reads one HTTP response that has a Content-Length.</summary>
     public async Task<RawResponse> ReadResponseAsync()
     {
         var head = await ReadToAsync("\r\n\r\n");

@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>Readers that are slower than what is written for them.</summary>
+/// <summary>Tests clients that read their streams more slowly than the master writes
+/// them.</summary>
 public sealed class SlowReaderTests
 {
     // The agents' offers are 7 MB, more than the operating system buffers.
@@ -51,7 +52,8 @@ public sealed class SlowReaderTests
             await stream.ReadToAsync("\"HEARTBEAT\"");
         }
 
-        // Each event contains the whole address, and the lagging client has stopped reading.
+        // The huge address makes each event large, which fills the backlog of the client that has
+        // stopped reading.
         var address = new string('a', 1 << 20);
         for (var events = 0; events < 12; events++)
         {
@@ -171,7 +173,8 @@ public sealed class SlowReaderTests
         await ending.ReadToAsync("OFFERS");
         await ended.CallAsync("\"type\":\"TEARDOWN\"");
 
-        // A server without its own timeout would wait for these clients forever.
+        // Without a shutdown timeout, the server would wait forever for these clients that do not
+        // read.
         await own.StopAsync().WaitAsync(Patience.Max);
     }
 

@@ -223,7 +223,8 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
     [GeneratedRegex("^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$")]
     private static partial Regex Uuid();
 
-    /// <summary>A record's body, after its length was found to be right.</summary>
+    /// <summary>Asserts that a RecordIO record's length prefix is right, and returns its
+    /// body.</summary>
     private static string BodyOf(string record)
     {
         var line = record.IndexOf('\n', StringComparison.Ordinal);

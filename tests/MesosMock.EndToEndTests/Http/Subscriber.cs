@@ -3,7 +3,8 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>A framework with a stream of its own, byte by byte.</summary>
+/// <summary>A test framework that subscribes over a raw connection, and so sees each byte of its
+/// event stream.</summary>
 internal sealed class Subscriber : IDisposable
 {
     public const string Path = "/api/v1/scheduler";
@@ -64,7 +65,7 @@ internal sealed class Subscriber : IDisposable
         return subscriber;
     }
 
-    /// <summary>Takes the head of the answer to a SUBSCRIBE that the caller has sent.</summary>
+    /// <summary>Reads the response headers of a SUBSCRIBE that the caller has sent.</summary>
     public static async Task<Subscriber> OpenAsync(int port, RawConnection stream)
     {
         var head = new RawResponse(await stream.ReadToAsync("\r\n\r\n"));
@@ -78,7 +79,8 @@ internal sealed class Subscriber : IDisposable
         return json.RootElement.Clone();
     }
 
-    /// <summary>Reads one record, which has to be one chunk, without its length line.</summary>
+    /// <summary>Reads one RecordIO record, which must be exactly one HTTP chunk, and strips its
+    /// length line.</summary>
     /// <returns>The body; empty at the end of the stream.</returns>
     public async Task<byte[]> ReadRecordAsync()
     {
@@ -98,7 +100,8 @@ internal sealed class Subscriber : IDisposable
         Encoding.UTF8.GetBytes($$$"""{"framework_id":{"value":"{{{FrameworkId}}}"},{{{rest}}}}"""),
         headers.Length > 0 ? headers : [Json, StreamIdHeader]);
 
-    /// <summary>Calls until the master has given the framework up.</summary>
+    /// <summary>Repeats a call until the master refuses it because it has disconnected the
+    /// framework.</summary>
     /// <param name="between">Runs before each call.</param>
     public async Task<RawResponse> ReviveUntilRefusedAsync(Action? between = null)
     {

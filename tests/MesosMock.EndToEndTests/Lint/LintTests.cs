@@ -8,7 +8,8 @@ public sealed class LintTests
 {
     private const string Revive = "\"type\":\"REVIVE\"";
 
-    // An offer that the framework held while processes start would be one more finding.
+    // The framework gets no offers: one that it held while the test starts processes would cause an
+    // extra lint finding.
     private const string WithoutOffers =
         """{"user":"u","name":"n","failover_timeout":600,"capabilities":[{"type":"MULTI_ROLE"}]}""";
 

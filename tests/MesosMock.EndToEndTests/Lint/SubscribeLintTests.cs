@@ -1,6 +1,7 @@
 namespace MesosMock.EndToEndTests.Lint;
 
-/// <summary>What only the web server knows of a SUBSCRIBE: sockets, and other masters.</summary>
+/// <summary>Tests the SUBSCRIBE lint rules that depend on what only the web server sees: sockets,
+/// and requests to other masters.</summary>
 public sealed class SubscribeLintTests
 {
     private const string Subscribe =
@@ -76,7 +77,8 @@ public sealed class SubscribeLintTests
 
         for (var i = 0; i < 5; i++)
         {
-            // Many clients with the same name start together.
+            // Simulates many frameworks with the same name that start together, which is not a
+            // SUBSCRIBE loop.
             await TryAsync(master.Ports[1], times: 12, status: 307);
             using var framework = await Subscriber.SubscribeAsync(master.Port);
             master.Clock.Advance(TimeSpan.FromSeconds(1));

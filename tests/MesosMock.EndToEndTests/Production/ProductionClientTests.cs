@@ -52,8 +52,8 @@ public sealed class ProductionClientTests
 
         await cluster.ActAsync("fault add master.split-brain");
 
-        // Usually the other masters point the framework to the leader. A call that is in flight
-        // just now gets a 403 instead.
+        // Usually the other masters redirect the framework to the new leader. A call that is in
+        // flight during the failover gets a 403 instead.
         await SaysAsync(demo, $"at {cluster.MasterUrls[1].Authority}");
     }
 

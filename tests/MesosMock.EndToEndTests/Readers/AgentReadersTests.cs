@@ -3,7 +3,8 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Readers;
 
-/// <summary>Readers that query agents directly, and find the agents through the master.</summary>
+/// <summary>Tests for tools that query agents directly, after finding them through the
+/// master.</summary>
 public sealed class AgentReadersTests : IAsyncLifetime, IDisposable
 {
     private const string Metrics =

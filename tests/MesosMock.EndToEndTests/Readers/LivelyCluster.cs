@@ -3,8 +3,8 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Readers;
 
-/// <summary>A cluster for readers to query: a master with two agents, and a framework whose task
-/// runs on one of them.</summary>
+/// <summary>A fixture for tests of tools that read cluster state: a master with two agents, and a
+/// framework whose task runs on one of them.</summary>
 public sealed class LivelyCluster : IAsyncLifetime
 {
     private const string Info =

@@ -111,7 +111,7 @@ public sealed class WebInterfaceTests(LivelyCluster cluster) : IClassFixture<Liv
         using var response = await cluster.SendAsync(request);
         var script = await response.Content.ReadAsStringAsync();
 
-        // A browser does not run a script of another type.
+        // A browser runs a JSONP response only if its content type is JavaScript.
         Assert.Equal("text/javascript", response.Content.Headers.ContentType?.ToString());
         Assert.StartsWith(Function + "(", script, StringComparison.Ordinal);
         Assert.EndsWith(")", script, StringComparison.Ordinal);

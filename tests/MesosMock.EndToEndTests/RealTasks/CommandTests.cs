@@ -8,8 +8,8 @@ namespace MesosMock.EndToEndTests.RealTasks;
 /// <summary>Commands that run as processes: their ends, kills and checks.</summary>
 public sealed class CommandTests
 {
-    /// <summary>A child, a daemon, and an orphan with an empty environment; prints their ids.
-    /// </summary>
+    /// <summary>A shell command that starts a child, a daemon, and an orphan with an empty
+    /// environment, and prints their process ids.</summary>
     internal const string Family = "sleep 999 & a=$!; "
         + "b=$(setsid sh -c 'sleep 999 >/dev/null 2>&1 & echo $!'); "
         + "c=$(env -i sh -c '/bin/sleep 999 >/dev/null 2>&1 & echo $!'); echo $$ $a $b $c";

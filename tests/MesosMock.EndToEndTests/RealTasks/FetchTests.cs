@@ -4,7 +4,8 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>URIs, volumes and checks succeed and fail where those of an agent do.</summary>
+/// <summary>For real tasks, URI fetches, volumes and task checks succeed and fail as on a real
+/// Mesos agent.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class FetchTests : IDisposable
 {

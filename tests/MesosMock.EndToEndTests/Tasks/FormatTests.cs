@@ -8,7 +8,8 @@ namespace MesosMock.EndToEndTests.Tasks;
 /// <summary>Schedulers that speak protobuf, wholly or in one direction.</summary>
 public sealed class FormatTests
 {
-    // Numbers of fields: include/mesos/v1/scheduler/scheduler.proto and mesos.proto.
+    // The protobuf field numbers come from include/mesos/v1/scheduler/scheduler.proto and
+    // mesos.proto.
     private static readonly byte[] Subscribe =
     [
         0x10, 0x01, // Call: type = SUBSCRIBE

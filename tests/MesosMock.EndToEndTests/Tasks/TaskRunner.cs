@@ -119,7 +119,8 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
 
     private async Task TakeAsync(JsonElement status)
     {
-        // An update is resent when its acknowledgement is slow.
+        // Recognizes duplicates by uuid, since an update is resent when its acknowledgement is
+        // slow.
         var uuid = status.TryGetProperty("uuid", out var bytes) ? bytes.GetString() : null;
         if (uuid is null || _acknowledged.Add(uuid))
         {

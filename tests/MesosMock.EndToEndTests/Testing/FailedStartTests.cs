@@ -5,7 +5,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>A test process goes on after a start that failed, so nothing may stay open.</summary>
+/// <summary>A mock that fails to start must leave no file or port open, since the test process
+/// keeps running.</summary>
 /// <remarks>This class runs alone: another test could take the port that has become free.</remarks>
 [CollectionDefinition(nameof(FailedStartTests), DisableParallelization = true)]
 [Collection(nameof(FailedStartTests))]
@@ -21,7 +22,8 @@ public sealed partial class FailedStartTests : IDisposable
         var record = _folder.PathOf("record.jsonl");
         var journal = _folder.PathOf("journal.jsonl");
 
-        // Nothing validates these options, so the start fails late, with everything open.
+        // Nothing validates these options, so the mock fails late in its start, with its files and
+        // ports already open.
         await Assert.ThrowsAsync<InvariantBrokenException>(
             () => OwnMaster.StartAsync(options => options with
             {

@@ -4,7 +4,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>Clusters of the library for tests, in this process and in another.</summary>
+/// <summary>Tests the test library's MockCluster, with a mock in this process and in
+/// another.</summary>
 public sealed class MockClusterTests
 {
     private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };

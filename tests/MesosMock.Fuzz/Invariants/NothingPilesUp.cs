@@ -20,9 +20,8 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
     /// end.</summary>
     private const int TimersPerExecutor = 3;
 
-    /// <summary>
-    /// STARTING, RUNNING, two results of checks, KILLING and the end; each is reported once.
-    /// </summary>
+    /// <summary>The most status updates of one task: STARTING, RUNNING, two check results, KILLING
+    /// and the terminal one.</summary>
     private const int UpdatesPerLife = 6;
 
     public override void AfterStep()
@@ -55,7 +54,8 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
             "filters of inverse offers pile up");
     }
 
-    /// <summary>An agent's lost resources are missing for a few rounds at most.</summary>
+    /// <summary>The most timers that an agent may have; resources that it loses return within a few
+    /// rounds.</summary>
     private int TimersOf(Agent agent)
     {
         var vanishing = World.Options.Resources;

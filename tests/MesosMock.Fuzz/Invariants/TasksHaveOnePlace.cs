@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Fuzz.Invariants;
 
-/// <summary>A task is in the list that it says it is in, and in no other.</summary>
+/// <summary>Invariant: a task is in exactly one of the master's task lists, the one that its record
+/// names.</summary>
 internal sealed class TasksHaveOnePlace(World world) : Rule(world)
 {
     public override void AfterStep()
@@ -75,7 +76,7 @@ internal sealed class TheDeadAreForgotten(World world) : Rule(world)
                 task.Stage != TaskStage.Ended || task.Updates is not null,
                 $"{task.Id.Value} on {agent.Id.Value} is over, acknowledged and remembered");
 
-            // An agent that is away learns of the removal when it comes back.
+            // A disconnected agent learns of a framework's removal only when it re-registers.
             World.Require(
                 !agent.IsReachable || task.Stage == TaskStage.TemporarilyLost
                 || task.Framework.UnregisteredAt is null,

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Schedulers;
 
-/// <summary>Chooses what a scheduler calls next.</summary>
+/// <summary>Chooses the next call of a fuzzed scheduler.</summary>
 internal sealed class CallMaker(Random random, OperationMaker operations)
 {
     /// <summary>The SUBSCRIBE of a new connection.</summary>
@@ -287,7 +287,8 @@ internal sealed class CallMaker(Random random, OperationMaker operations)
         };
     }
 
-    /// <summary>A call of any type with any bodies, full of ids that mean something else.</summary>
+    /// <summary>A random call of any type with arbitrary bodies, whose ids belong to other
+    /// objects.</summary>
     private Call Garbage(Scheduler scheduler)
     {
         var types = Enum.GetValues<CallType>();

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Fuzz.Schedulers;
 
-/// <summary>What a scheduler does with an offer.</summary>
+/// <summary>Generates the random operations with which a fuzzed scheduler accepts an
+/// offer.</summary>
 internal sealed class OperationMaker(Random random)
 {
     private int _made;

@@ -3,7 +3,8 @@ using MesosMock.Simulation.Common;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>What happens to agents, their executors and the master.</summary>
+/// <summary>Generates the fuzzer's random events for agents, their executors and the
+/// master.</summary>
 internal sealed class Happenings(World world, Random random)
 {
     private readonly OperatorCalls _operators = new(world, random);

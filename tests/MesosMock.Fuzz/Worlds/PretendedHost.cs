@@ -39,7 +39,7 @@ internal sealed class PretendedHost(World world, Random random)
     public void RequireAllKilled() => World.Require(
         _programs.TrueForAll(program => program.IsKilled), "a process has outlived its agent");
 
-    /// <summary>Something that a process does; null if there is none.</summary>
+    /// <summary>The next random event of a faked task process; null if there is none.</summary>
     public Command? Next()
     {
         if (_checks is [var check, ..])

@@ -1,11 +1,13 @@
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>A few rules of any faults, at any time, some of which heal.</summary>
+/// <summary>Generates a few random fault rules with random timing, some of which heal by
+/// themselves.</summary>
 internal static class RandomFaults
 {
     public static IReadOnlyList<FaultOptions> Make(int seed, Random random)
     {
-        // Master faults are few, and do the most damage in combination.
+        // Every twelfth fuzz seed uses only master faults: they are few, and do the most damage in
+        // combination.
         FaultDefinition[] catalogue =
         [
             .. FaultCatalogue.All.Where(
@@ -34,7 +36,8 @@ internal static class RandomFaults
             For = random.Next(3) == 0 ? TimeSpan.FromSeconds(random.Next(1, 100)) : null,
         };
 
-        // The fault's default size is meant for clients that read bytes, not for many fuzz runs.
+        // Shrinks these faults: their default sizes are meant to stress real clients, and would
+        // slow the fuzzer down.
         return fault.Fault switch
         {
             "wire.huge-offers" => fault with { Parameters = [new("agents", "2")] },

@@ -1,6 +1,7 @@
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>Clusters of every kind that the configuration allows.</summary>
+/// <summary>Generates random cluster options, of every kind that the configuration
+/// allows.</summary>
 internal static class RandomOptions
 {
     private static readonly DurationDistribution HalfAMinute =

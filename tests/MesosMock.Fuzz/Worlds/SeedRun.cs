@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>One seed: a random cluster, random schedulers, random events.</summary>
+/// <summary>The fuzz run of one seed: a random cluster, random schedulers, random events.</summary>
 internal sealed class SeedRun : IDisposable
 {
     private const int RememberedMax = 20;
@@ -64,7 +64,7 @@ internal sealed class SeedRun : IDisposable
         }
         catch (Exception exception)
         {
-            // Any exception from the simulator is a finding; the next seed starts afresh.
+            // Any exception from the simulator fails this fuzz seed; the next seed starts afresh.
             hasFailed = true;
             run.Report(seed, exception);
         }
@@ -314,7 +314,8 @@ internal sealed class SeedRun : IDisposable
         _host.RequireAllKilled();
     }
 
-    /// <summary>Nobody launches any more, everybody acknowledges: every task must end.</summary>
+    /// <summary>Ends a fuzz run without failures: schedulers stop launching and acknowledge
+    /// everything, so every task must end.</summary>
     private void FinishQuietly()
     {
         for (var round = 0; round < 200; round++)

@@ -3,7 +3,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Fuzz.Worlds;
 
-/// <summary>A cluster under test and what the outside knows of it.</summary>
+/// <summary>The fuzzed cluster, and what its clients know of it.</summary>
 internal sealed class World(ClusterOptions options, IJournal? journal)
 {
     public ClusterOptions Options { get; } = options;

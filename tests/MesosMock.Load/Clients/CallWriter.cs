@@ -5,7 +5,7 @@ using MesosMock.Load.Http;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>Writes a framework's calls as whole requests.</summary>
+/// <summary>Encodes a load-test framework's calls as complete HTTP requests.</summary>
 internal sealed class CallWriter
 {
     private const int LengthDigitsMax = 14;

@@ -12,7 +12,7 @@ internal sealed class Caller(IPEndPoint server) : IDisposable
 
     public Tally Tally { get; } = new();
 
-    /// <summary>How long the call in progress has been without its answer.</summary>
+    /// <summary>How long the call in progress has waited for its response.</summary>
     public TimeSpan Waiting => Volatile.Read(ref _sentAt) is not 0 and var sentAt
         ? Stopwatch.GetElapsedTime(sentAt)
         : TimeSpan.Zero;

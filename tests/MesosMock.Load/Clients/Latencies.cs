@@ -25,7 +25,7 @@ internal sealed class Latencies
         }
     }
 
-    /// <summary>The time below which a share of all recorded times is.</summary>
+    /// <summary>A percentile of the recorded latencies.</summary>
     /// <param name="share">From 0 to 1.</param>
     /// <returns>Milliseconds; not a number if nothing was recorded.</returns>
     public double Milliseconds(double share)

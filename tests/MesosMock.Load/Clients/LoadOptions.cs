@@ -32,7 +32,8 @@ internal sealed record LoadOptions
 
     public double TasksPerSecond { get; init; } = double.PositiveInfinity;
 
-    /// <summary>How often a framework with a limited rate launches its share.</summary>
+    /// <summary>The interval at which a rate-limited framework launches its next batch of
+    /// tasks.</summary>
     public TimeSpan Pace { get; init; } = TimeSpan.FromMilliseconds(10);
 
     /// <summary>

@@ -12,7 +12,8 @@ internal sealed class LoadParts : IDisposable
     /// connection.</summary>
     public CancellationToken Ending => _ending.Token;
 
-    /// <summary>Runs a part; if it breaks before the end, that is an error of the load.</summary>
+    /// <summary>Runs a concurrent part of the load test, and counts an error if it throws before
+    /// the test ends.</summary>
     public async Task GuardAsync(Tally tally, Func<Task> part)
     {
         try

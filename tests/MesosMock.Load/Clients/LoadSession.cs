@@ -2,7 +2,8 @@ using System.Net;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>A load that runs: its frameworks, their connections and the operators.</summary>
+/// <summary>A running load test: its frameworks, their connections and the operator
+/// subscribers.</summary>
 internal sealed class LoadSession : IAsyncDisposable
 {
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(30);
@@ -25,7 +26,7 @@ internal sealed class LoadSession : IAsyncDisposable
     /// <summary>Calls that have had no answer for a second.</summary>
     public int HungCalls => _callers.Count(caller => caller.Waiting > Hung);
 
-    /// <summary>Everything that was counted so far.</summary>
+    /// <summary>The load test's total counts so far.</summary>
     public Tally Tally
     {
         get

@@ -41,7 +41,8 @@ internal sealed class Scheduler
         }
     }
 
-    /// <summary>Completes with the writer of the framework's calls.</summary>
+    /// <summary>Completes when the framework has subscribed, with the encoder for its
+    /// calls.</summary>
     public Task<CallWriter> Subscribed => _subscribed.Task;
 
     public Tally Tally { get; } = new();
@@ -83,7 +84,8 @@ internal sealed class Scheduler
     {
         lock (_lock)
         {
-            // Unused allowance is not made up later: a burst would not be half load.
+            // Unused launch allowance does not accumulate, since catching up in a burst would
+            // exceed the intended half load.
             _allowance = Math.Min(_allowance, _options.TasksPerOffer) + tasks;
             LaunchOnHeldOffers();
         }

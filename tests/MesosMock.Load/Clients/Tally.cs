@@ -1,6 +1,7 @@
 namespace MesosMock.Load.Clients;
 
-/// <summary>What one part of a load has seen. One thread counts; anyone may read.</summary>
+/// <summary>The counters of one concurrent part of a load test. One thread writes them; any may
+/// read.</summary>
 internal sealed class Tally
 {
     /// <summary>Tasks whose last expected update came.</summary>

@@ -4,8 +4,8 @@ using MesosMock.Load.Http;
 
 namespace MesosMock.Load.Clients;
 
-/// <summary>Peers that a long run has besides the load: frameworks that come and go, one that reads
-/// a byte now and then, and connections that stop in the middle of a request.</summary>
+/// <summary>Extra clients during a soak test: frameworks that come and go, one that reads a byte
+/// now and then, and connections that stop in the middle of a request.</summary>
 internal sealed class Visitors(IPEndPoint server) : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);

@@ -14,7 +14,8 @@ internal sealed class Watcher(LoadParts parts)
     /// <summary>Completes when the stream has begun.</summary>
     public Task Subscribed => _subscribed.Task;
 
-    /// <summary>Subscribes, and reads until the run ends; or never reads.</summary>
+    /// <summary>Subscribes to the operator API and reads events until the load test ends; a stalled
+    /// subscriber never reads.</summary>
     public Task StartAsync(IPEndPoint server, bool isStalled) => parts.GuardAsync(Tally, async () =>
     {
         using var connection = await Connection.SubscribeAsync(

@@ -27,7 +27,7 @@ internal sealed class Arguments
         }
     }
 
-    /// <summary>The published mock to load: <c>--server</c>.</summary>
+    /// <summary>The mock executable to load-test: <c>--server</c>.</summary>
     public string Server => Program("--server");
 
     /// <summary>The full path of a published mock.</summary>
@@ -46,7 +46,7 @@ internal sealed class Arguments
 
     public string Text(string name, string otherwise) => _values.GetValueOrDefault(name, otherwise);
 
-    /// <summary>Whether a name was given with <c>yes</c>; its other value is <c>no</c>.</summary>
+    /// <summary>Whether a command-line option is set to <c>yes</c> rather than <c>no</c>.</summary>
     public bool Flag(string name) => Text(name, "no") switch
     {
         "yes" => true,
@@ -61,7 +61,7 @@ internal sealed class Arguments
             : throw new UsageException(
                 $"{name} needs one of {string.Join(", ", Enum.GetNames<T>()).ToLowerInvariant()}");
 
-    /// <summary>A number above 0.</summary>
+    /// <summary>Reads a command-line option as a number above 0.</summary>
     public double Number(string name, double otherwise) =>
         !_values.TryGetValue(name, out var text) ? otherwise
         : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)

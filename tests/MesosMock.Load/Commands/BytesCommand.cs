@@ -4,8 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Prints what the whole mock allocates for each unit of a load, by its own metrics.
-/// </summary>
+/// <summary>Prints the bytes that the mock allocates per unit of load, such as a task, according to
+/// its own metrics.</summary>
 internal static class BytesCommand
 {
     private const string Metric = "dotnet_allocated_bytes_total ";

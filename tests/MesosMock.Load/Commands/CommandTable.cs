@@ -61,7 +61,7 @@ internal static class CommandTable
         }
     }
 
-    /// <summary>Runs the minimal server that load tests compare the mock with.</summary>
+    /// <summary>Runs the reference server that load tests compare the mock with.</summary>
     private static async Task<int> ServeAsync(
         IReadOnlyList<string> words, CancellationToken ending)
     {

@@ -13,7 +13,8 @@ internal static class ConsoleCommand
 {
     private const string TasksPane = "4";
 
-    // This key shows what each frame costs, so that every frame differs from the previous one.
+    // The console key that shows frame statistics, so that every frame differs from the previous
+    // one.
     private const string Figures = "F12";
 
     private static readonly string[] Heads =
@@ -87,8 +88,8 @@ internal static class ConsoleCommand
         var (one, other) = (new List<LoadFigures>(), new List<LoadFigures>());
         for (var run = 0; run < arguments.Count("--runs", 8); run++)
         {
-            // The machine's speed may have changed for the second run, so the order alternates,
-            // too.
+            // Alternates which mock is measured first, since the machine's speed may change between
+            // the two measurements.
             var turns = new[] { (first, one), (second, other) };
             foreach (var (server, figures) in run % 2 == 0 ? turns : turns.Reverse())
             {

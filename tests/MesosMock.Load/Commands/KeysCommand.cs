@@ -4,8 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Moves through the task list or over the board, and reports how soon the screen updates.
-/// Alternates with the console of another version, if one is given.</summary>
+/// <summary>Benchmarks the console's key latency by moving the cursor through the task list or the
+/// board. Alternates with the console of another version, if one is given.</summary>
 internal static class KeysCommand
 {
     private const int Agents = 10_000;

@@ -12,7 +12,8 @@ internal sealed class MeasuredPage
         _lines = [.. File.ReadAllLines(path)];
     }
 
-    /// <summary>Reads a page that has a comment before each of the tables.</summary>
+    /// <summary>Reads a Markdown page in which a marker comment precedes each benchmark
+    /// table.</summary>
     /// <exception cref="UsageException">The page or one of the comments is missing.</exception>
     public static MeasuredPage Read(string path, IEnumerable<string> names)
     {
@@ -25,7 +26,8 @@ internal sealed class MeasuredPage
             : throw new UsageException($"{path} lacks {string.Join(", ", missing)}");
     }
 
-    /// <summary>Replaces the table after a comment, or adds the first one there.</summary>
+    /// <summary>Replaces the Markdown table after a marker comment, or inserts one if there is none
+    /// yet.</summary>
     public void Replace(string name, IEnumerable<string> table)
     {
         var start = _lines.IndexOf(MarkOf(name)) + 1;

@@ -4,7 +4,7 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Loads two mocks alternately, and prints how the first compares with the
+/// <summary>Load-tests two mocks alternately, and prints how the first compares with the
 /// second.</summary>
 internal static class PairCommands
 {
@@ -44,7 +44,7 @@ internal static class PairCommands
         }
     }
 
-    /// <summary>Compares two builds.</summary>
+    /// <summary>Compares the load-test results of two builds of the mock.</summary>
     public static Task<int> RunCompareAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
         var arguments = new Arguments(words, [.. Names, "--other"]);
@@ -77,7 +77,8 @@ internal static class PairCommands
             var (first, second) = (new List<LoadFigures>(), new List<LoadFigures>());
             for (var run = 0; run < 2 * pairs; run++)
             {
-                // First, second, second, first: a machine that drifts favours neither.
+                // Measures the two mocks in the order A, B, B, A, so that a drift in machine speed
+                // favours neither.
                 var isFirst = run % 4 is 0 or 3;
                 await using var target = await start(row.Target, isFirst);
                 (isFirst ? first : second).Add(
@@ -104,7 +105,7 @@ internal static class PairCommands
             Both(run => run.Server.PeakBytes / 1e6),
         ];
 
-        // The mean of the pairs, and its standard error.
+        // The mean ratio between the two mocks over all pairs of runs, and its standard error.
         string Ratio(Func<LoadFigures, double> figure)
         {
             double[] ratios = [.. first.Zip(second, (left, right) => figure(left) / figure(right))];

@@ -46,7 +46,8 @@ internal static class RealCommand
         return 0;
     }
 
-    /// <summary>A scheduler that waits for one thing at a time, and acknowledges.</summary>
+    /// <summary>A sequential scheduler for timing real tasks: it awaits one event at a time, and
+    /// acknowledges updates.</summary>
     private sealed class Framework(Uri master, CancellationToken ending) : IDisposable
     {
         private const string Route = "/api/v1/scheduler";

@@ -3,7 +3,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Fills a cluster of the largest known size and asks it for its state.</summary>
+/// <summary>Benchmarks state queries on a mock filled to the size of the largest known Mesos
+/// cluster.</summary>
 internal static class ScaleCommand
 {
     private const int Reads = 5;

@@ -4,14 +4,15 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Times launches while others read the state of many running tasks.</summary>
+/// <summary>Measures launch latency while other clients query the state of a cluster with many
+/// running tasks.</summary>
 internal static class StateCommand
 {
     private const int Agents = 100;
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(2);
 
-    // Evenly spread. Launches that come in bursts would miss most pauses of the server.
+    // Spreads the launches evenly over time, since bursts would miss most of the server's pauses.
     private static readonly LoadOptions Launches = new()
     {
         TasksPerSecond = 500,
@@ -83,7 +84,8 @@ internal static class StateCommand
         return figures;
     }
 
-    /// <summary>Of readers that start together, the slowest one counts.</summary>
+    /// <summary>The result table's cells for concurrent state queries; of those that start
+    /// together, the slowest one counts.</summary>
     private static string[] CellsOf(StateReader[] readers)
     {
         if (readers.Length == 0)

@@ -5,7 +5,7 @@ using MesosMock.Load.Yardstick;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Loads a published mock and both baseline servers in rotation, and prints the
+/// <summary>Load-tests a published mock and both reference servers in rotation, and prints the
 /// results.</summary>
 internal static class TableCommand
 {
@@ -59,7 +59,8 @@ internal static class TableCommand
         return (rates, times);
     }
 
-    /// <summary>The rows with these comma-separated names; all rows if no name is given.</summary>
+    /// <summary>The rows of the load-test table with these comma-separated names; all rows if no
+    /// name is given.</summary>
     public static IEnumerable<LoadRow> Choose(string names)
     {
         var wanted = names.Split(',', StringSplitOptions.RemoveEmptyEntries);

@@ -21,7 +21,7 @@ internal sealed class BodyDecoder
     /// <summary>Whether the whole body was seen.</summary>
     public bool IsComplete => _part == Part.Complete;
 
-    /// <summary>Begins a body.</summary>
+    /// <summary>Starts decoding a new HTTP response body.</summary>
     /// <param name="length">The body's length; null for a chunked body.</param>
     public void Begin(long? length)
     {

@@ -10,17 +10,15 @@ internal interface IBodySink
     void Take(ReadOnlySpan<byte> piece);
 }
 
-/// <summary>
-/// Counts a body's bytes and keeps the first of them, which tell what went wrong.
-/// </summary>
+/// <summary>Counts a response body's bytes, and keeps its beginning for error messages.</summary>
 internal sealed class CountingSink : IBodySink
 {
     private const int CharactersKept = 200;
 
-    /// <summary>How many bytes came.</summary>
+    /// <summary>The number of response body bytes received.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>How the body begins.</summary>
+    /// <summary>The beginning of the response body, for error messages.</summary>
     public string Beginning { get; private set; } = "";
 
     public void Take(ReadOnlySpan<byte> piece)
@@ -39,7 +37,8 @@ internal sealed class RecordSink(RecordSink.RecordHandler handler) : IBodySink
 {
     private readonly RecordIoReader _reader = new();
 
-    /// <summary>Takes one record; it is valid during the call only.</summary>
+    /// <summary>Handles one RecordIO record; its bytes are valid only until the handler
+    /// returns.</summary>
     public delegate void RecordHandler(ReadOnlySpan<byte> record);
 
     public void Take(ReadOnlySpan<byte> piece)

@@ -60,7 +60,7 @@ internal sealed class Connection : IDisposable
             : throw new IOException($"SUBSCRIBE to {path} was answered with {head.Status}");
     }
 
-    /// <summary>Writes a JSON request that is sent as it is.</summary>
+    /// <summary>Builds the complete bytes of an HTTP request with a JSON body.</summary>
     public static byte[] Request(string path, string streamId, string body) =>
         Encoding.UTF8.GetBytes(
             HeadOf(path, streamId) + $"{Encoding.UTF8.GetByteCount(body)}\r\n\r\n{body}");
@@ -79,7 +79,7 @@ internal sealed class Connection : IDisposable
         }
     }
 
-    /// <summary>Reads an answer as far as its body.</summary>
+    /// <summary>Reads an HTTP response's status line and headers.</summary>
     public async ValueTask<ResponseHead> ReadHeadAsync()
     {
         while (true)

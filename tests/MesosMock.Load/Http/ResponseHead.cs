@@ -12,7 +12,8 @@ internal readonly record struct ResponseHead(int Status, long? Length, string St
     private const int StatusStart = 9;
     private const int StatusEnd = 12;
 
-    /// <summary>Reads a head without the empty line at its end.</summary>
+    /// <summary>Parses an HTTP response's status line and headers, given without the final empty
+    /// line.</summary>
     /// <exception cref="IOException">The head is not valid HTTP/1.1.</exception>
     public static ResponseHead Parse(ReadOnlySpan<byte> head)
     {

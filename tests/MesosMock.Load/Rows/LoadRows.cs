@@ -10,10 +10,11 @@ internal static class LoadRows
     private static readonly TargetOptions Middle = new() { Agents = 1000 };
     private static readonly TargetOptions Large = new() { Agents = 10_000 };
 
-    /// <summary>One task in flight in each framework: times without queueing.</summary>
+    /// <summary>A load with one task in flight per framework, which measures latency without
+    /// queueing.</summary>
     private static readonly LoadOptions Sequential = new();
 
-    /// <summary>Ten tasks in an ACCEPT, a thousand in flight.</summary>
+    /// <summary>A load with ten tasks per ACCEPT and a thousand tasks in flight.</summary>
     public static LoadOptions Life { get; } = new()
     {
         TasksPerOffer = 10,
@@ -21,7 +22,7 @@ internal static class LoadRows
         Connections = 4,
     };
 
-    /// <summary>All rows, in the table's order.</summary>
+    /// <summary>All rows of the load-test table, in order.</summary>
     public static IReadOnlyList<LoadRow> All { get; } =
     [
         new("sequential-1", LoadUnit.Task, Large, Sequential),
@@ -76,8 +77,8 @@ internal sealed record LoadRow(string Name, LoadUnit Unit, TargetOptions Target,
     /// time.</summary>
     public bool ComesInWaves { get; init; }
 
-    /// <summary>A load that comes in bursts needs a longer run, or one burst more or less decides
-    /// the result.</summary>
+    /// <summary>Benchmarks a bursty load for longer, so that one extra burst does not skew the
+    /// measured rate.</summary>
     public RunLength Fit(RunLength length) =>
         ComesInWaves ? length with { Measured = 4 * length.Measured } : length;
 }
@@ -85,13 +86,13 @@ internal sealed record LoadRow(string Name, LoadUnit Unit, TargetOptions Target,
 /// <summary>The unit in which a load is counted.</summary>
 internal enum LoadUnit
 {
-    /// <summary>Tasks that ended.</summary>
+    /// <summary>Throughput is counted in tasks that ended.</summary>
     Task,
 
-    /// <summary>Events about tasks that operators received.</summary>
+    /// <summary>Throughput is counted in task events that operators received.</summary>
     Event,
 
-    /// <summary>Offers that a framework received.</summary>
+    /// <summary>Throughput is counted in offers that a framework received.</summary>
     Offer,
 
     Call,

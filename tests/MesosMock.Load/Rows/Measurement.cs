@@ -45,7 +45,7 @@ internal static class Measurement
     }
 }
 
-/// <summary>How long a load runs.</summary>
+/// <summary>The durations of a load test's warm-up and measurement.</summary>
 /// <param name="WarmUp">The time before the measurement.</param>
 /// <param name="Measured">The duration of the measurement.</param>
 internal readonly record struct RunLength(TimeSpan WarmUp, TimeSpan Measured);

@@ -172,8 +172,8 @@ internal sealed class ConsoleProcess : ITarget
 /// change.</summary>
 internal sealed class Keyboard : IDisposable
 {
-    // Clocks and graphs that update by themselves write fewer characters than this, and list rows
-    // write more.
+    // The least terminal output that counts as the reaction to a key press. Clocks and graphs that
+    // update by themselves write less, and list rows write more.
     private const int CharactersOfChange = 300;
     private const string Written = "%output ";
 

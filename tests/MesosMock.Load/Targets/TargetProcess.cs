@@ -61,7 +61,8 @@ internal sealed class TargetProcess : ITarget
             new(path, ["--headless", "--port", "0", "--log-level", "error", .. flags, file]), file);
     }
 
-    /// <summary>Starts a project that says where it listens, as the mock does.</summary>
+    /// <summary>Starts a .NET project whose program prints its listening address, as the mock
+    /// does.</summary>
     public static Task<TargetProcess> StartProjectAsync(string project) => StartAsync(
         new("dotnet", ["run", "--project", project, "--", "run", "--headless", "--port", "0"])
         {
@@ -69,7 +70,7 @@ internal sealed class TargetProcess : ITarget
         },
         null);
 
-    /// <summary>Starts the baseline server on a free port.</summary>
+    /// <summary>Starts the reference server on a free port.</summary>
     /// <param name="options">The server's configuration.</param>
     /// <param name="work">Which events the server sends, and when.</param>
     public static Task<TargetProcess> StartYardstickAsync(
@@ -83,8 +84,8 @@ internal sealed class TargetProcess : ITarget
                 "--period", Text(options.AllocationInterval.TotalMilliseconds),
                 "--work", $"{work}",
             ]);
-        // Gives Kestrel its best conditions: it would be slower with this program's garbage
-        // collector.
+        // Gives the reference server the server GC: Kestrel would be slower with the load tool's
+        // own GC settings.
         start.Environment["DOTNET_gcServer"] = "1";
         start.Environment["DOTNET_gcConcurrent"] = "1";
 

@@ -1,6 +1,6 @@
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>Events with the fields that the mock sends for the load's tasks, and ids as long as the
+/// <summary>The reference server's events with the same fields and id lengths as the
 /// mock's.</summary>
 internal sealed class EqualEvents : YardstickEvents
 {

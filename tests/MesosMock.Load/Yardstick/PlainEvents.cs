@@ -1,6 +1,7 @@
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>Events with little more than what the load client reads.</summary>
+/// <summary>The reference server's minimal events, with little more than what the load client
+/// reads.</summary>
 internal sealed class PlainEvents : YardstickEvents
 {
     public override byte[][] States { get; } =

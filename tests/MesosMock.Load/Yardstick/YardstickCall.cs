@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>The content of a call, read token by token without validation.</summary>
+/// <summary>A call as the reference server parses it: token by token, without validation.</summary>
 internal sealed class YardstickCall
 {
     [ThreadStatic]
@@ -12,13 +12,13 @@ internal sealed class YardstickCall
     /// <summary>The current thread's instance, which is reused for each call.</summary>
     public static YardstickCall OfThread => kept ??= new();
 
-    /// <summary>Whether an event stream is wanted.</summary>
+    /// <summary>Whether the call is a SUBSCRIBE.</summary>
     public bool IsSubscribe { get; private set; }
 
     /// <summary>The number at the end of the framework's id.</summary>
     public int Framework { get; private set; }
 
-    /// <summary>The agents of the offers, which are free again.</summary>
+    /// <summary>The agents whose offers the call answers, and which can be offered again.</summary>
     public List<int> Agents { get; } = [];
 
     /// <summary>The positions of each task id and agent id in the call: for the launched tasks, or

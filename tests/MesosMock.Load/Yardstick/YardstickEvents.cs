@@ -4,25 +4,23 @@ using System.Text.Json;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>How much of a master's work the baseline server does.</summary>
+/// <summary>How much of a master's work the reference server does.</summary>
 internal enum YardstickWork
 {
-    /// <summary>The baseline server sends the same events as the mock; an update waits until the
+    /// <summary>The reference server sends the same events as the mock; an update waits until the
     /// previous one is acknowledged.</summary>
     Equal,
 
-    /// <summary>The baseline server sends the same events as the mock, but all of a task's updates
+    /// <summary>The reference server sends the same events as the mock, but all of a task's updates
     /// at once.</summary>
     Relaxed,
 
-    /// <summary>The baseline server sends three short updates at once, and short offers.</summary>
+    /// <summary>The reference server sends three short updates at once, and short offers.</summary>
     Plain,
 }
 
-/// <summary>
-/// Writes events with a Utf8JsonWriter that is used again and again. The bytes of an event are
-/// valid until the next one.
-/// </summary>
+/// <summary>Writes the reference server's events with a reused Utf8JsonWriter. The bytes of an
+/// event are valid until the next one.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "Lives as long as its thread.")]
 internal abstract class YardstickEvents
 {
@@ -40,10 +38,12 @@ internal abstract class YardstickEvents
     /// <summary>The states that every task goes through.</summary>
     public abstract byte[][] States { get; }
 
-    /// <summary>The first state that is acknowledged and reported to operators.</summary>
+    /// <summary>The index of the first task state that needs an acknowledgement and is reported to
+    /// operators.</summary>
     public abstract int FirstOfAgent { get; }
 
-    // The uuid in an acknowledgement identifies the acknowledged state.
+    // One fixed update uuid per task state, so that an acknowledgement tells the reference server
+    // which state it is for.
     protected static byte[][] Uuids { get; } =
     [
         "AAAAAAAAAAAAAAAAAAAAAA=="u8.ToArray(),

@@ -2,9 +2,8 @@ using System.Text;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>
-/// A subscribed framework: its stream, and the agents that it was not offered yet.
-/// </summary>
+/// <summary>A framework subscribed to the reference server: its stream, and the agents that it was
+/// not offered yet.</summary>
 internal sealed class YardstickFramework(string id, int agents, YardstickWork work)
 {
     private readonly Lock _lock = new();
@@ -33,7 +32,7 @@ internal sealed class YardstickFramework(string id, int agents, YardstickWork wo
         Stream.Wake();
     }
 
-    /// <summary>Takes agents back whose offers were answered.</summary>
+    /// <summary>Makes agents available for new offers after their offers were answered.</summary>
     public void Free(IReadOnlyList<int> answered)
     {
         lock (_lock)

@@ -10,9 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Load.Yardstick;
 
 /// <summary>
-/// A server that stores nothing and validates nothing: it parses every call and answers each task
-/// of an ACCEPT with its updates. Its speed is the limit set by the machine, Kestrel and the
-/// client.
+/// The load tests' reference server, which stores and validates nothing: it parses every call and
+/// answers each task of an ACCEPT with its updates. Its speed is the limit set by the machine,
+/// Kestrel and the client.
 /// </summary>
 /// <param name="agents">How many agents are offered to each framework.</param>
 /// <param name="work">Which events the server sends, and when.</param>

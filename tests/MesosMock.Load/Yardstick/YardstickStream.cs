@@ -5,7 +5,8 @@ using System.Threading.Channels;
 
 namespace MesosMock.Load.Yardstick;
 
-/// <summary>One event stream: records wait in memory until the connection takes them.</summary>
+/// <summary>An event stream of the reference server, which buffers RecordIO records until the
+/// connection takes them.</summary>
 internal sealed class YardstickStream
 {
     private const int BacklogMax = 256 * 1024 * 1024;

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>How the tests of one language are installed and run, as lines of a shell.</summary>
+/// <summary>The shell commands that install one language binding and run its tests.</summary>
 /// <param name="Name">The binding's folder in <c>bindings</c>.</param>
 /// <param name="Language">The language of the binding's code fences in the manual.</param>
 /// <param name="Sample">The binding's sample framework, below <c>samples</c>.</param>
@@ -18,7 +18,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     private const string RunJUnit = $"java -cp {JUnit}.. org.junit.platform.console.ConsoleLauncher"
         + " --fail-if-no-tests --details=summary -c";
 
-    // Python's virtual environment is not activated, so the program is not on PATH.
+    // Python's virtual environment is not activated, so mesosmock is not on PATH.
     private const string RunPytest = "../venv/bin/python3 -m pytest";
 
     public static CodeBlock[] Blocks { get; } =
@@ -103,7 +103,8 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     /// <summary>The folder with <c>bindings</c> and <c>samples</c>.</summary>
     public string Root { get; init; } = Checkout.Root;
 
-    /// <summary>Installs from <c>$sources</c> alone, as a package brings its own program.</summary>
+    /// <summary>The command that installs the binding from <c>$sources</c> alone, since a package
+    /// would bring its own mesosmock executable.</summary>
     public required string InstallSources { get; init; }
 
     public required string Install { get; init; }
@@ -122,11 +123,13 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     /// case.</summary>
     public required string RunSample { get; init; }
 
-    /// <summary>A released version of this binding, with the current program.</summary>
+    /// <summary>A released version of this language binding, with the current mesosmock
+    /// executable.</summary>
     public Binding ReleasedIn(string folder) =>
         this with { Root = folder, Install = InstallSources, NeedsProgramOnPath = true };
 
-    /// <summary>Today's package with the tests of a release.</summary>
+    /// <summary>The current package of this language binding, with the tests of an earlier
+    /// release.</summary>
     public Binding WithTestsOf(string folder) =>
         this with { Root = folder, Install = InstallAsReleased ?? Install };
 

@@ -9,8 +9,8 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         "as cp curl cut gcc go grep gzip java javac ld ln ls mkdir node npm rm setsid sh sleep tar "
         + "touch tr uname";
 
-    // A limit across all languages and test classes. More samples at once would time out on two
-    // cores.
+    // The most sample frameworks that run at once, across all languages and test classes. More
+    // would time out on two cores.
     private const int SamplesAtOnceMax = 6;
 
     private static readonly SemaphoreSlim SamplePlaces = new(SamplesAtOnceMax);
@@ -61,7 +61,8 @@ internal sealed class BindingProject(Binding binding) : IDisposable
             : RunAsync(script, folder, lines);
     }
 
-    /// <summary>Runs a script beside the sample and the files of <c>runners</c>.</summary>
+    /// <summary>Runs a shell script in a folder with the sample framework and the binding's test
+    /// files from <c>runners</c>.</summary>
     public Task<(int ExitCode, string Output)> PlayInRunnerAsync(
         BindingCase played, string folder, string script)
     {

@@ -19,7 +19,8 @@ public sealed class BindingTests
             Assert.Contains(Regex.Replace(shown, @"\s+", " "), Regex.Replace(source, @"\s+", " "));
         });
 
-    /// <summary>The cases mostly wait, so all languages run at once.</summary>
+    /// <summary>Tests all language bindings in parallel, since their test cases mostly
+    /// wait.</summary>
     [FactAfterPacking]
     public Task Each_language_binding_passes_all_test_cases_without_dotnet() =>
         AssertPassAsync(Binding.All.Select(binding => FindProblemsAsync(binding, Cases)));
@@ -35,8 +36,8 @@ public sealed class BindingTests
         }
     }
 
-    /// <summary>The current list of cases covers the long ones, so they are left out here. Java has
-    /// no package.</summary>
+    /// <summary>Skips the slow cases that run a sample framework, since the current binding tests
+    /// cover them. Skips Java, which has no package.</summary>
     [FactAfterPacking]
     public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
     {
@@ -53,8 +54,10 @@ public sealed class BindingTests
         File.ReadAllText(Path.Combine(root, "bindings", "cases.json")),
         JsonSerializerOptions.Web)!; // it is a list
 
-    /// <summary>Leaves out the cases that the current binding runs with the same files. One short
-    /// case stays, so that the installation is always tested.</summary>
+    /// <summary>
+    /// Chooses a released binding's test cases, skipping those that the current binding runs with
+    /// identical files. One short case stays, so that the installation is always tested.
+    /// </summary>
     private static BindingCase[] ChooseCases(Binding released)
     {
         var cases = CasesIn(released.Root);
@@ -159,7 +162,8 @@ internal sealed record BindingCase(
     /// <summary>Patterns that the output must not have.</summary>
     public string[] Lacks { get; init; } = [];
 
-    /// <summary>The bindings that lack the calls which the case needs.</summary>
+    /// <summary>The language bindings that skip this test case, because they lack the functions
+    /// that it needs.</summary>
     public string[] Except { get; init; } = [];
 
     /// <summary>Whether <c>MESOSMOCK_TOKEN</c> is set.</summary>

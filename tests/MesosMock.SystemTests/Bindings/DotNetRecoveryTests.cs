@@ -2,7 +2,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>The .NET library judges the Python sample as the bindings do.</summary>
+/// <summary>The .NET test library gives the same recovery verdicts on the Python sample as the
+/// other language bindings.</summary>
 public sealed class DotNetRecoveryTests : IDisposable
 {
     private const string Partition =

@@ -44,7 +44,7 @@ public sealed class OtherSystemTests
     {
         var node = Find("node");
 
-        // As in npm test, the package's own launcher comes first.
+        // As in npm test, the package's own mesosmock launcher comes first on PATH.
         var run = $"""
             {AsOnMacOS}
             PATH=$PWD/../node_modules/.bin:$PATH
@@ -72,7 +72,8 @@ public sealed class OtherSystemTests
         await project.InstallAsync();
         await AssertAsync(project, Advises);
 
-        // A signal would end this script with an error, and leave the mock behind.
+        // Wraps the mock in a script, so that a binding that stops it by a signal gets an error and
+        // leaves the mock running.
         var script = Path.Combine(project.CreateFolder("bin"), "mesosmock");
         await File.WriteAllTextAsync(script, $"#!/bin/sh\n'{MockProgram.Path}' \"$@\"\nexit $?\n");
         await Programs.RunAsync(new("chmod", ["+x", script]));

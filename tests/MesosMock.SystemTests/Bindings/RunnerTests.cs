@@ -1,7 +1,7 @@
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>The usual test runners pass a sample, and then fail it once it forgets its id. Their
-/// tests are in the folder <c>runners</c> of each binding.</summary>
+/// <summary>In each common test runner, a sample framework passes, and fails once it is changed to
+/// forget its framework id. The tests are in each binding's folder <c>runners</c>.</summary>
 public sealed class RunnerTests
 {
     private const string Pytest = "../venv/bin/python3 -m pytest";
@@ -65,7 +65,8 @@ public sealed class RunnerTests
     {
         using var project = await InstallAsync("go");
 
-        // All files get the same time in both runs, so that only the framework differs.
+        // All files get the same modification time in both runs, so that Go's test cache sees only
+        // the change of the framework.
         const string Test = """
             mkdir -p ../cmd/scheduler ../e2e
             cp framework.go ../cmd/scheduler

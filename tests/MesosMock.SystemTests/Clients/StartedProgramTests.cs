@@ -64,7 +64,7 @@ public sealed class StartedProgramTests : IDisposable
         var mark = _folder.PathOf("mark");
         await File.WriteAllTextAsync(mark, "");
 
-        // The child ends when the file is gone.
+        // The framework's child process exits when the test deletes this file.
         cluster.StartFramework("bash", "-c", "while [ -e \"$0\" ]; do sleep 0.1; done &", mark);
         var text = await FailUntilAsync(cluster, "bash exited");
         File.Delete(mark);

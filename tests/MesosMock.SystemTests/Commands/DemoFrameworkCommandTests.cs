@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>The demo framework after <c>--</c>, while the program is not on the PATH.</summary>
+/// <summary>Tests the demo framework as the command after <c>--</c>, while mesosmock is not on the
+/// PATH.</summary>
 public sealed class DemoFrameworkCommandTests
 {
     [Theory]

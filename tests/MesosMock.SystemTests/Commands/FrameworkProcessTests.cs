@@ -28,7 +28,7 @@ public sealed class FrameworkProcessTests
 
         var line = await mock.LineWithAsync("SigIgn:");
 
-        // The bits of SIGINT, SIGQUIT and SIGPIPE.
+        // 0x1006 has the signal mask bits of SIGINT, SIGQUIT and SIGPIPE.
         Assert.Equal(0, Convert.ToInt32(line.TrimEnd()[^4..], 16) & 0x1006);
     }
 

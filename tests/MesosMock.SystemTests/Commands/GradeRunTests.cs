@@ -12,7 +12,8 @@ public sealed class GradeRunTests : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>One test, since each run takes 35 s in which it mostly waits.</summary>
+    /// <summary>Combines several runs of <c>grade</c> in one test, since each takes 35 s in which
+    /// it mostly waits.</summary>
     [BrowserTheory]
     [InlineData("report.mjs")]
     public async Task A_failed_grading_check_is_in_all_reports_and_a_baseline_file_excuses_it(

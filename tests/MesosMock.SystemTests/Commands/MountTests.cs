@@ -3,7 +3,8 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>A user's folder outlives each folder of the mock that it was mounted into.</summary>
+/// <summary>When the mock deletes one of its folders, a user's folder that is mounted inside it
+/// stays intact.</summary>
 public sealed class MountTests : IDisposable
 {
     // The mounts end with the mock's own namespace, and need no root.
@@ -27,7 +28,8 @@ public sealed class MountTests : IDisposable
 
     private string[] Wrapper => [$"TMPDIR={_temporary}", .. Unshare];
 
-    /// <summary>Mounts the folder twice under an odd name, and its file once.</summary>
+    /// <summary>A shell command that mounts the user's folder twice under an unusual name, and its
+    /// file once.</summary>
     private string Mount =>
         $"d='a 1\\%s\n' && mkdir \"$d\" && touch one && mount --bind {_photos} \"$d\" && "
         + $"mount --bind {_photos} \"$d\" && mount --bind {Photo} one && pwd -P";

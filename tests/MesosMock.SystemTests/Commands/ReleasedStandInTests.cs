@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>Users keep their suite and the scripts of <c>stand-ins</c> when they upgrade.</summary>
+/// <summary>Test suites and <c>stand-ins</c> scripts from earlier releases still work after an
+/// upgrade.</summary>
 public sealed class ReleasedStandInTests
 {
     [FactWith("python3")]

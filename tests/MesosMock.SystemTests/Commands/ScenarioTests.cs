@@ -58,7 +58,8 @@ public sealed class ScenarioTests : IDisposable
     {
         Write("a.toml", Recovery);
 
-        // The orphaned process has no parent by which it could be found.
+        // The framework leaves an orphaned process, which the mock cannot find through the process
+        // tree.
         var (exitCode, output, _) = await RunAsync(
             "run", "a.toml", "--json", "a.json", "--junit", "a.xml", "--", "sh", "-c",
             "(sleep 600 & echo $! > pids); echo $$ >> pids; exec python3 framework.py");
@@ -119,8 +120,8 @@ public sealed class ScenarioTests : IDisposable
     {
         Write("a.toml", Recovery);
 
-        // The framework's output is being read, so the run has got far enough to guard the
-        // framework.
+        // The framework kills the mock only after its large output was read; by then the mock has
+        // set up the guard that ends the framework.
         await RunAsync(
             "run", "a.toml", "--", "sh", "-c",
             "echo $$ > pids; head -c 200000 /dev/zero; kill -KILL $PPID; exec sleep 600");
@@ -166,7 +167,8 @@ public sealed class ScenarioTests : IDisposable
     {
         Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "panic" }]""");
 
-        // The reader of the pipe ends only when the last process that has it open does.
+        // cat exits only when every process that inherited the pipe has exited, which shows that
+        // none is left.
         var (_, output, errors) = await Programs.RunAsync(new ProcessStartInfo(
             "sh",
             [
@@ -215,7 +217,8 @@ public sealed class ScenarioTests : IDisposable
             ]
             """);
 
-        // The stall lasts until the sample gives up its stream, which each open call delays.
+        // Suspends the mock until the sample framework abandons its stream, which each unanswered
+        // call delays.
         const string Stall = "kill -STOP $PPID; "
             + "until grep -q 'no subscription' log; do sleep 0.1; done; kill -CONT $PPID";
         var (exitCode, output, _) = await RunAsync(
@@ -225,8 +228,8 @@ public sealed class ScenarioTests : IDisposable
         Assert.Contains("unclear: the computer was too slow", output);
     }
 
-    /// <summary>In a container there may be no process that reaps an orphan after it
-    /// exits.</summary>
+    /// <summary>Asserts that no framework process still runs. Zombies are allowed, since a
+    /// container may have nothing that reaps orphans.</summary>
     private void AssertNoProcessIsLeft() => Assert.All(
         Read("pids").Split('\n', StringSplitOptions.RemoveEmptyEntries),
         pid =>

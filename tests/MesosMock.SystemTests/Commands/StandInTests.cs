@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>A suite that starts <c>mesos-master</c> and <c>mesos-agent</c> from its PATH.</summary>
+/// <summary>Tests the stand-ins with a user's test suite that starts <c>mesos-master</c> and
+/// <c>mesos-agent</c> from its PATH.</summary>
 public sealed class StandInTests : IAsyncLifetime, IDisposable
 {
     private const string ThreeRun = "count(task(state=RUNNING)) == 3";

@@ -9,7 +9,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// </summary>
 public sealed class PageCommandTests
 {
-    // The port that the pages use; the test takes a free one.
+    // The port that the documentation uses; the test replaces it with a free one.
     private const string Port = "5050";
 
     public static TheoryData<string> PagesWithCommands =>

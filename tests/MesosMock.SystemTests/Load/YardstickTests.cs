@@ -8,8 +8,8 @@ using LoadConnection = MesosMock.Load.Http.Connection;
 
 namespace MesosMock.SystemTests.Load;
 
-/// <summary>The load tests' baseline server does the same work as the mock only as long as its
-/// events match the mock's.</summary>
+/// <summary>Checks that the load tests' reference server sends the same events as the mock, so that
+/// both do the same work.</summary>
 public sealed class YardstickTests : IDisposable
 {
     private const string Subscribe =
@@ -45,7 +45,7 @@ public sealed class YardstickTests : IDisposable
             JsonElement update, status;
             do
             {
-                // An update is resent when its acknowledgement is slow.
+                // Skips duplicates: an update is resent when its acknowledgement is slow.
                 update = await NextAsync(sent, "UPDATE");
                 status = update.GetProperty("update").GetProperty("status");
             }

@@ -4,7 +4,8 @@ namespace MesosMock.SystemTests.Packages;
 
 /// <summary>
 /// Copies of the xunit tests of the manual and of samples/KeepAlive.Tests, each with a broken
-/// framework. They join the reader's project, so that they need no build of their own.
+/// framework. They are added to the project made from the manual, so that they need no build of
+/// their own.
 /// </summary>
 internal sealed class BrokenFrameworks(ReaderFolder reader)
 {

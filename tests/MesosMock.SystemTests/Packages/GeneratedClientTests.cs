@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>A stock generator makes a working client, as docs/BINDINGS.md describes.</summary>
+/// <summary>An off-the-shelf OpenAPI generator makes a working control API client, as
+/// docs/BINDINGS.md describes.</summary>
 public sealed class GeneratedClientTests
 {
     // This code is appended to the program in docs/TESTING.md.

@@ -9,7 +9,7 @@ namespace MesosMock.SystemTests.Packages;
 /// <summary>The installation methods, exactly as documented, outside the checkout.</summary>
 public sealed class InstallTests : IDisposable
 {
-    // What every installed program has to do, with no source at hand.
+    // The smoke test that every installed mesosmock must pass without access to the sources.
     private const string Trial =
         """
         cd "$(mktemp -d -p "$HOME")"
@@ -30,8 +30,8 @@ public sealed class InstallTests : IDisposable
 
     private readonly PackageFolder _folder = new();
 
-    /// <summary>One test, since the tool, the archive and the image's program share the build of
-    /// one clone.</summary>
+    /// <summary>Tests the .NET tool, the archive and the Docker image's program together, since
+    /// they share the build of one clone.</summary>
     [FactWith("git", "bash", "tar")]
     public async Task The_dotnet_tool_the_archive_and_the_image_binary_build_from_a_git_URL()
     {
@@ -71,8 +71,9 @@ public sealed class InstallTests : IDisposable
         .Groups[1].Value.Replace("-o /app", "-o $HOME/app", StringComparison.Ordinal);
 
     /// <summary>
-    /// Gives the commands their repository. <c>.ci/run</c> has run the first of them already, and
-    /// names the clone, in which it has compiled the native program.
+    /// Provides the Git repository for the documented install commands. Under <c>.ci/run</c> it
+    /// reuses the clone in which that has already run the first command and compiled the native
+    /// program.
     /// </summary>
     private async Task<string> WithSourcesAsync(string commands)
     {
@@ -88,7 +89,7 @@ public sealed class InstallTests : IDisposable
         return lines[1].Replace("cd mesosmock", "cd -P mesosmock", StringComparison.Ordinal);
     }
 
-    /// <summary>Goes back to a tool of version 0.1.0, and upgrades that.</summary>
+    /// <summary>Installs the .NET tool as version 0.1.0, and then upgrades it.</summary>
     private Task<string> UpgradeAsync(string commands)
     {
         MakeOlderPackage();
@@ -119,7 +120,8 @@ public sealed class InstallTests : IDisposable
         document.Save(nuspec);
     }
 
-    /// <summary>Commits the sources as they are now, also if they came without a history.</summary>
+    /// <summary>Makes a Git repository of the current sources, even if the checkout has no Git
+    /// history.</summary>
     private Task<string> MakeRepositoryAsync() => RunAsync(
         $"""
         git init -q --bare repository.git
@@ -134,7 +136,8 @@ public sealed class InstallTests : IDisposable
         LeaveHome(start);
         start.Environment["MESOSMOCK_GIT"] = $"file://{_folder.Path}/repository.git";
 
-        // Archives have no symbols. With them, the tool would compile everything once more.
+        // Builds without debug symbols, as for the release archives. Otherwise packing the .NET
+        // tool would compile everything again.
         start.Environment["DebugType"] = "none";
         return PackageFolder.RunAsync(start);
     }

@@ -25,7 +25,8 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     {
         var folder = Releases.Single(release => NameOf(release) == commit);
 
-        // The SDK marks a comparison as done, and would skip the one with the next release.
+        // The SDK's marker file for a finished API comparison, which would make it skip the
+        // comparison with the next release.
         var mark = Path.Combine(_folder.Path, "compared");
 
         await _folder.PackAsync(
@@ -127,7 +128,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             </Project>
             """);
 
-        // Everything else was restored for this test already.
+        // All other NuGet packages were already restored for this test project.
         File.WriteAllText(
             Path.Combine(target, "nuget.config"),
             $"""

@@ -33,7 +33,8 @@ internal sealed class PackageFolder : IDisposable
             "-c", Configuration, "-o", Path, $"-p:PackageVersion={Version}", .. options,
         ]);
 
-    /// <summary>How a program is started in the folder, so that it leaves no process.</summary>
+    /// <summary>The start settings for a program in the package folder, chosen so that it leaves no
+    /// background process.</summary>
     public ProcessStartInfo StartOf(string program, params string[] arguments) =>
         new(program, arguments)
         {

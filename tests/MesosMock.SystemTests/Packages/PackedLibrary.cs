@@ -14,7 +14,7 @@ public sealed class PackedLibrary : IAsyncLifetime, IDisposable
 
     private readonly PackageFolder _folder = new();
 
-    /// <summary>The package.</summary>
+    /// <summary>The path of the test library's NuGet package.</summary>
     public string File => Path.Combine(_folder.Path, $"MesosMock.Testing.{Version}.nupkg");
 
     public Task InitializeAsync() => _folder.RunAsync(

@@ -2,8 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>An empty folder outside the checkout, in which the commands of a page are run. It needs
-/// no shell. Packages that the machine has not restored yet come from its NuGet feed.</summary>
+/// <summary>
+/// An empty folder outside the checkout, in which a documentation page's commands are run without a
+/// shell. Packages that the machine has not restored yet come from its NuGet feed.
+/// </summary>
 internal sealed partial class ReaderFolder : IDisposable
 {
     private readonly PackageFolder _root = new();

@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>A reader with an empty folder copies the blocks of docs/DOTNET.md.</summary>
+/// <summary>Follows docs/DOTNET.md as a new user would, by copying its code blocks into an empty
+/// folder.</summary>
 [Collection(PackedLibrary.Users)]
 public sealed partial class TestingManualTests(PackedLibrary library)
 {
@@ -64,7 +65,7 @@ public sealed partial class TestingManualTests(PackedLibrary library)
     private static void AssertCounts(string output, int failed, int passed) => Assert.True(
         Regex.IsMatch(output, $@"Failed: +{failed}, Passed: +{passed},"), output);
 
-    /// <summary>The changes that the page names for NUnit and MSTest.</summary>
+    /// <summary>Adapts xunit test code to NUnit or MSTest, as the manual describes.</summary>
     private static string WithAttributes(string code, string attribute, string ofClass) => code
         .Replace("[Fact]", attribute, StringComparison.Ordinal)
         .Replace("public class", $"{ofClass}public class", StringComparison.Ordinal);
@@ -97,7 +98,7 @@ public sealed partial class TestingManualTests(PackedLibrary library)
     [GeneratedRegex(@"repeat: +(dotnet test [^\r\n]*With_a_random_seed[^\r\n]*)")]
     private static partial Regex Repeat();
 
-    // The random seed: the other tests have seeds of one digit.
+    // Matches the random seed in the output; the other tests have fixed seeds of one digit.
     [GeneratedRegex(@"seed \d\d+\)")]
     private static partial Regex Seed();
 }

@@ -2,7 +2,8 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Page;
 
-/// <summary>The web page in Chromium. The scripts beside this file hold the steps.</summary>
+/// <summary>Tests the mock's web page in Chromium. The test steps are in the scripts beside this
+/// file.</summary>
 public sealed class BrowserTests
 {
     [BrowserTheory]

@@ -4,7 +4,7 @@ using YamlDotNet.Serialization;
 
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>The files of the recipes, and their contents.</summary>
+/// <summary>Reads the files of the container and CI recipes.</summary>
 internal static class Recipe
 {
     public const string Dockerfile = "Dockerfile";
@@ -14,7 +14,7 @@ internal static class Recipe
 
     public static string TextOf(string file) => File.ReadAllText(Path.Combine(Checkout.Root, file));
 
-    /// <summary>Fails unless the old text occurs exactly once.</summary>
+    /// <summary>Replaces a text, and fails unless it occurs exactly once.</summary>
     public static string ReplaceOnce(this string text, string old, string replacement)
     {
         var parts = text.Split(old);

@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>One run of a recipe, in a folder that has the correct sample or a broken one.</summary>
+/// <summary>One run of a container or CI recipe, in a folder with either the correct sample
+/// framework or a broken one.</summary>
 internal sealed class RecipeRun : IDisposable
 {
     private RecipeRun(SampleBug bug, bool isBroken)
@@ -41,8 +42,8 @@ internal sealed class RecipeRun : IDisposable
     }
 
     /// <summary>
-    /// Shortens a recipe for the broken sample only. A shorter limit must still be enough for the
-    /// correct sample on an idle computer, or the failure would prove nothing.
+    /// Shortens a recipe's time limit for the broken sample only. The limit must still be enough
+    /// for the correct sample on an idle computer, or the failure would prove nothing.
     /// </summary>
     public string Shorten(string recipe, string old, string replacement) =>
         IsBroken ? recipe.ReplaceOnce(old, replacement) : recipe;

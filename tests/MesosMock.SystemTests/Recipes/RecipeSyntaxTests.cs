@@ -30,7 +30,7 @@ public sealed class RecipeSyntaxTests
             Assert.Contains($"{job.At("stage")}", pipeline.At("stages").Words());
             Assert.NotEmpty(job.At("script").AsArray());
 
-            // A line with a colon and a blank would be a mapping.
+            // YAML would parse a script line that contains a colon and a space as a mapping.
             Assert.All(job.At("script").AsArray(), line => Assert.True(line is JsonValue));
             foreach (var service in job.At("services").AsArray().OfType<JsonObject>())
             {
@@ -40,7 +40,8 @@ public sealed class RecipeSyntaxTests
         });
     }
 
-    /// <summary>The program embeds pages, themes and the example of a configuration.</summary>
+    /// <summary>The Docker build needs more than the code: the program embeds the manual, themes
+    /// and the example configuration.</summary>
     [Fact]
     public void The_dockerignore_file_excludes_only_git_data_and_build_output() => Assert.Subset(
         new HashSet<string> { "**/bin", "**/obj", "**/node_modules", ".git", "artifacts", "out" },

@@ -103,7 +103,8 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
             }
             catch (ExpectationException failure)
             {
-                // The caller decides whether this run had to fail.
+                // Returns the failure as an exit code, since the caller knows whether the recipe
+                // was expected to fail.
                 return (1, failure.Message);
             }
         });
@@ -153,7 +154,8 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         var service = $"{job.At("services.0.alias")}:{Recipe.Instructions("EXPOSE").Single()}";
         var url = await StartImageAsync(job.At("services.0.command").Words());
 
-        // curl keeps the name in its requests; the framework gets the address.
+        // curl keeps the container's host name in its requests; the framework gets the loopback
+        // address.
         run.Save(".curlrc", $"connect-to = {service}:{url.Authority}\nnoproxy = *\n");
         var script = string.Join('\n', job.At("script").Words())
             .ReplaceOnce($"framework.py http://{service}", $"framework.py {url}");

@@ -6,7 +6,7 @@ public sealed class RealTaskTests
     private const string ThreeRun = "count(task(state=RUNNING)) == 3";
     private const string Sample = "samples/python/executor_framework.py";
 
-    // A busy computer must not make the executor miss its agent's restart.
+    // Long timeouts, so that a busy computer does not make the executor miss its agent's restart.
     private const string Patient = """
         [[agents]]
         count = 2

@@ -3,7 +3,7 @@ namespace MesosMock.SystemTests.Samples;
 /// <summary>The files in samples/scenarios, with fewer repetitions and shorter outages.</summary>
 public sealed class SampleScenarioTests
 {
-    // The sample, with one task for each line of the file "jobs".
+    // A variant of the sample framework that runs one task for each line of the file "jobs".
     private const string OnDemand = """
         from framework import *
 
@@ -16,7 +16,8 @@ public sealed class SampleScenarioTests
         main(OnDemand)
         """;
 
-    // The sample, which leaves when no slot has a task or waits to launch one.
+    // A batch variant of the sample framework, which exits when it has no task running or waiting
+    // to launch.
     private const string Batch = """
         import framework
 
@@ -30,7 +31,7 @@ public sealed class SampleScenarioTests
         framework.main(Batch)
         """;
 
-    /// <summary>One test, since the runs mostly wait.</summary>
+    /// <summary>Runs the sample scenarios together in one test, since they mostly wait.</summary>
     [FactWith("python3", "sh")]
     public async Task Each_sample_scenario_passes_a_correct_framework_and_fails_a_broken_one()
     {

@@ -21,7 +21,8 @@ public sealed class SampleTests
         delay_task_next_state = 0.1
         """;
 
-    /// <summary>The expected recovery after each action of the page, in the page's order.</summary>
+    /// <summary>The expected recovery after each action in docs/SAMPLES.md, in that
+    /// order.</summary>
     private static readonly string[] Recoveries =
     [
         "event(UPDATE, task=web-*.2, state=TASK_RUNNING)",
@@ -88,8 +89,8 @@ public sealed class SampleTests
         }
     }
 
-    /// <summary>In the checkout the sample inherits the settings shared by all projects; a copy has
-    /// none.</summary>
+    /// <summary>Tests a copy of the sample outside the checkout, where it does not inherit the
+    /// build settings shared by all projects.</summary>
     [FactWith("bash", "setsid")]
     public async Task The_C_sharp_sample_builds_outside_the_checkout()
     {
@@ -106,14 +107,15 @@ public sealed class SampleTests
     private static string CommandOf(string start) =>
         Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
 
-    /// <summary>A reusable MSBuild node would serve other tests, and be killed when this test
-    /// ends.</summary>
+    /// <summary>Turns off build servers: a reusable MSBuild node would serve other tests, and be
+    /// killed when this test ends.</summary>
     private static Dictionary<string, string> NoServers() => new()
     {
         ["MSBUILDDISABLENODEREUSE"] = "1",
     };
 
-    /// <summary>One language, skipped where its program is missing.</summary>
+    /// <summary>The test case for one language's sample, skipped if that language's tools are not
+    /// installed.</summary>
     private sealed class SampleAttribute : DataAttribute
     {
         public SampleAttribute(string program)

@@ -34,7 +34,7 @@ public sealed class BrokenTerminalTests
             await screen.ResizeFrozenAsync(200, 50 + (i % 2));
         }
 
-        // The master is not affected.
+        // The master still answers although the console's terminal is stalled.
         var answer = await RawConnection.AskAsync(screen.Url.Port, "GET", "/health");
         Assert.Equal((200, ""), (answer.Status, answer.Body));
 

@@ -36,8 +36,8 @@ public sealed class ConsoleTerminalTests
 
         using var kill = Process.Start("kill", [$"-{signal}", $"{screen.MockId}"]);
 
-        // After SIGKILL the shell may write its prompt before the guard has left the alternate
-        // screen.
+        // After SIGKILL the user's shell may write its prompt before the background process that
+        // restores the terminal has left the alternate screen.
         if (signal != "KILL")
         {
             await screen.WaitForPromptAsync();
@@ -66,7 +66,7 @@ public sealed class ConsoleTerminalTests
     {
         await using var screen = await TmuxScreen.OpenMockAsync(option);
 
-        // Both key presses are sent at once: the second counts only within a short time.
+        // Sends Ctrl-Z twice at once: the second press confirms the first only within a short time.
         await screen.PressAsync("C-z", "C-z");
         await screen.WaitForAsync("Stopped");
         await screen.WaitUntilLeftAsync();

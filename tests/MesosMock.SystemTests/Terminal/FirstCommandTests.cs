@@ -30,7 +30,8 @@ public sealed class FirstCommandTests
         Assert.True(status == 200, $"{expression}: {body}");
     }
 
-    /// <summary>The cursor is on the oldest task, wherever the framework has put that.</summary>
+    /// <summary>Partitions the agent of the oldest task, on which the console's cursor starts,
+    /// whichever agent that is.</summary>
     private static async Task CutOffAgentAsync(TmuxScreen screen)
     {
         await screen.WaitForMatchAsync(@"(?s)▸● (web|api|db).*offer \d");

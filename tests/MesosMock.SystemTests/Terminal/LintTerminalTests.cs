@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>A mistake on the wire, as the console shows it.</summary>
+/// <summary>Tests how the console shows a lint finding about a framework's call.</summary>
 public sealed class LintTerminalTests
 {
     private const string Scheduler = "/api/v1/scheduler";

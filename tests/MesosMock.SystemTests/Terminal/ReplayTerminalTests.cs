@@ -2,8 +2,10 @@ using System.Xml.Linq;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>From a crash of the Python sample to its test, in a terminal. The README's picture is
-/// made of these screens, and written to the file that MESOSMOCK_PICTURE names.</summary>
+/// <summary>
+/// Tests the console workflow from a crash of the Python sample to a test for that bug. The
+/// README's picture is made of these screens, and written to the file that MESOSMOCK_PICTURE names.
+/// </summary>
 public sealed class ReplayTerminalTests
 {
     private static readonly SampleBug CrashesAtDrop = new(

@@ -15,7 +15,7 @@ internal sealed class ScreenPicture
     private const string Paper = "#0d1117";
     private const int SceneSeconds = 3;
 
-    // Bold and reversed.
+    // The escape sequence for captions: bold and reverse video.
     private const string Caption = "\u001b[0;1;7m";
 
     private readonly StringBuilder _boxes = new();

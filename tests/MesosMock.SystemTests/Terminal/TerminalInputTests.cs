@@ -27,7 +27,7 @@ public sealed class TerminalInputTests
         await screen.TypeAsync(f12);
         await screen.WaitForAsync(" frames; heap ");
 
-        // All at once, faster than frames come.
+        // Types all keys at once, faster than the console draws frames.
         await screen.TypeAsync($"/agent-0x{backspace}\r");
         await screen.WaitForAsync("1 of 2");
     }

@@ -107,7 +107,8 @@ internal sealed class TmuxScreen : IAsyncDisposable
     /// <summary>The screen with its colours as escape sequences.</summary>
     public Task<string> CaptureAsync() => RunAsync("capture-pane", "-p", "-e");
 
-    /// <summary>Stops the terminal itself, which then reads nothing, or lets it go on.</summary>
+    /// <summary>Suspends or resumes the terminal emulator; while suspended it reads no
+    /// output.</summary>
     public async Task FreezeAsync(bool isFrozen)
     {
         _server ??= (await RunAsync("display", "-p", "#{pid}")).Trim();
@@ -131,7 +132,8 @@ internal sealed class TmuxScreen : IAsyncDisposable
     {
         await Patience.UntilAsync(async () =>
         {
-            // Until the shell has the terminal again, the mock may still take what is typed.
+            // Waits for the shell to get the terminal back, since until then the mock may still
+            // consume typed input.
             var flags = await RunAsync(
                 "display", "-p",
                 "#{alternate_on}#{mouse_any_flag}#{cursor_flag} #{pane_current_command}");

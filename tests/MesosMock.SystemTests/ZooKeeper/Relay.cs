@@ -4,7 +4,8 @@ using System.Net.Sockets;
 
 namespace MesosMock.SystemTests.ZooKeeper;
 
-/// <summary>The network between the mock and ZooKeeper, which a test can break.</summary>
+/// <summary>A TCP proxy between the mock and ZooKeeper, with which a test can break their
+/// connection.</summary>
 internal sealed class Relay : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -39,7 +40,8 @@ internal sealed class Relay : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    // The client has one connection and one call at a time.
+    // Relays sequentially, since the mock's ZooKeeper client has one connection and one request at
+    // a time.
     private async Task RunAsync(int serverPort)
     {
         while (!_stopping.IsCancellationRequested)

@@ -14,7 +14,7 @@ public sealed class FactWithZooKeeperAttribute : FactAttribute
             : "needs Debian's packages zookeeper and python3-kazoo";
 }
 
-/// <summary>A node as Kazoo reads it.</summary>
+/// <summary>A ZooKeeper node as the Python client Kazoo reads it.</summary>
 /// <param name="Name">The node's name.</param>
 /// <param name="Data">The node's data.</param>
 /// <param name="Owner">The session that owns the node; 0 if the node is not ephemeral.</param>
@@ -28,8 +28,8 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
 {
     private const string Jar = "/usr/share/java/zookeeper.jar";
 
-    // Answers each line with one line. "leader" reports what a detector has found through its
-    // watch.
+    // A Kazoo script that answers each command line with one line. "leader" reports the leading
+    // master that its ZooKeeper watch has found.
     private const string Client = """
         import json, sys
         from kazoo.client import KazooClient
@@ -89,7 +89,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             return;
         }
 
-        // ZooKeeper accepts port 0, but does not report which port it got.
+        // Finds a free port first: ZooKeeper accepts port 0, but does not report which port it got.
         using (var probe = new TcpListener(IPAddress.Loopback, 0))
         {
             probe.Start();

@@ -94,7 +94,8 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     [Trait("Fact", "P-056")]
     public async Task A_stock_ZooKeeper_watcher_finds_the_new_leader_after_a_failover()
     {
-        // A log line could come before the line that announces the port.
+        // Logs only errors, since a log line could otherwise precede the line that announces the
+        // port.
         using var file = new TemporaryFile("[master]\ncount = 3\n[log]\nlevel = 'error'");
         await using var mock = await MockProcess.StartAsync(
             "-c", file.Path, "--zk", $"zk://127.0.0.1:{server.Port}{_path}");

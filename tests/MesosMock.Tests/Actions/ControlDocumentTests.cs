@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>docs/ACTIONS.md lists the catalogue as it is.</summary>
+/// <summary>docs/ACTIONS.md matches the current catalogue of actions.</summary>
 public sealed class ControlDocumentTests
 {
     private const string Begin = "<!-- actions -->\n";

@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Both a fault rule and some faults have a parameter <c>for</c>.</summary>
+/// <summary>Tests the ambiguous parameter <c>for</c>, which both a fault rule and some faults
+/// have.</summary>
 public sealed class FaultDurationTests
 {
     private readonly TestCluster _cluster = new();

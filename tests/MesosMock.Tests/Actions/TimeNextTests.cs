@@ -2,7 +2,8 @@ using MesosMock.Tests.Journal;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary><c>time next</c>.</summary>
+/// <summary>Tests the action <c>time next</c>, which advances simulated time to the next due
+/// event.</summary>
 public sealed class TimeNextTests
 {
     [Fact]

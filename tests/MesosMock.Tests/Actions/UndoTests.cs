@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>An undo that says which action it means, as somebody else may act meanwhile.</summary>
+/// <summary>Tests an undo that names the action to undo, since another user may act in
+/// between.</summary>
 public sealed class UndoTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 3));

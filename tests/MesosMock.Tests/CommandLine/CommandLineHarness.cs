@@ -5,7 +5,7 @@ namespace MesosMock.Tests.CommandLine;
 /// <summary>Invokes the entry point in this process.</summary>
 internal static class CommandLineHarness
 {
-    /// <summary>All commands, to look at but not to run.</summary>
+    /// <summary>Builds the tree of CLI commands, for tests to inspect but not to run.</summary>
     public static System.CommandLine.RootCommand CreateRoot() => CommandLineProgram.CreateRoot(
         new(() => Stream.Null, TextWriter.Null, TextWriter.Null, (_, _) => Task.FromResult(0)),
         framework: null);

@@ -84,7 +84,7 @@ public sealed class CtlSenderTests : IDisposable
     private Task<ControlResponse> SendAsync(string line) =>
         _sender.SendAsync(CtlRequest.FromLine(line), CancellationToken.None);
 
-    /// <summary>Ends each delay at once.</summary>
+    /// <summary>A fake clock on which every delay completes at once.</summary>
     private sealed class HurriedClock : FakeTimeProvider
     {
         public override ITimer CreateTimer(
@@ -96,7 +96,8 @@ public sealed class CtlSenderTests : IDisposable
         }
     }
 
-    /// <summary>Refuses some connections, and then answers with the request's body.</summary>
+    /// <summary>A fake mock that starts late: it refuses the first connections, and then echoes
+    /// each request's body.</summary>
     private sealed class LateMock : HttpMessageHandler
     {
         public int Refusals { get; set; }

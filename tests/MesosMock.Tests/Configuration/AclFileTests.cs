@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>The keys <c>acls</c>, <c>roles</c> and <c>root_submissions</c>.</summary>
+/// <summary>Tests the configuration settings <c>acls</c>, <c>roles</c> and
+/// <c>root_submissions</c>.</summary>
 public sealed class AclFileTests : IDisposable
 {
     private const string Anybody = """{"type":"ANY"}""";

@@ -3,9 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>
-/// The example file is the manual: a line "#key = value" is a key at its default.
-/// </summary>
+/// <summary>Tests the example configuration file, which documents the settings: a line "#key =
+/// value" shows a default.</summary>
 public sealed partial class ExampleFileTests
 {
     private static readonly string[] OriginalToolsKeys =
@@ -33,8 +32,9 @@ public sealed partial class ExampleFileTests
             Read("like_mesos = true").Rows.Select(row => (row.Path, row.Value)),
             loaded.Rows.Select(row => (row.Path, row.Value)));
 
-        // A configuration file takes precedence over MESOSMOCK_IP, which makes the Docker image
-        // listen on all addresses. The two delays would override like_mesos.
+        // The settings that the example file must leave unset. Its address would override
+        // MESOSMOCK_IP, which makes the Docker image listen on all addresses, and the two delays
+        // would override like_mesos.
         string[] unset =
         [
             "ip", "emulation.task_state.delay_task_starting",

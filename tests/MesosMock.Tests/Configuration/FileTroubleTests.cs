@@ -30,7 +30,8 @@ public sealed class FileTroubleTests
     private static LoadedConfiguration Load(string text) =>
         ConfigurationLoader.Read("f", Encoding.UTF8.GetBytes(text), []);
 
-    /// <summary>Keeps what is logged while somebody listens.</summary>
+    /// <summary>A test logger that keeps only the messages logged while a given condition
+    /// holds.</summary>
     private sealed class HeardLogger(Func<bool> isHeard) : ILogger
     {
         public List<string> Lines { get; } = [];

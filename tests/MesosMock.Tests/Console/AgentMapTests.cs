@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The agents as a picture of their tasks through time.</summary>
+/// <summary>Tests the console's agent map, which draws each agent's tasks over time.</summary>
 public sealed class AgentMapTests
 {
     [Fact]

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console on terminals that have only ASCII. The library's glyphs apply to the whole
-/// process, so nothing else is drawn meanwhile.</summary>
+/// <summary>Tests the console on ASCII-only terminals. The UI library's glyphs are process-wide, so
+/// no other test may draw in parallel.</summary>
 [Collection(nameof(AsciiTests))]
 [CollectionDefinition(nameof(AsciiTests), DisableParallelization = true)]
 public sealed class AsciiTests

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Breakpoints are set, stepped through and ended by keys.</summary>
+/// <summary>Tests the console keys that set, step through and remove breakpoints.</summary>
 public sealed class BreakKeyTests : IDisposable
 {
     private readonly DrivenConsole _console = new(80, 24);

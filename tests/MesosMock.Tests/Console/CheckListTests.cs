@@ -265,7 +265,8 @@ public sealed class CheckListTests
         return console.Wait(0);
     }
 
-    /// <summary>Fails a task in the name of the check, and gives the verdict.</summary>
+    /// <summary>Acts as the running <c>grade</c> check: fails a task, and ends the check with the
+    /// given verdict.</summary>
     private PlayedConsole Finish(PlayedConsole console, CheckState state)
     {
         var context = console.Terminal.App.Context;

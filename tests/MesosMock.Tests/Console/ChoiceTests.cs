@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What menus, the palette and help offer, and what they say is not possible.</summary>
+/// <summary>Tests which actions the console's menus, command palette and help offer, and which they
+/// show as unavailable.</summary>
 public sealed class ChoiceTests
 {
     [Fact]

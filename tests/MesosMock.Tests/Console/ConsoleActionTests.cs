@@ -50,7 +50,7 @@ public sealed class ConsoleActionTests
         FillForm(console, info);
         if (info.Danger == Danger.Final)
         {
-            // One target or many: nothing is done before the question is answered with y.
+            // With one target or many, the action runs only after the user confirms it with y.
             console.Press("Enter");
             Assert.Empty(console.Answers);
             Assert.Contains(" y confirm ", console.Screen(), StringComparison.Ordinal);
@@ -284,8 +284,8 @@ public sealed class ConsoleActionTests
         Assert.Contains("unreachable for 00:0", console.Press("3").Screen());
     }
 
-    /// <summary>A rare entry is listed under "more". The menu is left on its first level, where
-    /// every letter works.</summary>
+    /// <summary>Asserts that a console menu lists an entry, under "more" if it is rarely used.
+    /// Leaves the menu on its first level, where every shortcut letter works.</summary>
     private static void IsListed(DrivenConsole console, string entry, string menuKey)
     {
         bool IsEntry(string row) => row.Contains(entry, StringComparison.Ordinal);
@@ -314,8 +314,8 @@ public sealed class ConsoleActionTests
         TheJournalHasIt(console, name, reply);
     }
 
-    /// <summary>The request is a journal entry, and the action's effects have that entry as their
-    /// cause.</summary>
+    /// <summary>Asserts that the action's request is a journal entry, and that its effects have
+    /// that entry as their cause.</summary>
     private static void TheJournalHasIt(DrivenConsole console, string name, CallReply reply)
     {
         var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The thread of the console, with the library's own screen.</summary>
+/// <summary>Tests the console's UI thread, with the UI library's own screen.</summary>
 public sealed class ConsoleHostTests
 {
     [Theory]

@@ -163,7 +163,8 @@ public sealed class DashboardTests
             traffic.Add(new TrafficRecord { IsCall = true });
         }
 
-        // Messages that are no longer kept count, too.
+        // The dashboard's totals also count calls and events that the traffic capture has
+        // discarded.
         traffic.Forget();
         console.Time.Advance(TimeSpan.FromSeconds(2));
         Update(console);

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>A console whose action lines are executed by a cluster, as in a run.</summary>
+/// <summary>A test console whose action lines are executed by a simulated cluster, as in the real
+/// program.</summary>
 internal sealed class DrivenConsole : IDisposable
 {
     private readonly HeadlessConsole _console;
@@ -35,7 +36,7 @@ internal sealed class DrivenConsole : IDisposable
 
     public FakeTimeProvider Time => _console.Time;
 
-    /// <summary>Lines that were sent, with their answers.</summary>
+    /// <summary>The action lines that the console sent, with the cluster's replies.</summary>
     public List<(string Line, CallReply Reply)> Answers { get; } = [];
 
     /// <summary>The cluster's journal entries, oldest first.</summary>
@@ -97,6 +98,6 @@ internal sealed class DrivenConsole : IDisposable
         Refresh();
     }
 
-    /// <summary>Shows the cluster as it is now.</summary>
+    /// <summary>Updates the console with a fresh snapshot of the cluster.</summary>
     public void Refresh() => App.Update(Cluster.Cluster.ViewForConsole());
 }

@@ -78,7 +78,7 @@ public sealed class FailureSearchTests
     {
         using var console = DrivenConsole.ReadyFor(readyFor).Press("4", "x");
 
-        // Nothing is paused, so this action is impossible now in both runs.
+        // No task's process is paused, so resuming one is impossible in both test cases.
         Assert.Equal(isListed, console.Screen().Contains("resume task's process"));
         console.Press("Escape", "?").Type("resume task");
         Assert.Equal(isListed, console.DialogRows().Length > 0);
@@ -119,7 +119,7 @@ public sealed class FailureSearchTests
             console.Press("R").Screen());
     }
 
-    /// <summary>Chooses a search result, and returns the line that the console then
+    /// <summary>Chooses a search result, and returns the action line that the console then
     /// sends.</summary>
     private static string Choose(DrivenConsole console, string term, string name)
     {

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A failure of an agent or a task is shown in its row.</summary>
+/// <summary>The console shows the failure of an agent or a task in its list row.</summary>
 public sealed class FaultMarkTests
 {
     [Theory]

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Menus that explain themselves, and forms that keep what was typed.</summary>
+/// <summary>Tests that the console's menus explain their entries, and that its forms keep what was
+/// typed.</summary>
 public sealed class FormTests
 {
     [Fact]

@@ -51,7 +51,7 @@ internal sealed class HeadlessConsole : IDisposable
         return this;
     }
 
-    /// <summary>Types a text, faster than frames come.</summary>
+    /// <summary>Types a text without letting the console draw a frame between keys.</summary>
     public HeadlessConsole Type(string text)
     {
         foreach (var letter in text)
@@ -86,7 +86,7 @@ internal sealed class HeadlessConsole : IDisposable
         _gui.Driver!.SetScreenSize(width, height);
     }
 
-    /// <summary>Presses a key, and lets no frame follow.</summary>
+    /// <summary>Presses a key without drawing a frame afterwards.</summary>
     public void PressFast(string name) => _gui.InjectKey(KeyOf(name));
 
     /// <summary>Lets a cluster execute and answer the console's requests, and shows the
@@ -98,7 +98,7 @@ internal sealed class HeadlessConsole : IDisposable
         List<(string Line, CallReply Reply)> answers = [];
         foreach (var intent in Intents())
         {
-            // Each command has its kind of reply.
+            // Each kind of console request gets its own type of reply from the cluster.
             if (intent is Intent.Check check)
             {
                 var checks = apply(new Command.Check(check.Lines)).Content!;

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Held messages: read, changed, sent on and dropped by keys.</summary>
+/// <summary>Tests the console keys that show, edit, forward and drop held calls and
+/// events.</summary>
 public sealed class HeldPageTests : IDisposable
 {
     private readonly DrivenConsole _console = new(100, 40);
@@ -62,7 +63,7 @@ public sealed class HeldPageTests : IDisposable
         _console.Press("7", "b", "x", "e");
         Assert.Contains("\"type\": \"UPDATE\",", _console.Screen());
 
-        // The first line is {, the second one begins with the type.
+        // In the held message's JSON, the first line is { and the second begins with the type.
         _console.Press("Down", "Home").Type("\"").Press("Ctrl-S");
         Assert.Equal(400, _console.Answers[^1].Reply.Status);
         Assert.Matches("line 2, column [0-9]+: ", _console.Screen());

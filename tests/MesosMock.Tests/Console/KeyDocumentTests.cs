@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>docs/KEYS.md lists the keys as they are.</summary>
+/// <summary>docs/KEYS.md matches the console's current key bindings.</summary>
 public sealed class KeyDocumentTests
 {
     private const string Begin = "<!-- keys -->\n";

@@ -253,7 +253,8 @@ public sealed class LintPaneTests : IDisposable
             Assert.IsType<Intent.Write>(wish).Text);
     }
 
-    /// <summary>A warning, an error twice, and an error that is ignored.</summary>
+    /// <summary>Provokes lint findings: a warning, the same error twice, and an error of an ignored
+    /// rule.</summary>
     private void MakeMistakes()
     {
         _shop.Launch(_shop.Offers.First(), "web-1");

@@ -4,7 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Every pane as it looks, with a framework, a fault and some traffic.</summary>
+/// <summary>Compares every console pane with its golden file, on a cluster with a framework, a
+/// fault and some traffic.</summary>
 public sealed class PaneGoldenTests
 {
     [Theory]

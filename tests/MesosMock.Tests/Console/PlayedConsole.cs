@@ -3,7 +3,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A console on a cluster with the test framework, which answers by itself.</summary>
+/// <summary>A test console on a cluster with a simulated scheduler that reacts to events by
+/// itself.</summary>
 internal sealed class PlayedConsole
 {
     public PlayedConsole(

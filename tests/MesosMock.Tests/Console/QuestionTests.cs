@@ -88,7 +88,7 @@ public sealed class QuestionTests
 
         console.Press("4", "*", "/").Type("web-1").Press("Enter", "f", "f");
 
-        // web-1, web-10, web-11 and web-12 are seen.
+        // The list's search text leaves only web-1, web-10, web-11 and web-12 visible.
         Assert.Contains("8 of them hidden by the filter", console.Screen());
     }
 
@@ -146,7 +146,8 @@ public sealed class QuestionTests
     public void The_force_state_menu_preselects_the_task_state_that_was_forced_last(
         string last, string expected)
     {
-        // The last action is either the form that forces a state, or an action that forces none.
+        // The previous action either forces a task state through its form, or is one that forces no
+        // state.
         using var console = new DrivenConsole().Press("4", "x", last);
         if (last == "f")
         {

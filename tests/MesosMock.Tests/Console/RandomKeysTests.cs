@@ -7,7 +7,8 @@ public sealed class RandomKeysTests
 {
     private const int Presses = 700;
 
-    // Users leave dialogs and change panes far more often than they press any other key.
+    // The keys to press at random, weighted: users leave dialogs and change panes far more often
+    // than anything else.
     private static readonly string[] Keys =
     [
         .. KeyTable.Rows().SelectMany(row => row.Binding.Keys.Split(' '))
@@ -37,7 +38,8 @@ public sealed class RandomKeysTests
                     terminal.Resize(random.Next(20, 180), random.Next(5, 48));
                     break;
                 case 1:
-                    // The library draws before the console has seen what the key has changed.
+                    // Makes the UI library redraw before the console has shown the effect of the
+                    // key press.
                     terminal.DrawAnew();
                     break;
                 case 2:

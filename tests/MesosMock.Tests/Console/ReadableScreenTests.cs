@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>What a user must be able to read without the manual.</summary>
+/// <summary>Tests that the console's screens can be understood without the manual.</summary>
 public sealed class ReadableScreenTests
 {
     [Fact]

@@ -2,7 +2,8 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A task has one short name on the screen, and its id in files.</summary>
+/// <summary>The console shows a task by the same short name everywhere, and writes its full id to
+/// files.</summary>
 public sealed class ShortNameTests
 {
     private const string Id = "prod_shop_db.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1";

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>What the frame of a list shows when space is tight.</summary>
+/// <summary>Tests the notes in the border of a console list when space is tight.</summary>
 public sealed class TableNoteTests
 {
     [Theory]

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The states of a task, line by line.</summary>
+/// <summary>Tests how the console lists a task's state history.</summary>
 public sealed class TaskHistoryTests
 {
     [Fact]

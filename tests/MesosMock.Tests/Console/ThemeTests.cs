@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The looks of the console.</summary>
+/// <summary>Tests the console's colour themes.</summary>
 public sealed class ThemeTests
 {
     private const double ContrastMin = 4.5;
@@ -28,7 +28,8 @@ public sealed class ThemeTests
         Assert.Equal(name, theme!.Name);
         foreach (var tone in Enum.GetValues<Tone>())
         {
-            // A row in trouble swaps these two colours, so it has the same contrast.
+            // The row of a failing item swaps foreground and background, so it has the same
+            // contrast.
             var style = theme.StyleOf(tone).Over(theme.StyleOf(Tone.Text));
             if (style.Foreground.Kind == ThemeColorKind.Default)
             {

@@ -63,7 +63,8 @@ public sealed class TimelinePaneTests : IDisposable
     private void Update() => _console.App.Update(
         new Cluster(new ClusterOptions(), Instant.Epoch).View);
 
-    /// <summary>Keeps five entries; the newest may come after its number was asked for.</summary>
+    /// <summary>A fake journal that keeps five entries, and can add one just after a reader has
+    /// asked for the newest entry's number.</summary>
     private sealed class ShortJournal : IClusterJournal
     {
         private const int EntriesMax = 5;

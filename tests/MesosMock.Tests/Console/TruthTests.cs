@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The screen names real causes, and does not show as sent what never arrived.</summary>
+/// <summary>The console names the real causes of failures, and does not show a dropped call or
+/// event as delivered.</summary>
 public sealed class TruthTests
 {
     [Fact]

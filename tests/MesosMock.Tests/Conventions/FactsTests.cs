@@ -6,10 +6,8 @@ namespace MesosMock.Tests.Conventions;
 /// <summary>Checks tests/FACTS.md against the tests that name its facts.</summary>
 public sealed partial class FactsTests
 {
-    /// <summary>
-    /// How many facts there are of schedulers' calls, operators' calls, other endpoints, and of
-    /// agents, containers and executors.
-    /// </summary>
+    /// <summary>The number of Mesos facts in each family of tests/FACTS.md: scheduler calls,
+    /// operator calls, other endpoints, and agents with containers and executors.</summary>
     private static readonly Dictionary<char, int> FactsMax = new()
     {
         ['S'] = 220,
@@ -91,8 +89,8 @@ public sealed partial class FactsTests
                 && attribute.ConstructorArguments[0].Value is "Fact")
             .SelectMany(attribute => FactsIn((string)attribute.ConstructorArguments[1].Value!));
 
-    /// <summary>This project does not reference the other test assemblies, so it reads their
-    /// sources.</summary>
+    /// <summary>The Mesos facts that other test projects cite. They are read from the sources,
+    /// since this project does not reference those assemblies.</summary>
     private static IEnumerable<string> FactsInOtherProjects() =>
         SourceTree.Files
             .Where(file =>
@@ -101,8 +99,8 @@ public sealed partial class FactsTests
             .SelectMany(line => FactTrait().Matches(line))
             .SelectMany(match => FactsIn(match.Groups["facts"].Value));
 
-    /// <summary>A transcript names a fact of tests/FACTS.md right before the line that would differ
-    /// without it.</summary>
+    /// <summary>The facts of tests/FACTS.md that transcripts cite, each right before the line that
+    /// depends on it.</summary>
     private static IEnumerable<string> FactsInStories() =>
         Directory.GetFiles(
                 Path.Combine(Checkout.Root, "tests", "MesosMock.Tests", "Transcripts"), "*.txt")
@@ -110,7 +108,8 @@ public sealed partial class FactsTests
             .Where(line => line.StartsWith("# Shows ", StringComparison.Ordinal))
             .SelectMany(FactsIn);
 
-    /// <summary>A trait names one fact or many: `S-046, S-060 to S-066`.</summary>
+    /// <summary>Expands the fact ids in a test's trait, which may have lists and ranges: `S-046,
+    /// S-060 to S-066`.</summary>
     private static IEnumerable<string> FactsIn(string text) =>
         from match in FactRange().Matches(text)
         let first = int.Parse(match.Groups["first"].Value)

@@ -4,7 +4,8 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>A folder does not name the types of a folder that is built on it.</summary>
+/// <summary>Code in a source folder does not use the types of a folder that depends on
+/// it.</summary>
 public sealed partial class FolderEdgeTests
 {
     private const string Root = "";

@@ -2,7 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Which project may see which, and which folder: one direction only.</summary>
+/// <summary>Tests that the dependencies between projects, and between folders, go in one direction
+/// only.</summary>
 public sealed partial class LayerTests
 {
     [Theory]

@@ -37,7 +37,8 @@ public sealed class OperatorCallsTests
         Assert.Equal(501, reply.Status);
     }
 
-    /// <summary>A call with every body: each handler takes its own.</summary>
+    /// <summary>An operator call with the bodies of all call types set, so that it suits any
+    /// handler.</summary>
     private static Call CallOf(CallType type)
     {
         var agent = new AgentId("agent");

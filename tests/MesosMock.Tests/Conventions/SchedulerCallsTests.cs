@@ -58,7 +58,8 @@ public sealed class SchedulerCallsTests
             Capabilities = [new() { Type = FrameworkInfoCapabilityType.MultiRole }],
         };
 
-    /// <summary>A call with every body: each handler takes its own.</summary>
+    /// <summary>A scheduler call with the bodies of all call types set, so that it suits any
+    /// handler.</summary>
     private static Call CallOf(CallType type, FrameworkId id)
     {
         var agent = new AgentId("agent");

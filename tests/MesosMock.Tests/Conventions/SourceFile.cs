@@ -13,10 +13,11 @@ internal sealed partial record SourceFile(string Path, IReadOnlyList<string> Lin
 
     public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
 
-    /// <summary>The project and its first folder.</summary>
+    /// <summary>The namespace that the source file should have: its project and its first
+    /// folder.</summary>
     public string ExpectedNamespace => string.Join('.', Folders.Take(2));
 
-    /// <summary>The project and all folders below it.</summary>
+    /// <summary>The namespace made of the source file's project and all folders below it.</summary>
     public string NamespaceOfPath => string.Join('.', Folders);
 
     /// <summary>The namespace that the file declares; null where it declares none.</summary>

@@ -5,9 +5,8 @@ namespace MesosMock.Tests.Conventions;
 /// <summary>The project's own files.</summary>
 internal static partial class SourceTree
 {
-    /// <summary>
-    /// All C# files that people wrote, in a defined order. Files of a release are data.
-    /// </summary>
+    /// <summary>All C# source files that are not generated, in a defined order. Those kept from
+    /// earlier releases count as test data and are left out.</summary>
     public static IReadOnlyList<SourceFile> Files { get; } =
         [.. new[] { "src", "tests", "samples" }.SelectMany(Under)];
 

@@ -10,11 +10,13 @@ public sealed class ThirdPartyTests
 {
     private const string TextsHeading = "\n## Licence texts\n";
 
-    /// <summary>Licences that ask for nothing but their text and names.</summary>
+    /// <summary>The allowed licences of dependencies: those that require only their text and
+    /// copyright notices.</summary>
     private static readonly string[] Allowed =
         ["MIT", "Apache-2.0", "BSD-2-Clause", "BSD-3-Clause"];
 
-    /// <summary>From the projects' licence files, where these say more than the packages.</summary>
+    /// <summary>Copyright notices from the dependencies' licence files, where these say more than
+    /// their NuGet metadata.</summary>
     private static readonly Dictionary<string, string> Copyrights = new()
     {
         ["colorhelper"] = "Copyright (c) 2020 Artyom Gritsuk",

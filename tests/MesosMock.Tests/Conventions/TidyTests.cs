@@ -2,14 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>The limits and words of the project's style that a machine can check.</summary>
+/// <summary>Tests the project's style rules on size limits and vocabulary, as far as they can be
+/// automated.</summary>
 public sealed partial class TidyTests
 {
     private const int ColumnsMax = 100;
     private const int LinesMax = 600;
 
-    /// <summary>The files that may have Mesos's old words, in wire strings only: one file for each
-    /// layer.</summary>
+    /// <summary>The files that may contain Mesos's old terms for agents, in wire strings only: one
+    /// file for each layer.</summary>
     private static readonly string[] FilesWithOldWords =
     [
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
@@ -88,8 +89,8 @@ public sealed partial class TidyTests
             ? Matching(file.Code, file, Sleep())
             : []);
 
-    /// <summary>Measuring time belongs to the benchmarks, not to tests. Random seeds are
-    /// constants.</summary>
+    /// <summary>Tests must not measure elapsed time, which is for benchmarks, and must use constant
+    /// random seeds.</summary>
     [Fact]
     public void Tests_measure_no_time() => Refuse(
         file => file.Path.Split('/')[1].EndsWith("Tests", StringComparison.Ordinal)

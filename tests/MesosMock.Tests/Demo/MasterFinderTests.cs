@@ -3,7 +3,8 @@ using MesosMock.Demo.MesosApi;
 
 namespace MesosMock.Tests.Demo;
 
-/// <summary>How the demo framework looks for the leader, with answers from a table.</summary>
+/// <summary>Tests how the demo framework finds the leading master, with canned HTTP
+/// responses.</summary>
 public sealed class MasterFinderTests
 {
     private const string Dead = "dead";
@@ -76,7 +77,8 @@ public sealed class MasterFinderTests
         Assert.Equal(["https://a:1/", "https://c:3/"], _asked);
     }
 
-    /// <summary>An answer is a status, a Location or <see cref="Dead"/>.</summary>
+    /// <summary>Searches for the leader among fake masters, each of which gives an HTTP status or a
+    /// redirect Location, or is <see cref="Dead"/>.</summary>
     private Task<HttpResponseMessage> SearchAsync(
         MasterFinder finder, Func<string, string> answerOf) => finder.SendToLeaderAsync(master =>
     {

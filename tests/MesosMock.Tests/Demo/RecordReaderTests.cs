@@ -3,7 +3,7 @@ using RecordReader = MesosMock.Demo.MesosApi.RecordReader;
 
 namespace MesosMock.Tests.Demo;
 
-/// <summary>The demo's own parser for a stream of records.</summary>
+/// <summary>Tests the demo framework's own RecordIO parser.</summary>
 public sealed class RecordReaderTests
 {
     private const string Records = "5\nhello3\n{é0\n";
@@ -44,7 +44,7 @@ public sealed class RecordReaderTests
         return records;
     }
 
-    /// <summary>Gives a few bytes at a time.</summary>
+    /// <summary>A stream that returns only a few bytes per read.</summary>
     private sealed class Trickle(byte[] bytes, int size) : MemoryStream(bytes)
     {
         public override ValueTask<int> ReadAsync(

@@ -10,11 +10,12 @@ internal static class Golden
 {
     private const string RewriteVariable = "MESOSMOCK_REWRITE";
 
-    /// <summary>Whether the files are being written anew.</summary>
+    /// <summary>Whether the golden files are being regenerated instead of compared.</summary>
     public static bool IsRewriting =>
         Environment.GetEnvironmentVariable(RewriteVariable) == "1";
 
-    /// <summary>Compares line by line and names the first line that differs.</summary>
+    /// <summary>Compares a text with its golden file, and names the first line that
+    /// differs.</summary>
     /// <param name="name">The file's path below this folder.</param>
     /// <param name="actual">The code's current output; ends with a line feed.</param>
     public static void Verify(string name, string actual)
@@ -40,7 +41,8 @@ internal static class Golden
         Assert.Equal(expected.Length, lines.Length);
     }
 
-    /// <summary>The lines of a file that is only ever read: facts about Mesos itself.</summary>
+    /// <summary>The lines of a golden file that is never regenerated, since it holds facts about
+    /// Mesos itself.</summary>
     /// <param name="name">The file's path below this folder.</param>
     /// <returns>The lines, without the empty ones.</returns>
     public static IReadOnlyList<string> Lines(string name) =>

@@ -7,7 +7,8 @@ namespace MesosMock.Tests.Grading;
 /// <summary>A grade reports one bug as one cause, and two bugs as two.</summary>
 public sealed class CauseTests
 {
-    // The checks that a bug fails, its mistake, and the last entry of its evidence.
+    // For each framework bug: the grade checks that it fails, the reported kind of mistake, and the
+    // last entry of the evidence.
     private static readonly Dictionary<Bug, (string Checks, MistakeKind Kind, string End)> Shown =
         new()
         {

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>What the framework does with three tasks at a time.</summary>
+/// <summary>The kind of workload that the test framework runs, three tasks at a time.</summary>
 public enum Purpose
 {
     Service,
@@ -29,7 +29,8 @@ public enum Purpose
     Apps,
 }
 
-/// <summary>The designs whose work flows, scales or has several instances.</summary>
+/// <summary>The test framework's workloads whose tasks come and go, scale, or have several
+/// instances.</summary>
 internal sealed partial class FlawedFramework
 {
     private const double Period = 20;
@@ -46,7 +47,8 @@ internal sealed partial class FlawedFramework
     {
         for (; Traits.Purpose == Purpose.Apps && _jobs < Apps.Length; _jobs++)
         {
-            // Slots are compared by value, so each needs another time.
+            // Work slots are compared by value, so each gets a different launch time to keep them
+            // distinct.
             _slots.Add(new WorkSlot(Apps[_jobs]) { LaunchedAt = -_jobs });
         }
 

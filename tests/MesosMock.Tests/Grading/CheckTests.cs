@@ -91,7 +91,7 @@ public sealed class CheckTests
         var hit = OfServices.Values.SelectMany(text => text.Split(", "))
             .Select(one => one.Split(' ')[0]);
 
-        // These checks have their own tests.
+        // The grade checks that no bug in this table fails have their own tests.
         Assert.Equal(
             ["baseline", "task-finished", "executor-message"],
             Plain().Checks.Select(check => check.Id).Except(hit));

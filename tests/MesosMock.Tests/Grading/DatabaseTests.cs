@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A framework with reservations and persistent volumes.</summary>
+/// <summary>Tests <c>grade</c> on a framework with reservations and persistent volumes.</summary>
 public sealed class DatabaseTests
 {
     [Fact]

@@ -2,12 +2,13 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Bugs that need two things at once, or a crash at one moment.</summary>
+/// <summary>Tests that <c>grade</c> finds framework bugs that show only with two simultaneous
+/// failures, or a crash at a particular moment.</summary>
 public sealed class DeepBugTests
 {
     public const Bug First = Bug.SavesLaunchAfterAccept;
 
-    // For each bug, one check that finds it, and the damage.
+    // For each framework bug, one grade check that finds it, and the damage that the check reports.
     private static readonly Dictionary<Bug, string> Found = new()
     {
         [Bug.SavesLaunchAfterAccept] = "crash-accept wrong",

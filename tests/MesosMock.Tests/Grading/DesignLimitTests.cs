@@ -65,7 +65,7 @@ public sealed class DesignLimitTests
     [InlineData(double.MaxValue, false, "pass")]
     [InlineData(double.MaxValue, true, "weak")]
     [InlineData(13, false, "weak")]
-    public async Task A_framework_that_flaps_does_not_pass_the_baseline_check_of_grading(
+    public async Task The_baseline_is_weak_for_needless_resubscriptions_or_kills(
         double streamLife, bool withdraws, string word)
     {
         var traits = new FrameworkTraits

@@ -2,7 +2,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Correct frameworks of the designs that people write are not blamed.</summary>
+/// <summary><c>grade</c> does not blame correct frameworks of common designs.</summary>
 public sealed class DesignTests
 {
     private static readonly Dictionary<string, FrameworkTraits> Designs = new()

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>With stated health, a grade's checks already play while the framework is still observed
-/// without faults.</summary>
+/// <summary>If the user defines the framework's health, <c>grade</c> starts its checks while it
+/// still observes the framework without faults.</summary>
 public sealed class EarlyCheckTests
 {
     private static GradePlan Stated =>
@@ -77,7 +77,8 @@ public sealed class EarlyCheckTests
         var learned = await SimulatedGrade.RunAsync(new(), plan);
         var stated = await SimulatedGrade.RunAsync(new(), plan.Stating(Stated.Design));
 
-        // Heartbeats and offers come at other moments of a check.
+        // A check's duration may differ slightly between the two grades, since heartbeats and
+        // offers come at different moments.
         Assert.All(learned.Checks.Zip(stated.Checks).Skip(1), pair => Assert.True(
             pair.First.Duration - pair.Second.Duration < TimeSpan.FromSeconds(3),
             $"{pair.First.Check.Id}: {pair.First.Duration}, {pair.Second.Duration}"));

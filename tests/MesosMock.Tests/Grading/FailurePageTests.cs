@@ -2,7 +2,8 @@ using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Writes the table of failures, with their actions, faults, ratios and checks.</summary>
+/// <summary>Generates the documentation's table of failures, with their actions, faults, ratios and
+/// <c>grade</c> checks.</summary>
 public sealed class FailurePageTests
 {
     private const string Head = """
@@ -117,7 +118,8 @@ public sealed class FailurePageTests
     private static string[] Split(string names) =>
         names.Split(',', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>A failure is the id of its fault, or a sentence if there is no fault.</summary>
+    /// <summary>A row of the documentation's table of failures, named by a fault id, or by a
+    /// sentence if there is no such fault.</summary>
     private sealed record Row(
         string Failure, string Action = "", string Checks = "", string Ratios = "");
 }

@@ -86,7 +86,8 @@ internal abstract class FlawedClient(
 
         if (isUnknown)
         {
-            // The unknown event is a separate record before this event.
+            // Simulates an event of unknown type that arrives as a separate RecordIO record before
+            // this event.
             CrashAt(EventType.Unknown);
         }
 
@@ -160,7 +161,8 @@ internal abstract class FlawedClient(
     protected void CrashAt(object? message) =>
         ExitIf(traits.Gap is { Crashes: true } && IsGap(message));
 
-    /// <summary>Leaves the stream for good, while the process runs on.</summary>
+    /// <summary>Makes the test framework hang: it abandons its event stream for good, while its
+    /// process runs on.</summary>
     protected void Hang()
     {
         Disconnect();
@@ -220,14 +222,16 @@ internal abstract class FlawedClient(
     private bool IsGap(object? message) => traits.Gap is { } gap && gap.Message.Equals(message)
         && !master.Cluster.Simulator.Observers.Stories.IsEmpty;
 
-    /// <summary>A response that the framework does not handle ends its attempts.</summary>
+    /// <summary>Handles an HTTP status; one that the test framework cannot handle makes it stop
+    /// retrying.</summary>
     private bool TakeAnswer(int status)
     {
         _hasGivenUp |= Misses(new HttpAnswer(status, IsToSubscribe: true));
         return !_hasGivenUp && status is 200 or 307;
     }
 
-    /// <summary>Mishaps without an accepted call between them count as one.</summary>
+    /// <summary>Counts an HTTP problem that the test framework meets. Several without an accepted
+    /// call between them count as one.</summary>
     private void Meet(Mishap mishap)
     {
         if (traits.DiesAt is { } death && death.Mishap == mishap)
@@ -237,7 +241,8 @@ internal abstract class FlawedClient(
         }
     }
 
-    /// <summary>The framework is given only the first master.</summary>
+    /// <summary>Tries to reach the leader, starting from the first master, the only one that the
+    /// test framework is given.</summary>
     private bool TryReachLeader()
     {
         if (master.RefusesConnections)

@@ -4,7 +4,8 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A correct framework with bugs behind switches. Times are seconds.</summary>
+/// <summary>A simulated framework for tests, which is correct unless one of its bugs is switched
+/// on. Times are seconds.</summary>
 internal sealed partial class FlawedFramework(
     SimulatedRunner master, FrameworkTraits traits, FrameworkStore store)
     : FlawedClient(master, traits, store)
@@ -505,7 +506,7 @@ internal sealed partial class FlawedFramework(
         Save();
         if (!isAnswered)
         {
-            // The offer may still be outstanding.
+            // The ACCEPT got no answer, so the offer may still be outstanding and is declined.
             Decline(offer);
         }
 

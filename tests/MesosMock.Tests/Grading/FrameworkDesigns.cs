@@ -27,13 +27,15 @@ public enum Design
     Reserving,
 }
 
-/// <summary>Behaviour that only some correct designs have.</summary>
+/// <summary>The test framework's behaviour that is specific to some correct framework
+/// designs.</summary>
 internal sealed partial class FlawedFramework
 {
     private double? _warmAt;
     private (WorkSlot Slot, TaskId Task, AgentId? Agent)? _beforeUpdate;
 
-    /// <summary>A gang starts again when all its old tasks have ended.</summary>
+    /// <summary>Whether the framework may launch now; with gang scheduling, only after all its old
+    /// tasks have ended.</summary>
     private bool MayLaunch =>
         Now >= _warmAt && (Traits.Design != Design.Gang || _strays.Count == 0);
 

@@ -10,16 +10,17 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The name of the framework's tasks; null if each task has its own.</summary>
     public string? TaskName { get; init; }
 
-    /// <summary>Makes the name of a task from its work.</summary>
+    /// <summary>Makes a task's name from the name of its work item.</summary>
     public Func<string, string> NameOf { get; init; } = work => work;
 
-    /// <summary>Makes the id of a task from its work and the number of the launch.</summary>
+    /// <summary>Makes a task's id from the name of its work item and the number of the
+    /// launch.</summary>
     public Func<string, int, string> IdOf { get; init; } = (work, launch) => $"{work}.{launch}";
 
     public Design Design { get; init; }
 
-    /// <summary>The only piece of work that has the design and misses the unhandled message; null
-    /// for all.</summary>
+    /// <summary>The only work item to which the test framework's task design and unhandled message
+    /// apply; null for all.</summary>
     public string? OddWork { get; init; }
 
     /// <summary>The one message that the framework does not handle; null for none.</summary>
@@ -57,19 +58,20 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The finished work of a job, kept outside its folder until the job ends.</summary>
     public HashSet<string>? Checkpoint { get; init; }
 
-    /// <summary>The check before which the framework's state cannot be deleted; null for
+    /// <summary>The <c>grade</c> check before which resetting the framework's state fails; null for
     /// none.</summary>
     public string? ResetFailsAt { get; init; }
 
-    /// <summary>The seconds of <see cref="Bug.RelaunchesLate"/>.</summary>
+    /// <summary>The seconds by which <see cref="Bug.RelaunchesLate"/> delays a relaunch.</summary>
     public double Lateness { get; init; } = 40;
 
-    /// <summary>Seconds from one piece of work to the next when the framework starts.</summary>
+    /// <summary>Seconds between the framework's initial task launches.</summary>
     public double Ramp { get; init; }
 
     public bool IsPartitionAware { get; init; } = true;
 
-    /// <summary>Whether the mock does not know the framework's process.</summary>
+    /// <summary>Whether the framework acts as if the user had started it, so that the mock does not
+    /// know its process.</summary>
     public bool IsByHand { get; init; }
 
     /// <summary>How long the framework gets no CPU time after the first action.</summary>
@@ -81,7 +83,8 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Seconds from the end of the framework's stream to its next SUBSCRIBE.</summary>
     public double ReconnectPause { get; init; } = 0.5;
 
-    /// <summary>Seconds for which a new process waits for the lease of the one before.</summary>
+    /// <summary>Seconds for which a restarted framework waits for its previous process's lease to
+    /// expire.</summary>
     public double Lease { get; init; }
 
     /// <summary>Seconds from the first subscription of a process to its first launch.</summary>
@@ -105,7 +108,8 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Whether the framework sends a KILL for a task that has failed.</summary>
     public bool KillsFailedTask { get; init; }
 
-    /// <summary>Stands for <c>--probe</c>; null for none. It returns null while it hangs.</summary>
+    /// <summary>A fake for the health probe of <c>--probe</c>; null for none. It returns null to
+    /// simulate a hanging probe.</summary>
     public Func<SimulatedRunner, ProbeState?>? Probe { get; init; }
 
     public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
@@ -121,7 +125,8 @@ public enum Mishap
     Silence,
 }
 
-/// <summary>Each bug is a few lines of <see cref="FlawedFramework"/> or its base class.</summary>
+/// <summary>The bugs that can be switched on in <see cref="FlawedFramework"/>; each is a few lines
+/// of it or its base class.</summary>
 public enum Bug
 {
     None,
@@ -181,11 +186,11 @@ public enum Bug
     LeavesAfterReplacing,
     CrashesAtExecutorFailure,
 
-    // These bugs hide in work that comes and goes, or has several instances.
+    // These bugs show only with tasks that come and go, or with several instances of one task.
     DropsFailedWork,
     ReplacesWithOtherApp,
 
-    // These bugs need two things at once, or a crash at a particular moment.
+    // These bugs show only with two simultaneous failures, or a crash at a particular moment.
     SavesLaunchAfterAccept,
     TrustsSavedLaunch,
     AcknowledgesBeforeSaving,
@@ -199,7 +204,8 @@ public enum Bug
     DropsIdAtBadRequest,
     HangsAtUnauthorized,
 
-    // More bugs that need a coincidence, written by a model that did not know the checks.
+    // More bugs that need a coincidence, written by a language model that did not know the checks
+    // of grade.
     SavesIdAtFirstUpdate,
     SavesOnlyLaunchedWork,
     SparesTaskWithoutReplacement,
@@ -246,14 +252,16 @@ internal sealed class FrameworkStore
     public SavedWork Saved { get; set; } = new([], 0, 0);
 }
 
-/// <summary>The slots, and how many jobs and launches there have been.</summary>
+/// <summary>The test framework's saved state: its work slots, and its counts of jobs and
+/// launches.</summary>
 internal sealed record SavedWork(IReadOnlyList<WorkSlot> Slots, int Jobs, int Launches)
 {
     /// <summary>Whether a launch was begun, and nothing has been saved since.</summary>
     public bool HasOpenLaunch { get; init; }
 }
 
-/// <summary>A piece of work, and the launch that stands for it now. Times are seconds.</summary>
+/// <summary>One work item of the test framework, and the task that currently runs it. Times are
+/// seconds.</summary>
 internal sealed record WorkSlot(string Name)
 {
     public TaskId? Task { get; set; }
@@ -292,6 +300,7 @@ internal sealed record WorkSlot(string Name)
     /// answer.</summary>
     public double? AskedAt { get; set; }
 
-    /// <summary>Timers do not outlive the process.</summary>
+    /// <summary>Restores a saved work slot without its timers, which do not survive a restart of
+    /// the framework.</summary>
     public static WorkSlot Restore(WorkSlot saved) => saved with { Due = 0, AskedAt = null };
 }

@@ -6,7 +6,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The grade reports and baseline files of a framework with an awkward name.</summary>
+/// <summary>Tests the grade reports and baseline files of a framework whose name has special
+/// characters.</summary>
 public sealed class GradeReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF%\n::error::x";

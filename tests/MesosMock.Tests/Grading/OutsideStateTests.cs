@@ -2,7 +2,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>Frameworks with neither <c>{state_dir}</c> nor <c>--reset</c>.</summary>
+/// <summary>Tests <c>grade</c> on frameworks whose state it cannot reset, since they use neither
+/// <c>{state_dir}</c> nor <c>--reset</c>.</summary>
 public sealed class OutsideStateTests
 {
     [Fact]

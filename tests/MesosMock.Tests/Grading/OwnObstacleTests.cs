@@ -3,7 +3,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The report says so if a framework blocks its own offers.</summary>
+/// <summary>The grade report says so if a framework itself is the reason why it gets no
+/// offers.</summary>
 public sealed class OwnObstacleTests
 {
     [Fact]

@@ -132,7 +132,8 @@ public sealed class ProtocolCoverageTests
             ("pass", row.IfIgnoring, row.IfCrashing),
             (handling.Word, ignoring.Word, crashing.Word));
 
-        // The exit shows that the message has arrived, also where the check allows it.
+        // The crashing framework's exit code proves that the message reached it, even if the grade
+        // check allows that exit.
         Assert.Equal((null, 1), (handling.ExitCode, crashing.ExitCode));
     }
 
@@ -215,7 +216,8 @@ public sealed class ProtocolCoverageTests
     {
         public FrameworkTraits Traits { get; init; } = Usual;
 
-        /// <summary>Why ignoring the message fails no check; null if it does fail one.</summary>
+        /// <summary>Why a framework may ignore this message from the master without failing a
+        /// <c>grade</c> check; null if it does fail one.</summary>
         public string? Harmless { get; init; }
     }
 }

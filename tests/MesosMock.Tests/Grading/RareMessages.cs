@@ -4,7 +4,8 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A message that a framework ignores or crashes at, once a failure has begun.</summary>
+/// <summary>A message from the master that the test framework ignores or crashes on, once an
+/// injected failure has begun.</summary>
 /// <param name="Message">A state, an event type or an <see cref="HttpAnswer"/>.</param>
 /// <param name="Crashes">Whether the framework exits.</param>
 internal sealed record Gap(object Message, bool Crashes = false);

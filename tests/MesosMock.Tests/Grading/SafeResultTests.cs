@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The result of a long run is not lost, and destroys none of the user's files.</summary>
+/// <summary>The result of a long <c>grade</c> or <c>explore</c> run is not lost, and overwrites
+/// none of the user's files.</summary>
 public sealed class SafeResultTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

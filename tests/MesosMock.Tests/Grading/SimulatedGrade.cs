@@ -9,10 +9,11 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     private double _minutes;
     private bool _hasNeighbours = plan.Jobs > 1;
 
-    /// <summary>The names of the started mocks, and <c>learned</c>.</summary>
+    /// <summary>What happened during the grade, in order: the name of each mock that started, and
+    /// <c>learned</c> when the framework had been observed.</summary>
     public List<string> Events { get; } = [];
 
-    /// <summary>The profile <c>full</c> on the usual cluster.</summary>
+    /// <summary>A grade plan with the profile <c>full</c> on the default test cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
         new(GradeCluster.Calm(GradeCluster.Load(null, $"{seed}").Settings!.Server),
             [.. CheckCatalogue.Of(Profile.Full)])
@@ -20,7 +21,8 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
             Profile = Profile.Full,
         };
 
-    /// <summary>The checks of <c>full</c> that have one failure each.</summary>
+    /// <summary>A grade plan with those checks of the profile <c>full</c> that inject a single
+    /// failure.</summary>
     public static GradePlan Plain() => Full() with
     {
         Checks = [.. CheckCatalogue.All.Where(check => check.Requires is [])],
@@ -32,7 +34,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         Profile = Profile.Quick,
     };
 
-    /// <summary>A plan with some checks.</summary>
+    /// <summary>A grade plan with only the given checks.</summary>
     public static GradePlan Only(params string[] ids) =>
         Full() with { Checks = [.. ids.Select(CheckCatalogue.Find)] };
 
@@ -68,8 +70,8 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         .Where(check => check.Verdict is not (Verdict.Pass or Verdict.NotApplicable))
         .Select(check => $"{check.Check.Id} {check.Word}"));
 
-    /// <summary>Searches for so many minutes, as if the jobs of the plan ran side by side.
-    /// </summary>
+    /// <summary>Runs <c>explore</c> for a number of simulated minutes, as if the plan's jobs ran in
+    /// parallel.</summary>
     public static Task<ExploreResult> ExploreAsync(
         FrameworkTraits traits, int minutes, GradePlan plan, Action<ExploreFinding>? onFound = null)
     {

@@ -177,7 +177,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         var reply => reply.Status,
     };
 
-    /// <summary>The framework leaves its stream.</summary>
+    /// <summary>Closes the event stream from the framework's side.</summary>
     public void Close()
     {
         if (_streamId is { } id)
@@ -188,8 +188,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
     }
 
-    /// <summary>As in the server, the interpreter sees a call before the framework gets its reply.
-    /// </summary>
+    /// <summary>Applies a command to the cluster. As in the server, the scenario interpreter sees a
+    /// call before the framework gets its reply.</summary>
     private CallReply Apply(Command command)
     {
         var reply = _cluster.Apply(command);
@@ -224,7 +224,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
         catch (KilledException)
         {
-            // The process has ended in the middle of a call.
+            // The simulated framework's process has ended in the middle of a call.
         }
     }
 

@@ -20,8 +20,8 @@ internal sealed class TaskDesign(FrameworkTraits traits)
     /// <summary>The id of the second container of a pod.</summary>
     public static TaskId SidecarOf(WorkSlot slot) => new($"sidecar-{slot.Task?.Value}");
 
-    /// <summary>A database waits for the agent that has its data, or may have got its volume.
-    /// </summary>
+    /// <summary>Whether an offer suits a work slot. A database waits for the agent that has its
+    /// data, or on which its volume may have been created.</summary>
     public bool Fits(WorkSlot slot, WireOffer offer) => traits switch
     {
         { Design: Design.Daemon } => slot.Agent == offer.AgentId,

@@ -3,7 +3,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>In a grade, failing one task is not representative of all kinds of task.</summary>
+/// <summary>Tests that <c>grade</c> fails each kind of task of a framework, since one task does not
+/// represent all.</summary>
 public sealed class TaskSortTests
 {
     private static readonly FrameworkTraits Apps = new(Purpose: Purpose.Apps);

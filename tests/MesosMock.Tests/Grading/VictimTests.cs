@@ -2,7 +2,8 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>A check that fails some agents chooses those that run the framework's tasks.</summary>
+/// <summary>A <c>grade</c> check that fails some agents chooses those that run the framework's
+/// tasks.</summary>
 public sealed class VictimTests
 {
     [Theory]

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Import;
 
-/// <summary>Tasks of a saved state that run from the start.</summary>
+/// <summary>Tests that tasks imported from a saved cluster state run as soon as the mock
+/// starts.</summary>
 public sealed class RunningTaskTests
 {
     private const string Volume = """

@@ -3,7 +3,8 @@ using System.Text;
 
 namespace MesosMock.Tests.Import;
 
-/// <summary>Saved answers of masters, in the forms in which people have them.</summary>
+/// <summary>Tests importing the saved state responses of real masters, in the formats in which
+/// users have them.</summary>
 public sealed class SavedStateTests
 {
     // src/master/readonly_handler.cpp, Master::ReadOnlyHandler::state and SlaveWriter.

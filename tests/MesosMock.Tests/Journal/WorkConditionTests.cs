@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Journal;
 
-/// <summary><c>copies</c> and <c>missing</c>, and the ways in which frameworks name work.</summary>
+/// <summary>Tests the wait conditions <c>copies</c> and <c>missing</c> with the various ways in
+/// which frameworks name their tasks.</summary>
 public sealed class WorkConditionTests
 {
     private const string Partition = "agents partition agent(S0) --detect 1s --return-after 60s";

@@ -18,7 +18,8 @@ internal sealed class WorkWorld
 
     public TestFramework Framework => _framework ?? Subscribe();
 
-    /// <summary>Subscribes, with its id if it has one.</summary>
+    /// <summary>Subscribes the test framework, with its framework id if it already has
+    /// one.</summary>
     public TestFramework Subscribe(string name = "web")
     {
         var info = TestCluster.InfoOf(name, null, FrameworkInfoCapabilityType.PartitionAware);

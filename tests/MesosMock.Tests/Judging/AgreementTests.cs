@@ -54,14 +54,15 @@ public sealed partial class AgreementTests
         ["a failover overtakes a partition"] =
             new(Bug.None, $"{Cut} --return-after 1h;master failover", "Unclear NotDetected"),
 
-        // The verdict comes after the failure's last step.
+        // The verdict comes only after the injected failure has completely ended.
         ["an agent returns"] = new(Bug.None, Cut, "Pass") { Lasts = 121 },
         ["the old copy stays"] = new(Bug.KeepsReplacedTasks, Cut, "Fail WorkTwice") { Lasts = 121 },
         ["a window ends"] = new(Bug.None, Window, "Pass") { Lasts = 120 },
         ["its tasks stay lost"] = new(Bug.IgnoresLost, Window, "Fail WorkMissing") { Lasts = 120 },
         ["a long gap"] = new(Bug.None, "master failover --gap 5m", "Pass") { Lasts = 300 },
 
-        // Each doubt, and then a bug that it must not hide.
+        // Each reason for an unclear verdict, followed by a framework bug that this reason must not
+        // hide.
         ["no room"] = new(Bug.None, "agents gone agent({agent})", "Unclear NoRoom", Full),
         ["room again"] = new(
             Bug.IgnoresGoneByOperator,
@@ -143,8 +144,8 @@ public sealed partial class AgreementTests
         return (judgements, export);
     }
 
-    /// <summary>An export removes the cause of a doubt before it expects anything, so that it can
-    /// pass.</summary>
+    /// <summary>Strips the heal step from an exported scenario. The export adds that step to remove
+    /// the cause of an unclear verdict, so that it can pass.</summary>
     private static string WithoutCure(string export) =>
         string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"heal\"")));
 
@@ -217,8 +218,10 @@ public sealed partial class AgreementTests
         public MasterServerOptions Options =>
             ScenarioReader.Read("a.toml", Scenario, ScenarioOverrides.None).Scenario!.Server;
 
-        /// <summary>A story does not see the framework's process, so an exit and an absence are
-        /// compared only by their damage.</summary>
+        /// <summary>
+        /// Describes a judgement for comparison. A story does not see the framework's process, so
+        /// an exited and an absent framework are compared only by their damage.
+        /// </summary>
         public string Describe(Judgement judgement)
         {
             var (verdict, problem, doubt) = judgement;

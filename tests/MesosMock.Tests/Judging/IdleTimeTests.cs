@@ -4,7 +4,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A test skips the rest of an outage, and that changes no verdict.</summary>
+/// <summary>Fast-forwarding through the idle rest of an outage, as a user's test does, changes no
+/// verdict.</summary>
 public sealed class IdleTimeTests
 {
     private const string Partition = "agents partition agent({agent})";

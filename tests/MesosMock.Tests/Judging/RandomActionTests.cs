@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>Thirty actions at random, some of which overlap.</summary>
+/// <summary>Tests the verdicts on thirty random actions, some of which overlap.</summary>
 public sealed class RandomActionTests
 {
     private const string Any = "--mode one";

@@ -2,12 +2,14 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>The verdict as a function of what was seen.</summary>
+/// <summary>Tests the recovery verdict for given sequences of observations of a
+/// framework.</summary>
 public sealed class RecoveryTests
 {
     private static readonly Problem Missing = new(ProblemKind.WorkMissing, "a");
 
-    // Each letter is an observation, followed by ten seconds.
+    // In a test case, each letter stands for one observation of the framework, after which ten
+    // seconds pass.
     private static readonly Dictionary<char, Observation> Looks = new()
     {
         ['h'] = new(Holds: true),

@@ -3,7 +3,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>The designs whose health cannot be read from the wire.</summary>
+/// <summary>Test cases for framework designs whose health cannot be inferred from their calls and
+/// events.</summary>
 public sealed partial class AgreementTests
 {
     private const string Failover = "master failover";
@@ -63,7 +64,8 @@ public sealed partial class AgreementTests
             new(Bug.KeepsReplacedTasks, $"{Cut} --detect 1s --return-after 330s", Lasts: 331)),
     };
 
-    /// <summary>Each bug, the correct twin under the same failure, and a failover.</summary>
+    /// <summary>The cases for each framework design: with its bug, without the bug under the same
+    /// failure, and under a failover.</summary>
     public static TheoryData<string, Bug, string, int> DesignRows
     {
         get

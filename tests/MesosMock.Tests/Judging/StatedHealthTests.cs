@@ -4,7 +4,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>The table <c>[framework]</c>, the probe, and the guesses that they replace.</summary>
+/// <summary>Tests defining a framework's health by <c>[framework]</c> or a probe, and the mock's
+/// guesses without them.</summary>
 public sealed class StatedHealthTests
 {
     private const string Fail = "tasks force task({task}) FAILED";

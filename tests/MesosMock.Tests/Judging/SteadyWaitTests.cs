@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary><c>steady</c> outside a scenario.</summary>
+/// <summary>Tests the wait condition <c>steady</c> outside a scenario.</summary>
 public sealed class SteadyWaitTests
 {
     private const string Kill = "agents kill agent({agent}) --detect 20s";

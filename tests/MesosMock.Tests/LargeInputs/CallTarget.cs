@@ -81,7 +81,7 @@ internal sealed class CallTarget
         return _cluster.Apply(new Command.Executor(_cluster.AgentId(0), stream, call));
     }
 
-    // An agent carries out none of its calls that have lists, so reading them is all the work.
+    // The mock implements no agent API call with a repeated field, so only parsing is tested.
     private CallReply SendToAgent(string json)
     {
         _cluster.Read<MesosMock.Protocol.V1.Agent.Call>(json);

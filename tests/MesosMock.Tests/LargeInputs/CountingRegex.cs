@@ -32,10 +32,11 @@ internal sealed class CountingRegex
 
     private delegate bool Matcher(int at, Predicate<int> rest);
 
-    /// <summary>A random text that matches, or nearly.</summary>
+    /// <summary>A random text that matches the regular expression, or nearly does.</summary>
     public string NextExample() => _root.Example();
 
-    /// <summary>Finds all matches, as a replacement does, or gives up.</summary>
+    /// <summary>Finds all regex matches, as a replacement does, and gives up at the step
+    /// limit.</summary>
     public (bool IsMatch, long Steps) Search(string text, long stepsMax)
     {
         _text = text;

@@ -6,7 +6,7 @@ internal static class Growth
     private const int Factor = 10;
     private const int CostFactorMax = 25;
 
-    // Pooled buffers and caches come and go.
+    // The tolerance in allocated bytes, since pooled buffers and caches vary between measurements.
     private const int NoiseBytes = 2_000_000;
 
     /// <param name="count">The smaller of the two sizes.</param>
@@ -38,7 +38,8 @@ internal static class Growth
 /// <summary>A text that grows by the repetition of its middle.</summary>
 internal sealed record GrowingText(string Start, string Middle, string End)
 {
-    /// <summary>Takes a random part of a text for the middle, and often corrupts the end.</summary>
+    /// <summary>Makes a growing test input by choosing a random part of a text to repeat, and often
+    /// corrupts the text's end.</summary>
     public static GrowingText From(string text, int middleMax, Random random)
     {
         var start = random.Next(4) == 0 ? 0 : random.Next(text.Length);

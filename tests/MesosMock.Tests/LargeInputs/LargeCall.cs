@@ -8,7 +8,8 @@ namespace MesosMock.Tests.LargeInputs;
 /// <param name="Path">The fields that lead from the call to the repeated one.</param>
 internal sealed record LargeCall(SampleCall Sample, FieldDescriptor[] Path)
 {
-    /// <summary>Each sample with each repeated field that the schema allows in it.</summary>
+    /// <summary>Each sample call combined with each repeated field that the protobuf schema allows
+    /// in it.</summary>
     public static IReadOnlyList<LargeCall> All { get; } =
     [
         .. from sample in SampleCall.All

@@ -3,19 +3,20 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>The steps of each regular expression in src grow linearly with the text.</summary>
+/// <summary>The matching cost of each regular expression in src grows linearly with the input's
+/// length.</summary>
 public sealed class OwnRegexTests
 {
     private const int TextsPerPattern = 200;
     private const int StepsMax = 1_000_000;
 
-    // The counting matcher recurses for each character.
+    // A large stack, since the step-counting regex matcher recurses for each character.
     private const int StackBytes = 64 << 20;
 
     private const BindingFlags AllMembers = BindingFlags.Public | BindingFlags.NonPublic
         | BindingFlags.Static | BindingFlags.Instance | BindingFlags.DeclaredOnly;
 
-    // The generator reads only our schema, during the build.
+    // Skips the code generator's regexes: it reads only our own schema, during the build.
     private static IEnumerable<string> SourceLines => SourceTree.Files
         .Where(file => Regex.IsMatch(file.Path, @"^src/(?!MesosMock\.Protocol\.Generator/)"))
         .SelectMany(file => file.Lines);
@@ -86,7 +87,8 @@ public sealed class OwnRegexTests
         thread.Join();
         return found;
 
-        // The larger size is beyond counts such as {1,255}, below which the steps may grow faster.
+        // The larger input exceeds regex repetition limits such as {1,255}, below which the
+        // matching cost may grow faster than linearly.
         void Search() => found = texts.FirstOrDefault(
             text => GrowsBy(2.3, text, count: 30) && GrowsBy(3, text, count: 400));
 

@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>Our parsers get valid texts in which a random part is repeated many times.</summary>
+/// <summary>Tests that our parsers' cost grows linearly when a random part of a valid text is
+/// repeated many times.</summary>
 public sealed class ReaderGrowthTests
 {
     private const int Seed = 1;
@@ -111,7 +112,7 @@ public sealed class ReaderGrowthTests
         }
         catch (FormatException)
         {
-            // A refusal is a valid result.
+            // The parser may reject the input; only its cost is tested.
             return 0;
         }
     }

@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>A call that passes validation, so that its lists are actually processed.</summary>
+/// <summary>A sample call that passes validation, so that its repeated fields are actually
+/// processed.</summary>
 /// <param name="Api">The last word of the call's protobuf package.</param>
 /// <param name="Name">The field that holds the call's body.</param>
 /// <param name="Json">The call's body, with single quotes.</param>
@@ -69,7 +70,8 @@ internal sealed record SampleCall(
         new("executor", "update", "{'status':" + Status + "}"),
     ];
 
-    /// <summary>The samples above, and the required fields of every other call.</summary>
+    /// <summary>The sample calls above, plus a call with only the required fields for every other
+    /// call type.</summary>
     public static IEnumerable<SampleCall> All => Written.Concat(
         from api in Apis
         from body in CallOf(api).Fields
@@ -81,7 +83,8 @@ internal sealed record SampleCall(
     public static MessageDescriptor CallOf(string api) =>
         Protocol.WireType.All.Single(type => type.Name == $"mesos.v1.{api}.Call").Descriptor;
 
-    /// <summary>What validation demands of a message besides its required fields.</summary>
+    /// <summary>Creates a protobuf message as JSON, with the optional fields that validation
+    /// demands.</summary>
     public static JsonNode CreateMessage(string name) => Read(name.Split('.')[^1] switch
     {
         "Resource" => Named,

@@ -32,10 +32,10 @@ internal sealed partial class LintStory
 
     public IReadOnlyList<Finding> Findings => Cluster.Linter?.View.Findings ?? [];
 
-    /// <summary>Everything that would have been logged.</summary>
+    /// <summary>Everything that the linter would have logged.</summary>
     public List<LintNews> News { get; } = [];
 
-    /// <summary>Does the steps of one line.</summary>
+    /// <summary>Runs the steps on one line of a lint test script.</summary>
     /// <returns>The output lines below the given line, without duplicates.</returns>
     public IReadOnlyList<string> Do(string line)
     {
@@ -56,7 +56,7 @@ internal sealed partial class LintStory
                 .Where(told => told[0] == ' ' || (!Routine().IsMatch(told) && IsNew(told))),
         ];
 
-        // Of events that differ only in their numbers, the first is enough.
+        // Of events that differ only in their numbers, the test's output lists only the first.
         bool IsNew(string told) =>
             seen.Add(told[0] is '<' or '*' ? Digits().Replace(told, "") : told);
     }

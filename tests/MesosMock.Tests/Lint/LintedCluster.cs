@@ -2,7 +2,8 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>A cluster with a linter that gets real time and ticks as from the server.</summary>
+/// <summary>A test cluster that feeds its linter with wall-clock time and ticks, as the server
+/// would.</summary>
 internal sealed class LintedCluster
 {
     /// <param name="options">The cluster; its tasks are running 2 s after their launch, and keep
@@ -26,7 +27,7 @@ internal sealed class LintedCluster
 
     public Linter? Linter { get; }
 
-    /// <summary>Real time.</summary>
+    /// <summary>The fake wall-clock time that the linter sees.</summary>
     public TimeSpan Now { get; private set; }
 
     /// <summary>The streams whose sockets take no more bytes.</summary>
@@ -61,7 +62,8 @@ internal sealed class LintedCluster
         }
     }
 
-    /// <summary>Real time passes while the mock does not run.</summary>
+    /// <summary>Advances the linter's wall-clock time as if the mock's process had been
+    /// suspended.</summary>
     public void Skip(TimeSpan span)
     {
         Now += span;

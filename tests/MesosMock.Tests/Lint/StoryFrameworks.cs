@@ -7,8 +7,8 @@ using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>The frameworks of a <see cref="LintStory"/>. They make only the mistakes that the story
-/// specifies: they acknowledge each update, and decline an offer after 30 s.</summary>
+/// <summary>The frameworks of a lint test script (<see cref="LintStory"/>). Unless the script
+/// specifies a mistake, they acknowledge each update, and decline an offer after 30 s.</summary>
 internal sealed class StoryFrameworks(
     LintedCluster cluster, Transcript scenario, Action<TimeSpan> pass)
 {
@@ -179,7 +179,7 @@ internal sealed class StoryFrameworks(
             framework.Acknowledges = true;
             _ids[name] = info.Id ?? framework.Id;
 
-            // Updates that came with SUBSCRIBED.
+            // Handles the status updates that arrived together with SUBSCRIBED.
             framework.Updates.Where(status => status.Uuid is not null).ToList()
                 .ForEach(status => framework.Acknowledge(status));
         }

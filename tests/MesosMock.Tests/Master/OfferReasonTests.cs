@@ -3,8 +3,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Master;
 
-/// <summary>Each reason for a missing offer names its cause, and its advice brings an offer.
-/// </summary>
+/// <summary>Each explanation for a missing offer names its cause, and following its advice produces
+/// an offer.</summary>
 public sealed class OfferReasonTests
 {
     private const string Usual = "cpus:4;mem:4096";

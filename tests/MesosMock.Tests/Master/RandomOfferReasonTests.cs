@@ -69,7 +69,8 @@ public sealed class RandomOfferReasonTests
         {
             if (cause == NoOfferCause.None)
             {
-                // Another role may come first, and under a quota also on another agent.
+                // The allocator may give the offer to another role instead; with a quota, even an
+                // offer of another agent may take its place.
                 var isOffered = made.Any(offer => offer.Agent == agent || simulator.Roles.HasQuota);
                 Assert.True(isOffered, $"{place}: no offer, although {text}");
             }

@@ -59,7 +59,7 @@ public sealed class JsonDoubleTests
         var random = new Random(1);
         for (var i = 0; i < 100_000; i++)
         {
-            // From one digit to 17, so also beyond the values that doubles tell apart.
+            // The test numbers have 1 to 17 digits, so some exceed the precision of a double.
             var millionths = 1000 + random.NextInt64((long)Math.Pow(10, 1 + (i % 17)));
             var value = millionths / 1e6;
             var shortest = value.ToString("R", CultureInfo.InvariantCulture);

@@ -110,7 +110,8 @@ internal sealed class RandomMessages(int seed)
         return bytes;
     }
 
-    /// <summary>Not NaN, which JSON cannot carry; infinity is tested on its own.</summary>
+    /// <summary>A random finite double: JSON cannot carry NaN, and infinity has its own
+    /// test.</summary>
     private double NextDouble()
     {
         if (random.Next(2) == 0)

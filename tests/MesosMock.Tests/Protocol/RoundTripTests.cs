@@ -44,7 +44,8 @@ public sealed class RoundTripTests
     [Fact]
     public void Parsing_a_truncated_protocol_message_gives_a_value_or_an_error()
     {
-        // Each message is read sixty times in each format.
+        // Uses fewer random messages, since each is parsed at sixty truncated lengths in each
+        // format.
         ForEachRandomMessage(MessagesPerType / 8, (type, message) =>
         {
             foreach (var format in Enum.GetValues<WireFormat>())
@@ -59,7 +60,8 @@ public sealed class RoundTripTests
         });
     }
 
-    /// <summary>Escapes, empty keys of maps and -0.0 are left to the lenient reader.</summary>
+    /// <summary>Whether the strict JSON parser must accept this text. Escapes, empty map keys and
+    /// -0.0 are left to the lenient parser.</summary>
     private static bool IsPlain(byte[] json)
     {
         var text = Encoding.UTF8.GetString(json);

@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace MesosMock.Tests.Protocol;
 
 /// <summary>
-/// Makes one JSON text per message type, the same every time: all fields of the message and of
-/// those in it, and below that only what is required or written unasked.
+/// Makes one deterministic JSON sample per protobuf message type: all fields of the message and its
+/// direct children, and below that only fields that are required or always written.
 /// </summary>
 internal static class SampleMessages
 {

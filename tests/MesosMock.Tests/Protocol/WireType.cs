@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Protocol;
 /// <summary>One message type, for tests that run over all of them.</summary>
 public abstract class WireType
 {
-    /// <summary>All message types by full name, without the entries of maps.</summary>
+    /// <summary>All protobuf message types by full name, except the entry types of maps.</summary>
     public static IReadOnlyList<WireType> All { get; } = FindAll();
 
     internal abstract MessageDescriptor Descriptor { get; }
@@ -24,10 +24,10 @@ public abstract class WireType
     public abstract (object? Message, WireError Error) Read(
         ReadOnlySpan<byte> body, WireFormat format);
 
-    /// <summary>Reads JSON the strict way only; null if that refuses.</summary>
+    /// <summary>Parses JSON with the strict parser only; null if that rejects it.</summary>
     public abstract object? ReadStrictly(ReadOnlySpan<byte> body);
 
-    /// <summary>Reads JSON the lenient way only.</summary>
+    /// <summary>Parses JSON with the lenient parser only.</summary>
     public abstract (object? Message, WireError Error) ReadLeniently(ReadOnlySpan<byte> body);
 
     public object MustRead(string json) => MustRead(Encoding.UTF8.GetBytes(json), WireFormat.Json);

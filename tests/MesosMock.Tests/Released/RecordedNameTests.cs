@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>The files of <c>--record</c> contain the names of commands and their parts, and their
-/// digests contain the names of effects.</summary>
+/// <summary>The names of simulator commands, their fields and effects must not change, since
+/// <c>--record</c> files and their digests contain them.</summary>
 public sealed class RecordedNameTests
 {
     [Fact]

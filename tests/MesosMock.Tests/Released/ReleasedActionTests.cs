@@ -2,8 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Action lines that people wrote for an earlier release, in scripts and from
-/// memory.</summary>
+/// <summary>Action lines that users wrote for an earlier release still work.</summary>
 public sealed class ReleasedActionTests
 {
     public static TheoryData<string> Lines =>
@@ -24,7 +23,8 @@ public sealed class ReleasedActionTests
         Assert.Null(refusal?.Message);
     }
 
-    /// <summary>The shortest line of an action, and one for each value of a parameter.</summary>
+    /// <summary>The shortest valid command line of an action, and one for each value of a
+    /// parameter.</summary>
     private static string[] LinesOf(JsonElement action)
     {
         var parameters = action.GetProperty("parameters").EnumerateArray().ToArray();

@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>Commands and flags that users' scripts contain.</summary>
+/// <summary>The commands and flags of earlier releases, which users' scripts contain, still
+/// work.</summary>
 public sealed partial class ReleasedCommandLineTests
 {
     private const string Header = "== mesosmock ";
@@ -31,7 +32,8 @@ public sealed partial class ReleasedCommandLineTests
         Assert.Empty(released.Except(AcceptedWordsOf(command).Select(WithoutBrackets)));
     }
 
-    /// <summary>A new layout of the help must not hide flags from the test above.</summary>
+    /// <summary>Guards the compatibility test of released flags, which would silently miss flags if
+    /// the layout of the help changed.</summary>
     [Fact]
     public void The_compatibility_test_parses_every_flag_in_the_help_of_earlier_releases()
     {
@@ -42,7 +44,8 @@ public sealed partial class ReleasedCommandLineTests
         Assert.All(flags, line => Assert.NotEmpty(WordsOf(line)));
     }
 
-    /// <summary>Since 0.4.0 the help writes a value in capitals, without brackets.</summary>
+    /// <summary>Strips the brackets from an option's value placeholder: since 0.4.0 the help writes
+    /// it in capitals, without them.</summary>
     private static string WithoutBrackets(string word) =>
         Regex.Replace(word, "<(.+?)>", value => value.Groups[1].Value.ToUpperInvariant());
 
@@ -71,9 +74,8 @@ public sealed partial class ReleasedCommandLineTests
         return option.Aliases.Append(option.Name).Select(name => name + value);
     }
 
-    /// <summary>
-    /// The first column of every list: a flag with its value, an argument, or a command.
-    /// </summary>
+    /// <summary>The first column of every list in a <c>--help</c> text: a flag with its value, an
+    /// argument, or a command.</summary>
     private static string[] WordsOf(string page) =>
     [
         .. Entry().Matches(page).SelectMany(entry =>

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Configuration files that people wrote for earlier releases.</summary>
+/// <summary>Configuration files that users wrote for earlier releases still work.</summary>
 public sealed class ReleasedConfigurationTests
 {
     public static IEnumerable<object?[]> Files =>
@@ -35,7 +35,8 @@ public sealed class ReleasedConfigurationTests
         Assert.Empty(released.Select(Squeeze).Except(answer.Output.Split('\n').Select(Squeeze)));
     }
 
-    /// <summary>Each key of a release with its section and its value in a file.</summary>
+    /// <summary>Each setting that a release had, with its section and the value that a
+    /// configuration file gives it.</summary>
     private static IEnumerable<string> ReadValues(string release, string? file)
     {
         // Since 0.4.0 the example sets like_mesos, so its values are not the defaults.
@@ -57,8 +58,8 @@ public sealed class ReleasedConfigurationTests
         }
     }
 
-    /// <summary>The released default theme was illegible on a light terminal. A file that names
-    /// it still gets it.</summary>
+    /// <summary>Adjusts the expected default theme, which was changed because the released one was
+    /// illegible on a light terminal. A file that names the old theme still gets it.</summary>
     private static string Correct(string line) =>
         line.Replace("theme = \"dark\"", "theme = \"terminal\"", StringComparison.Ordinal);
 

@@ -1,12 +1,13 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Console keys that people know from earlier releases. The letters of the menus are part
-/// of the actions.</summary>
+/// <summary>The console keys of earlier releases still work. Menu shortcut letters count as part of
+/// the actions.</summary>
 public sealed class ReleasedConsoleTests
 {
     private static readonly KeyMap Classic = new(new ConsoleFacts().Keys, isClassic: true);
 
-    // The released help wrote several keys in one entry, and also listed filters and [keys].
+    // Maps entries of the released help to single keyboard keys: it wrote several keys in one
+    // entry, and also listed search filters and [keys].
     private static readonly Dictionary<string, string> Spelled = new()
     {
         ["1-9"] = "1 2 3 4 5 6 7 8 9 Tab Shift-Tab",
@@ -29,7 +30,8 @@ public sealed class ReleasedConsoleTests
         var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-keys.txt"));
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
 
-        // Later lists also have the keys that are enabled only at times.
+        // The key lists of later releases also include console keys that are enabled only in some
+        // states.
         var listsAll = release is not (ReleasedFiles.Second or ReleasedFiles.Third);
 
         var lost =
@@ -68,7 +70,8 @@ public sealed class ReleasedConsoleTests
 
         Assert.All(ReleasedPanes(ReleasedFiles.Fourth), pane =>
         {
-            // A binding that is only in a menu has no key, but [keys] can name it.
+            // A console command that is only in a menu has no keyboard key, but [keys] can bind one
+            // to it.
             var withKey = pane.Keys.Where(key => key.Key.Length > 0).Distinct();
             Assert.Empty(FindChanged(pane with { Keys = [.. withKey] }, map));
             var names = pane.Bindings.Select(binding => binding.Name);
@@ -76,8 +79,8 @@ public sealed class ReleasedConsoleTests
         });
     }
 
-    /// <summary>In earlier releases, a console key that <c>[keys]</c> bound to a name kept its
-    /// meaning in panes without that name.</summary>
+    /// <summary>In earlier releases, a console key that <c>[keys]</c> bound to a command kept its
+    /// default meaning in panes without that command.</summary>
     [Fact]
     public void A_key_bound_to_a_released_binding_name_works_in_the_same_console_panes()
     {
@@ -102,8 +105,8 @@ public sealed class ReleasedConsoleTests
             .Press("Enter").App.Pane.Number);
     }
 
-    /// <summary>Of two bindings with one key, the second gets it while the first is disabled.
-    /// </summary>
+    /// <summary>Finds the console keys whose meaning has changed since a release. Of two bindings
+    /// with one key, the second applies while the first is disabled.</summary>
     private static IEnumerable<string> FindChanged(ReleasedPane pane, KeyMap map)
     {
         foreach (var names in pane.Keys.GroupBy(key => key.Key, key => key.Name))

@@ -57,7 +57,8 @@ public sealed class ReleasedControlApiTests
             .SelectMany(path => path.Value.EnumerateObject()
                 .Select(method => (Path: path.Name, Method: method.Name.ToUpperInvariant())));
 
-        // The journal refuses an unknown kind, so its stream ends at once.
+        // The request names an unknown kind of journal entry, so that the journal's stream ends at
+        // once instead of blocking the test.
         foreach (var (path, method) in routes)
         {
             var (status, body) = await endpoints.AskAsync(

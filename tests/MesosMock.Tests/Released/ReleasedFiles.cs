@@ -1,9 +1,7 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>
-/// What the releases gave to their users, in a folder for each commit. These files are data: a test
-/// that fails on them has found something that users lose.
-/// </summary>
+/// <summary>Files from earlier releases, in a folder for each release's commit. They are fixed test
+/// data: a test that fails on them has found a break of compatibility.</summary>
 internal static class ReleasedFiles
 {
     public const string First = "0e4b604";

@@ -77,7 +77,7 @@ public sealed class ReleasedGradeTests
         Assert.Empty(LostFields(release, "scenario-report.json", reports.WriteJson));
     }
 
-    /// <summary>One release for each text that a scenario file has had.</summary>
+    /// <summary>One release for each distinct version of a scenario file.</summary>
     private static IEnumerable<string> ReleasesThatChanged(string name) => ReleasedFiles.All
         .Where(release => File.Exists(ReleasedFiles.PathOf(release, $"scenarios/{name}.toml")))
         .DistinctBy(release => ReleasedFiles.Read(release, $"scenarios/{name}.toml"));
@@ -104,7 +104,8 @@ public sealed class ReleasedGradeTests
             .Except(FieldsOf(JsonElement.Parse(today.ToArray())));
     }
 
-    /// <summary>The path and the type of each value. Texts and times may change.</summary>
+    /// <summary>The path and the type of each value in a JSON report. The values are not compared,
+    /// since texts and times may change.</summary>
     private static IEnumerable<string> FieldsOf(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Object => value.EnumerateObject()

@@ -5,13 +5,13 @@ namespace MesosMock.Tests.Released;
 /// <summary>Finds content of a released document that the current one lacks.</summary>
 internal static class ReleasedJson
 {
-    /// <summary>JSON members with texts for people, which may change. What a range allows is tested
-    /// with action lines.</summary>
+    /// <summary>JSON members with human-readable text, which may change between releases. The
+    /// values that a "range" allows are tested with action lines.</summary>
     private static readonly string[] Prose = ["description", "help", "range", "summary", "title"];
 
     /// <summary>
-    /// Today's document may have more. In a list an object is found by its name, its id or its
-    /// number, and a value by itself.
+    /// Finds what the current JSON document lacks of the released one; additions are allowed.
+    /// Objects in lists are matched by name, id or number, and other values by equality.
     /// </summary>
     /// <returns>One line for each loss, with its path; none when nothing is lost.</returns>
     public static IEnumerable<string> FindLosses(
@@ -41,7 +41,8 @@ internal static class ReleasedJson
         };
     }
 
-    /// <summary>The earlier release sorted resources; now they keep their own order.</summary>
+    /// <summary>Compares resources in any order: the earlier release sorted them, and now they keep
+    /// their given order.</summary>
     private static bool AreSameResources(JsonElement released, JsonElement today) =>
         released.ValueKind == JsonValueKind.String
         && released.GetString()!.Split("; ").Order() // a string is not null

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Files of <c>--record</c> that people keep from earlier releases, as for a bug that they
-/// reported. The record of failures has every fault and every ratio of its release in it.</summary>
+/// <summary>Tests <c>--record</c> files that users keep from earlier releases, for example for a
+/// bug report. The recording of failures uses every fault and every ratio of its release.</summary>
 public sealed class ReleasedRecordTests
 {
     [Fact]

@@ -113,7 +113,8 @@ public sealed class ReleasedSnapshotTests
         return snapshots;
     }
 
-    /// <summary>The names that a writer sends ahead of the first object of each shape.</summary>
+    /// <summary>The property names that a snapshot writer sends before the first object of each
+    /// type.</summary>
     private static List<string> PropertiesIn(byte[] bytes)
     {
         var properties = new List<string>();
@@ -138,6 +139,6 @@ public sealed class ReleasedSnapshotTests
         return properties;
     }
 
-    // The lowest bit is the sign.
+    // Drops the lowest bit, which is the sign in ZigZag encoding.
     private static int ReadSize(BinaryReader input) => input.Read7BitEncodedInt() >> 1;
 }

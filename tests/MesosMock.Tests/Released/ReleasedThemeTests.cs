@@ -27,7 +27,8 @@ public sealed class ReleasedThemeTests
         Assert.Empty(released.Except(looks));
     }
 
-    /// <summary>One line for each key of the tables, and one for graphs.</summary>
+    /// <summary>Describes a console theme: one line for each setting of its TOML tables, and one
+    /// for graphs.</summary>
     private static IEnumerable<string> Describe(Theme theme) =>
     [
         .. Enum.GetValues<Tone>().Select(tone =>

@@ -24,7 +24,8 @@ internal static class ReleasedTypes
 
     private static string[] PublicTypes(ZipArchiveEntry entry)
     {
-        // A reader of assemblies seeks, which a compressed stream cannot.
+        // Copies the assembly to memory, since its reader must seek, which a compressed stream
+        // cannot.
         using var content = new MemoryStream();
         using (var compressed = entry.Open())
         {

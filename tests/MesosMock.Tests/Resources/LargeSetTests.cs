@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Resources;
 
-/// <summary>The algorithms for large sets give the same results as the simple ones.</summary>
+/// <summary>The algorithms for large resource sets give the same results as the simple
+/// ones.</summary>
 public sealed class LargeSetTests
 {
     [Fact]

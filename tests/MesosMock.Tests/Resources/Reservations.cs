@@ -4,7 +4,8 @@ namespace MesosMock.Tests.Resources;
 
 internal static class Reservations
 {
-    /// <summary>The opposite of <see cref="ResourceSet.PopReservation"/>.</summary>
+    /// <summary>Adds an innermost reservation to each resource: the opposite of
+    /// <see cref="ResourceSet.PopReservation"/>.</summary>
     public static ResourceSet PushReservation(
         this ResourceSet resources, ResourceReservationInfo reservation) =>
         ResourceSet.Of(resources.Items.ToArray().Select(

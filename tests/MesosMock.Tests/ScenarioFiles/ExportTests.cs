@@ -302,7 +302,8 @@ public sealed class ExportTests
         var loaded = ConfigurationLoader.Load(null, []);
         var options = loaded.Settings!.Cluster.KeepingTasksRunning();
 
-        // A console of another process has copies of the lists.
+        // Copies the task rule's lists, since a remote console has equal copies rather than the
+        // same objects.
         var rule = options.TaskRules[0] with { End = options.TaskRules[0].End.ToList() };
         _world = new(options with { TaskRules = [rule] });
         _world.Cluster.Cluster.StartLinter(new());

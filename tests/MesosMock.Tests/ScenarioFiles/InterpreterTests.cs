@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>The steps of a scenario, in time that the test moves.</summary>
+/// <summary>Tests how the steps of a scenario are executed, on a clock that the test
+/// advances.</summary>
 public sealed class InterpreterTests
 {
     private const string Recovery = """

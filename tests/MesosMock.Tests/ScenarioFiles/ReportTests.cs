@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>Reports of a framework with an awkward name.</summary>
+/// <summary>Tests the scenario reports of a framework whose name has special characters.</summary>
 public sealed class ReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF";
@@ -111,8 +111,8 @@ public sealed class ReportTests
         Assert.Equal(2, cases.Select(one => one.Attribute("classname")!.Value).Distinct().Count());
     }
 
-    /// <summary>The JSON, the first failure of the JUnit file, and the page, without escapes.
-    /// </summary>
+    /// <summary>The unescaped texts of the JSON report, the JUnit file's first failure, and the
+    /// HTML report.</summary>
     internal static string[] TextsOf(IReports reports)
     {
         return

@@ -2,8 +2,8 @@ using MesosMock.Tests.Journal;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>Plays a scenario on a cluster whose time the test moves; real time is the same.
-/// </summary>
+/// <summary>Plays a scenario on a cluster whose clock the test advances; that clock also serves as
+/// real time.</summary>
 internal sealed class TestHost : IScenarioHost
 {
     private readonly ScenarioInterpreter _interpreter;
@@ -69,7 +69,8 @@ internal sealed class TestHost : IScenarioHost
     {
     }
 
-    /// <summary>Shows the interpreter the cluster now, and after each of so many seconds.</summary>
+    /// <summary>Advances time by a number of seconds, and runs the scenario interpreter at the
+    /// start and after each second.</summary>
     public void Pass(int seconds, bool isInterrupted = false)
     {
         _interpreter.Advance(World.Cluster.Cluster, isInterrupted);

@@ -262,7 +262,8 @@ public sealed class AclEndpointTests
         return cluster;
     }
 
-    /// <summary>Launches tasks with executors of their name and user, and reserves.</summary>
+    /// <summary>Launches tasks, each with an executor of the same name and user, and reserves
+    /// resources.</summary>
     private static void Launch(
         TestCluster cluster,
         TestFramework framework,

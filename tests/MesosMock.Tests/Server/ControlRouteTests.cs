@@ -5,7 +5,8 @@ namespace MesosMock.Tests.Server;
 /// <summary>Descriptions of the control API's routes elsewhere match the actual routes.</summary>
 public sealed class ControlRouteTests
 {
-    // A console and its mock use a private protocol, which changes with each version.
+    // The route that the OpenAPI document omits: remote consoles use a private protocol, which
+    // changes with each version.
     private const string NotDescribed = "/console";
 
     [Fact]
@@ -39,7 +40,8 @@ public sealed class ControlRouteTests
         {
             var isWait = question.Name == CtlQuery.Wait;
 
-            // The expression is no option, and the other three are for the test libraries alone.
+            // The wait parameters that are not options of ctl: the expression is positional, and
+            // the other three are only for the test libraries.
             string[] words = isWait ? ["expr", "never", "fail_on_exit", "fail_on_miss"] : [];
             var route = $"{(isWait ? "POST" : "GET")} /{question.Name}";
             Assert.Equal(

@@ -54,7 +54,8 @@ internal sealed class EndpointHarness : IDisposable
         Journal.Dispose();
     }
 
-    /// <summary>Makes a request; the answer's body calls the master <c>M</c>.</summary>
+    /// <summary>Makes an HTTP request, and replaces the master's id with <c>M</c> in the response
+    /// body.</summary>
     public Task<(int Status, string Body)> AskAsync(
         string target, string method = "GET", string body = "") =>
         AskAsync(_endpoints, new DefaultHttpContext(), target, method, body);
@@ -63,8 +64,8 @@ internal sealed class EndpointHarness : IDisposable
     public Task StreamAsync(string target, CancellationToken leave) =>
         AskAsync(_endpoints, new DefaultHttpContext { RequestAborted = leave }, target, "GET", "");
 
-    /// <summary>Makes a request as somebody who is authenticated; a call if there is JSON.
-    /// </summary>
+    /// <summary>Makes an HTTP request as an authenticated principal; with a JSON body it is an API
+    /// call.</summary>
     public Task<(int Status, string Body)> AskAsAsync(
         string principal, string target, string body = "", string? method = null)
     {
@@ -75,7 +76,8 @@ internal sealed class EndpointHarness : IDisposable
             _endpoints, context, target, method ?? (body.Length > 0 ? "POST" : "GET"), body);
     }
 
-    /// <summary>Makes a request to the first agent, and a call if there is a body.</summary>
+    /// <summary>Makes an HTTP request to the first agent; with a body it is an agent API
+    /// call.</summary>
     public Task<(int Status, string Body)> AskAgentAsync(
         string target, string body = "", params (string Name, string Value)[] headers)
     {

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What operators may read of the log.</summary>
+/// <summary>Tests what the operator API's file calls may read of the master's log.</summary>
 public sealed class FileCallsTests
 {
     [Theory]

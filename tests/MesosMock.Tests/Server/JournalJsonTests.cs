@@ -5,7 +5,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>The simulator and the client each have a public type for a journal entry.</summary>
+/// <summary>Tests that the simulator's and the client's types for a journal entry agree in
+/// JSON.</summary>
 public sealed class JournalJsonTests
 {
     private static readonly JournalEntry Full = new()

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>The journal's memory and file.</summary>
+/// <summary>Tests how the journal is kept in memory and written to its file.</summary>
 public sealed class JournalStoreTests
 {
     [Theory]

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Answers that are written item by item.</summary>
+/// <summary>Tests large operator API responses, which are serialized item by item.</summary>
 public sealed class LargeAnswerTests
 {
     private static readonly CallType[] Asked =

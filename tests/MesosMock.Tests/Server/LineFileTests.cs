@@ -39,7 +39,8 @@ public sealed class LineFileTests
             File.GetUnixFileMode(folder.PathOf("record")));
     }
 
-    /// <summary>Accepts the bytes that fit, and then fails.</summary>
+    /// <summary>A stream that simulates a full disk: it accepts the bytes that fit, and then
+    /// throws.</summary>
     private sealed class SmallDisk(int size, Exception error) : MemoryStream
     {
         public override void Write(ReadOnlySpan<byte> buffer)

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Events that many operators' streams share.</summary>
+/// <summary>Tests the encoded events that many operators' streams share.</summary>
 public sealed class OperatorRecordTests
 {
     [Fact]

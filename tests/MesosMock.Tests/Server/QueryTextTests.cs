@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>Queries and forms, read as libprocess reads them.</summary>
+/// <summary>Tests that URL query strings and forms are parsed as libprocess parses them.</summary>
 public sealed class QueryTextTests
 {
     [Theory]

@@ -11,7 +11,8 @@ public sealed class RecordReaderTests
     private const string Act =
         "\"at\":1,\"effects\":0,\"digest\":\"\",\"command\":\"Act\",\"parts\":";
 
-    /// <summary>Every option, also those of tables and of items of lists.</summary>
+    /// <summary>Every cluster option in a <c>--record</c> file, including nested ones and those of
+    /// list items.</summary>
     public static TheoryData<string> Options =>
     [
         .. NamesIn(Defaults()),
@@ -28,7 +29,7 @@ public sealed class RecordReaderTests
         var end = option.LastIndexOf('.');
         var table = end < 0 ? cluster : Find(cluster, option[..end])!.AsObject();
 
-        // Options that were added after the record's release are missing from it anyway.
+        // Options added after the release that made the recording are already missing from it.
         table.Remove(option[(end + 1)..]);
 
         var options = Json(ReadHeader(HeaderOf(cluster.ToJsonString())));
@@ -55,7 +56,8 @@ public sealed class RecordReaderTests
         using var whole = FileOf(string.Join('\n', Released()));
         var result = Replay.Run(record);
 
-        // The release offered resources in another order, so both replays differ from its record.
+        // Compares two replays with each other: both differ from the recording, since its release
+        // offered resources in another order.
         var (now, expected) = (result.Difference!, Replay.Run(whole).Difference!);
         Assert.Equal((expected.Line, expected.Command), (now.Line, now.Command));
         Assert.Equal(expected.Now, now.Now);
@@ -141,7 +143,7 @@ public sealed class RecordReaderTests
 
     private static MemoryStream FileOf(string text) => new(Encoding.UTF8.GetBytes(text));
 
-    /// <summary>All defaults, with one item in each list.</summary>
+    /// <summary>The default cluster options as JSON, with one item in each list.</summary>
     private static JsonObject Defaults() => Json(new()
     {
         Agents = [new()],

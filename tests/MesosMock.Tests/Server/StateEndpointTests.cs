@@ -256,8 +256,8 @@ public sealed class StateEndpointTests
         Assert.Equal("f1", completed[0].GetProperty("name").GetString());
     }
 
-    /// <summary>Tasks in all lists, with all their details, and the cluster's other
-    /// objects.</summary>
+    /// <summary>A test cluster with fully detailed tasks in each of the master's task lists, and
+    /// every other kind of object.</summary>
     private static TestCluster Everything()
     {
         var cluster = new TestCluster(TestCluster.Options() with
@@ -292,7 +292,8 @@ public sealed class StateEndpointTests
         return cluster;
     }
 
-    /// <summary>A framework that comes, has a task and goes.</summary>
+    /// <summary>Adds a completed framework: it subscribes, launches a task and is
+    /// removed.</summary>
     private static void Finish(TestCluster cluster)
     {
         var framework = cluster.Subscribe("old");
@@ -346,9 +347,8 @@ public sealed class StateEndpointTests
                    {"name":"mem","type":"SCALAR","scalar":{"value":32}}]}}]}}
                 """));
 
-    /// <summary>
-    /// One task of a completed framework and 120 of another, each a second later.
-    /// </summary>
+    /// <summary>A test cluster with one task of a completed framework and 120 of another, launched
+    /// a second apart.</summary>
     private static TestCluster Busy()
     {
         var cluster = new TestCluster();

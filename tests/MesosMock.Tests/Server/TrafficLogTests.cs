@@ -2,7 +2,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What the server keeps of messages for readers that watch the traffic.</summary>
+/// <summary>Tests which calls and events the server captures for clients that watch the
+/// traffic.</summary>
 public sealed class TrafficLogTests
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>Real files under virtual names.</summary>
+/// <summary>Tests how the <c>/files</c> endpoints map virtual paths to real files.</summary>
 public sealed class VirtualFilesTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -3,7 +3,8 @@ using static MesosMock.Simulation.Master.MasterCounter;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>ACKNOWLEDGE and what happens without it; MESSAGE and REQUEST beside it.</summary>
+/// <summary>Tests ACKNOWLEDGE and missing acknowledgements, and also the calls MESSAGE and
+/// REQUEST.</summary>
 public sealed class AcknowledgeTests
 {
     private static readonly Bytes SomeUuid =

@@ -116,15 +116,15 @@ public sealed class AgentAddressTests
         cluster.Act("agents add 1");
         cluster.Act("agents remove agent:S1");
 
-        // The master has port 5050.
+        // The agents' ports start at 5051, since the master has port 5050.
         Assert.Equal(
             "+M-S0:5051 -M-S0:5051 +M-S0:5051 -M-S0:5051 +M-S1:5051 +M-S2:5052 -M-S1:5051",
             string.Join(' ', cluster.Effects.OfType<Effect.Listen>().Select(one => cluster.Short(
                 $"{(one.IsOpen ? '+' : '-')}{one.AgentId}:{one.EndPoint.Port}"))));
     }
 
-    /// <summary>The replay of a recorded run has fewer simulator turns than the original
-    /// run.</summary>
+    /// <summary>The order of effects must not depend on clock steps, since replaying a recording
+    /// takes fewer simulator turns than the original run.</summary>
     [Fact]
     public void Effects_of_agent_restarts_come_in_the_same_order_for_any_clock_step_size()
     {

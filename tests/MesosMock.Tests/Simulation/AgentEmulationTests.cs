@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Agents fail by themselves, and come to the cluster one after the other.</summary>
+/// <summary>Tests random agent failures, and agents that join the cluster one after the
+/// other.</summary>
 public sealed class AgentEmulationTests
 {
     private static readonly DurationDistribution FiveSeconds =

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Each way to stop an agent, a second below and above each timeout.</summary>
+/// <summary>Tests each way to stop an agent, with outages one second shorter and longer than each
+/// timeout.</summary>
 public sealed class AgentTimeoutTests
 {
     private const string Pings = "health check timed out";

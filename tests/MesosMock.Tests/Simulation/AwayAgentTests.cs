@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Every action and fault, on an agent that is away and across a failover.</summary>
+/// <summary>Tests every action and fault on an agent during its outage, and across a master
+/// failover.</summary>
 [Trait(Tier.Name, Tier.Fuzz)]
 public sealed class AwayAgentTests
 {
@@ -89,8 +90,8 @@ public sealed class AwayAgentTests
         AssertSound(story, hasRebooted: first.Contains(Reboot) || (isDone && line == Reboot));
     }
 
-    /// <summary>A refused action changes nothing, and a state that the refusal names is the agent's
-    /// actual state.</summary>
+    /// <summary>Tries an action. If it is refused, asserts that nothing changed and that any agent
+    /// state in the refusal is the actual one.</summary>
     private static bool TryAct(TaskStory story, string line)
     {
         story.Clear();

@@ -150,7 +150,7 @@ public sealed class ClusterViewTests
         cluster.Advance(0);
         var made = New(before, cluster);
 
-        // The killed task, its agent and its framework.
+        // Only three snapshots are created anew: of the killed task, its agent and its framework.
         Assert.Equal(3, made.Count);
         Assert.Single(made.OfType<TaskView>());
         Assert.Single(made.OfType<AgentView>());

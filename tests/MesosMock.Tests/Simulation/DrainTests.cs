@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>DRAIN_AGENT.</summary>
+/// <summary>Tests the operator call DRAIN_AGENT.</summary>
 public sealed class DrainTests
 {
     [Fact]

@@ -153,7 +153,8 @@ public class EmulationTests
             .GroupBy(state => state)
             .ToDictionary(group => group.Key, group => group.Count() / (double)tasks);
 
-        // Five standard deviations of a share of 20,000 draws are below 0.018.
+        // The tolerance is safe: with 20,000 random draws, five standard deviations of a proportion
+        // are below 0.018.
         Assert.InRange(ends[TaskState.Failed], 0.18, 0.22);
         Assert.InRange(ends[TaskState.Dropped], 0.28, 0.32);
         Assert.InRange(ends[TaskState.Gone], 0.08, 0.12);

@@ -3,7 +3,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Readiness, exit statuses, slow pulls and maintenance windows.</summary>
+/// <summary>Tests common failures: readiness checks, exit statuses, slow image pulls and
+/// maintenance windows.</summary>
 public sealed class EverydayTroubleTests
 {
     private const string TaskRule = "[[task_rule]]\nmatch = 'all'\n";

@@ -4,7 +4,8 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>When executors register, exit and die, by their ids, by rules and by labels.</summary>
+/// <summary>Tests when executors register, exit and die, as determined by their ids, by executor
+/// rules and by Mesos labels.</summary>
 public sealed class ExecutorLifeTests
 {
     [Theory]
@@ -56,7 +57,8 @@ public sealed class ExecutorLifeTests
     [Trait("Fact", "P-133")]
     public void A_task_group_sent_to_a_default_executor_that_has_just_exited_fails()
     {
-        // src/launcher/default_executor.cpp: nothing is left that could take the group.
+        // src/launcher/default_executor.cpp: the executor has exited after its last task, so it
+        // cannot take the new task group.
         var story = Group([], "a").Advance(201.01);
         Assert.Equal(TaskState.Finished, story.Last.State);
         var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);
@@ -138,7 +140,8 @@ public sealed class ExecutorLifeTests
     [Trait("Fact", "P-141")]
     public void The_default_executor_ignores_a_second_KILL_of_the_same_task()
     {
-        // src/launcher/default_executor.cpp, killTask; the command executor may hurry.
+        // src/launcher/default_executor.cpp, killTask; unlike it, the command executor lets a
+        // second KILL shorten the grace period.
         var story = Group([], "a").Advance(TaskStory.UntilRunning);
         Task(story, "a").ExitAfterKill = TimeSpan.FromHours(1);
 
@@ -351,7 +354,7 @@ public sealed class ExecutorLifeTests
             Assert.InRange(cluster.Simulator.Timers.Count, 0, timers + 2);
         }
 
-        // Seven tasks fill an agent: each round brings two full agents.
+        // Seven tasks fill an agent, and each round offers the full resources of two agents.
         Assert.InRange(launched, 72 * 6 * 10, int.MaxValue);
 
         void LaunchAll()

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>States that somebody forces upon a task, in the master's lists.</summary>
+/// <summary>Tests how a task state that an action forces shows in the master's task
+/// lists.</summary>
 public sealed class ForcedStateTests
 {
     [Theory]

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>KILL, from unknown tasks to stubborn ones.</summary>
+/// <summary>Tests KILL, from unknown tasks to tasks that resist being killed.</summary>
 public sealed class KillTests
 {
     [Theory]

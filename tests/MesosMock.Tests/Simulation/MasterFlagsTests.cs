@@ -4,8 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Keys of <c>[master]</c> that are flags of Mesos, from the file to their effect.
-/// </summary>
+/// <summary>Tests the settings of <c>[master]</c> that mirror Mesos flags, from the configuration
+/// file to their effect.</summary>
 public sealed class MasterFlagsTests
 {
     private const string Finite = "\n[mesos]\ncapacity = 'finite'\n";

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What a master keeps of calls, and what it forgets.</summary>
+/// <summary>Tests which data from calls a master stores, and which it discards.</summary>
 public sealed class MasterRecordTests
 {
     private const string StartMaintenance =

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Simulation;
 /// <summary>The linter, the stories and the judge cannot change what the simulator does.</summary>
 public sealed class ObserverTests
 {
-    // Every fifth seed has no actions, and so no stories.
+    // Avoids multiples of five: those fuzz seeds run no actions, and so have no stories.
     public static TheoryData<int> Seeds => [1, 2, 3, 4];
 
     [Theory]

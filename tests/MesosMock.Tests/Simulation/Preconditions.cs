@@ -35,8 +35,8 @@ internal static class Preconditions
     {
         "offer.hoard-pressure" => [new("offer_timeout", "2s")],
 
-        // This fault ends the subscription, so a hit on any other call would change all that
-        // follows.
+        // Limits this fault to ACCEPT: it ends the subscription, so firing on any other call would
+        // change the rest of the test.
         "call.stale" => [new("call", "accept")],
         _ => [],
     };

@@ -4,8 +4,8 @@ using ExecutorApi = MesosMock.Protocol.V1.Executor;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What the simulator asks of processes and executors. The test answers for them.
-/// </summary>
+/// <summary>Tests the simulator's side of real tasks, with the test standing in for the processes
+/// and executors.</summary>
 public sealed class RealTaskTests
 {
     private static readonly ExecutorInfo Custom =

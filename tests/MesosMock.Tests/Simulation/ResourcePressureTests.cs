@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Resources vanish and come back, and others compete for them.</summary>
+/// <summary>Tests agents that temporarily lose resources, and background frameworks that compete
+/// for resources.</summary>
 public sealed class ResourcePressureTests
 {
     private static readonly DurationDistribution LongTime =

@@ -4,10 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// The same seed gives the same victims, whatever else a framework says and however late it
-/// acknowledges. Each run is compared with runs that have such noise.
-/// </summary>
+/// <summary>With the same seed, faults hit the same targets, whatever extra calls a framework makes
+/// and however late it acknowledges. Each run is compared with runs that have such noise.</summary>
 public sealed partial class SameSeedTests
 {
     private const int Agents = 8;
@@ -21,7 +19,8 @@ public sealed partial class SameSeedTests
     [MemberData(nameof(Faults))]
     public void With_the_same_seed_a_fault_hits_the_same_targets(string id)
     {
-        // Without a period, an active fault has a single opportunity.
+        // A fault that fires on its own needs a period, or it would have only one opportunity to
+        // fire.
         var period = FaultCatalogue.Find(id)?.Create?.Invoke() is IActiveFault ? "--every 4s" : "";
         var parameters = string.Join(
             ' ', Preconditions.ParametersFor(id).Select(one => $"{one.Key}={one.Value}"));
@@ -111,7 +110,8 @@ public sealed partial class SameSeedTests
             [new(cluster, "a", tested, noise), new(cluster, "b", tested, noise)];
         List<string> hit = [];
 
-        // The delay stays within a second, or a late acknowledgement would be another opportunity.
+        // Acknowledges within a second, since a later acknowledgement would give the fault another
+        // opportunity to fire.
         var delay = (1 + (noise?.Next(1, 4) ?? 0)) / 8.0;
         for (var second = 0; second < 40; second++)
         {
@@ -165,7 +165,8 @@ public sealed partial class SameSeedTests
     [GeneratedRegex(@"(?<=FIRED )\d+: ")]
     private static partial Regex HeldNumber();
 
-    /// <summary>Does the same work at the same times, whatever happens to its tasks.</summary>
+    /// <summary>A test scheduler that does the same work at the same times, whatever happens to its
+    /// tasks.</summary>
     private sealed class Scheduler(TestCluster cluster, string name, string tested, Random? noise)
     {
         private const string Reconcile =
@@ -174,7 +175,8 @@ public sealed partial class SameSeedTests
         private TestFramework? _stream;
         private int _eventsRead;
 
-        // One of these faults cuts the answers to a RECONCILE, and the other counts them.
+        // An extra RECONCILE would affect these two faults: one truncates its answers, and the
+        // other counts them.
         private bool IsReconcileHarmless => tested is not ("recon.interrupted" or "update.reorder");
 
         private bool Resubscribes => tested is "subscribe.mute" or "framework.amnesia-probe"

@@ -117,7 +117,8 @@ public sealed class SharedVolumeTests
         """{"type":"ACCEPT","accept":{"offer_ids":[OFFER],"operations":"""
         + operations + """,FILTERS}}""");
 
-    /// <summary>Makes a call about the newest offer, which may come again at once.</summary>
+    /// <summary>Answers the newest offer with a call that lets its resources be offered again at
+    /// once.</summary>
     private static void Call(TestFramework framework, string call) =>
         framework.Call(call
             .Replace("OFFER", $$"""{"value":"{{framework.Offers.Last().Id.Value}}"}""")

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// One framework and its task <c>t</c> on the first of two agents, which stages at once, starts
-/// after 1 s, runs after 101 s and finishes after 201 s.
-/// </summary>
+/// <summary>A test fixture with one framework and its task <c>t</c> on the first of two agents. The
+/// task stages at once, starts after 1 s, runs after 101 s and finishes after 201 s.</summary>
 internal sealed class TaskStory
 {
     public const FrameworkInfoCapabilityType Aware = FrameworkInfoCapabilityType.PartitionAware;
@@ -37,7 +35,7 @@ internal sealed class TaskStory
         Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
     };
 
-    /// <summary>The task under the custom executor.</summary>
+    /// <summary>Changes a task so that it runs under the fixture's custom executor.</summary>
     public static TaskInfo WithExecutor(TaskInfo task) =>
         task with { Command = null, Executor = CustomExecutor };
 
@@ -72,7 +70,7 @@ internal sealed class TaskStory
         Agents = [.. Options().Agents.Select(one => one with { HasHttpCommandExecutor = true })],
     };
 
-    /// <summary>Launches the task, changed as wanted.</summary>
+    /// <summary>Launches the fixture's task, after an optional change to its TaskInfo.</summary>
     public TaskStory Launch(Func<TaskInfo, TaskInfo>? change = null)
     {
         var offer = Framework.Offers.Last(offer => offer.AgentId == AgentId);

@@ -7,8 +7,10 @@ using ResponseType = MesosMock.Protocol.V1.Master.ResponseType;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Drives a cluster as server and clock would, and keeps its effects. Texts may call the
-/// master <c>M</c>: offer <c>M-O0</c> is the first one, whatever the seed.</summary>
+/// <summary>
+/// A test fixture that drives a cluster as the server and the clock would, and keeps its effects.
+/// <c>M</c> stands for the master's id: <c>M-O0</c> is the first offer, whatever the seed.
+/// </summary>
 internal sealed class TestCluster
 {
     private readonly List<Effect> _drained = [];
@@ -167,7 +169,8 @@ internal sealed class TestCluster
             },
         }));
 
-    /// <summary>Makes an operator's call and writes its answer: the JSON or the text.</summary>
+    /// <summary>Makes an operator call, and returns the response's status and its JSON or text
+    /// body.</summary>
     public (int Status, string Body) Ask(string json)
     {
         var reply = Operate(json);

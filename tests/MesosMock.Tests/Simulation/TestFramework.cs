@@ -77,7 +77,7 @@ internal sealed class TestFramework(TestCluster cluster, string streamId)
     /// <summary>Makes a call that is written in JSON.</summary>
     public CallReply Call(string json) => Call(cluster.Read<Call>(json));
 
-    /// <summary>The client goes away.</summary>
+    /// <summary>Closes the framework's event stream from the client's side.</summary>
     public void Close() => cluster.Apply(new Command.StreamClosed(StreamId));
 
     public CallReply Accept(

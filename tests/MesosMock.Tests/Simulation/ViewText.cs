@@ -5,10 +5,8 @@ using System.Text;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>
-/// Writes everything that the public properties of a view and of the views in it say, so that
-/// two texts are equal only if a reader cannot tell the views apart.
-/// </summary>
+/// <summary>Prints all public properties of a cluster snapshot recursively, so that two texts are
+/// equal only if the snapshots are indistinguishable.</summary>
 internal static class ViewText
 {
     public static string Of(ClusterView view)

@@ -3,7 +3,8 @@ using MesosMock.Tests.Lint;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>Time during which the cluster is stopped does not count against a framework.</summary>
+/// <summary>Time during which the cluster is paused for debugging does not count against a
+/// framework's time limits.</summary>
 public sealed class DebuggingTests
 {
     private const string Fail = "tasks force task({task}) FAILED";

@@ -2,8 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A bug is seen in a story, and the story's export fails until the bug is
-/// fixed.</summary>
+/// <summary>When a story reveals a framework bug, the scenario exported from it fails until the bug
+/// is fixed.</summary>
 public sealed class ExportedBugTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -46,8 +46,10 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(run.ExportFailed(), bug);
     }
 
-    /// <summary>The failures that the console suggests are tried on every plain bug, until one
-    /// shows. They come one at a time, so they are not meant for the deep bugs.</summary>
+    /// <summary>
+    /// For each simple framework bug, injects the failures that the console suggests until one
+    /// reveals it. They come one at a time, so bugs that need a coincidence are left out.
+    /// </summary>
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Every_failed_recovery_is_exported_as_a_scenario_that_fails_too()
@@ -100,8 +102,8 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
-    /// <summary>Some bugs show only after earlier actions. The scenario file exported from one
-    /// story then warns of that.</summary>
+    /// <summary>Whether the scenario exported from a single story fails. Some bugs show only after
+    /// earlier actions, and the file then warns of that.</summary>
     private static async Task<bool> FailsAloneAsync(string text, Bug bug)
     {
         var mended = await HandRun.PlayAsync(text, Bug.None);
@@ -112,8 +114,8 @@ public sealed class ExportedBugTests
         return hasFailed;
     }
 
-    /// <summary>Runs the trials as a patient user does, until a story ends badly.
-    /// </summary>
+    /// <summary>Injects the trial failures one by one, waiting after each as a user would, until a
+    /// story fails.</summary>
     /// <returns>The trial whose story ended badly; null if there is none.</returns>
     private static string? TryAll(HandRun run)
     {

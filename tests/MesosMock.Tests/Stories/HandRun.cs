@@ -3,7 +3,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A user's run with the test framework, in virtual time.</summary>
+/// <summary>A fixture with a cluster and a simulated scheduler in virtual time, on which a test
+/// runs actions as a user would.</summary>
 internal sealed class HandRun
 {
     /// <summary>Starts the framework, and lets its three tasks run for a while.</summary>
@@ -73,7 +74,8 @@ internal sealed class HandRun
         return steady.Steady!.Judgement;
     }
 
-    /// <summary>Does what the route <c>recovery</c> does.</summary>
+    /// <summary>Runs actions and judges the framework's recovery, as the control API's route
+    /// <c>recovery</c> does.</summary>
     public Judgement ExpectRecovery(double seconds, params string[] lines)
     {
         var question =
@@ -88,7 +90,8 @@ internal sealed class HandRun
         return Ask(question with { Action = action }, skips);
     }
 
-    /// <summary>A framework with jobs has no task between two jobs.</summary>
+    /// <summary>Waits until a task runs, since a batch framework has none between two
+    /// jobs.</summary>
     public void AwaitRunningTask()
     {
         for (var i = 0; i < 200 && !IsRunning(); i++)

@@ -2,7 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>A ratio with an interval keeps making running services fail.</summary>
+/// <summary>A failure ratio that is set with an interval makes running services fail
+/// repeatedly.</summary>
 public sealed class ServiceRatioTests
 {
     private const string Set = "ratio set task_failed=0.3 --every 10s";

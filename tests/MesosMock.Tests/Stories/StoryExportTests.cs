@@ -2,8 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>The export of one story has the changes that were active at the time, and nothing
-/// else.</summary>
+/// <summary>The scenario exported from one story has the failures and settings that were active at
+/// the time, and nothing else.</summary>
 public sealed class StoryExportTests
 {
     private const string Fail = "tasks force task({task}) FAILED";

@@ -115,7 +115,8 @@ public sealed class StoryTests
         Assert.Equal(StoryOutcome.Unharmed, Assert.Single(cluster.Cluster.View.Stories).Outcome);
     }
 
-    /// <summary>The story and a scenario look at the same run, 70 s after the action.</summary>
+    /// <summary>Compares a story's verdict with a scenario's on the same cluster, 70 s after the
+    /// action.</summary>
     [Theory]
     [InlineData(Fail)]
     [InlineData("agents kill agent({agent})")]

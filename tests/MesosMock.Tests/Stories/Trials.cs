@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>The failures of <c>grade</c> as a user types them, the common ones first.</summary>
+/// <summary>The failures that <c>grade</c> injects, as action lines that a user would type, the
+/// common ones first.</summary>
 internal static class Trials
 {
     private const string Fail = "tasks force {task} FAILED";
@@ -79,11 +80,13 @@ internal static class Trials
     private static string Add(string fault, string options) =>
         $"fault add {fault} --target {{framework}} {options}";
 
-    /// <summary>The failure makes the framework launch a task, and so meet the fault.</summary>
+    /// <summary>A trial that adds a fault and then fails a task, so that the framework's relaunch
+    /// triggers the fault.</summary>
     private static Trial BeforeFailure(string text, string fault, string options) =>
         new(text, Add(fault, options), Fail);
 
-    /// <summary>An old task is most likely a service, which the framework has to replace.</summary>
+    /// <summary>Picks an old task to fail: it is most likely a service, which the framework has to
+    /// replace.</summary>
     private static TaskView? FindTask(ClusterView view) => view.Frameworks
         .Where(framework => framework.IsConnected)
         .SelectMany(framework => framework.Tasks)

@@ -2,7 +2,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.Testing;
 
-/// <summary>What a test prints when the cluster did not see what it expects.</summary>
+/// <summary>Tests the report that the test library prints when an expectation fails.</summary>
 public sealed class FailureTextTests
 {
     private const string Master = "51921b8c-b8a8-4d3c-a093-391785fcb200";

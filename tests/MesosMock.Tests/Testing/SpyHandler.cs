@@ -4,7 +4,8 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Testing;
 
-/// <summary>Answers every request alike, and keeps what was sent.</summary>
+/// <summary>A fake HTTP handler that gives every request the same response, and records the
+/// requests.</summary>
 internal sealed class SpyHandler : HttpMessageHandler
 {
     private readonly List<(string Method, string Path, string Body)> _requests = [];
@@ -16,7 +17,8 @@ internal sealed class SpyHandler : HttpMessageHandler
         .Where(request => request is { Method: "POST", Path: "/actions" })
         .Select(request => JsonDocument.Parse(request.Body).RootElement);
 
-    /// <summary>The answer: 200, unless a body says otherwise.</summary>
+    /// <summary>The canned response to every request; status 200 unless a test sets
+    /// another.</summary>
     public (HttpStatusCode Status, string Body) Answer { get; set; } =
         (HttpStatusCode.OK, """{"seq":1,"actions":[]}""");
 

@@ -3,7 +3,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.Testing;
 
-/// <summary>The command that repeats a test.</summary>
+/// <summary>Tests the rerun command that the test library prints for a failed test.</summary>
 public sealed class TestRunTests
 {
     /// <summary>NUnit and MSTest call a set-up method repeatedly by reflection, as this test
@@ -26,7 +26,8 @@ public sealed class TestRunTests
         var code = stub.GetILGenerator();
         code.Emit(OpCodes.Call, new Func<string?>(TestRun.FindName).Method);
 
-        // Work after the call keeps the frame on the stack.
+        // An extra call afterwards prevents a tail call, which would remove this method's stack
+        // frame.
         code.Emit(OpCodes.Call, new Func<string, string>(string.Intern).Method);
         code.Emit(OpCodes.Ret);
 

@@ -9,7 +9,8 @@ namespace MesosMock.Tests.Testing;
 /// parameter.</summary>
 public sealed class TypedActionTests
 {
-    /// <summary>A value for every type of parameter; texts are chosen by name.</summary>
+    /// <summary>A sample argument for every parameter type; string arguments are chosen by the
+    /// parameter's name.</summary>
     private static readonly Dictionary<Type, object> Samples = new()
     {
         [typeof(TimeSpan)] = TimeSpan.FromMilliseconds(1500),
@@ -48,8 +49,8 @@ public sealed class TypedActionTests
         },
     };
 
-    // A test starts its framework itself, and stops it through RunningFramework. The library sends
-    // "heal" by its older name, which a released mock knows too.
+    // The actions that the test library must offer. Process actions are exempt, since a test uses
+    // RunningFramework. So is "heal", which the library sends by its older name for released mocks.
     private static IEnumerable<ActionInfo> InLibrary => ActionCatalogue.InfosWithAliases
         .Where(info => info.Noun != SchedulerActions.Noun && info.Name != HealAllAction.Name);
 
@@ -155,7 +156,8 @@ public sealed class TypedActionTests
         .OrderByDescending(name => name.Length)
         .First();
 
-    /// <summary>Calls every method that acts, with a value for everything it takes.</summary>
+    /// <summary>Calls every action method of the test library, with a value for each
+    /// parameter.</summary>
     private static async Task<IReadOnlyList<(string Line, HashSet<string> Parameters)>>
         CallAllAsync()
     {

@@ -101,7 +101,8 @@ public sealed class TomlSuiteTests
         value.TryGetProperty("type", out var type) && type.ValueKind == JsonValueKind.String
         && value.TryGetProperty("value", out var text) && text.ValueKind == JsonValueKind.String;
 
-    /// <summary>A value by its type and what it means, however it is written.</summary>
+    /// <summary>A TOML value's type and normalized form, so that different spellings compare
+    /// equal.</summary>
     private static (string?, string?) Meaning(JsonElement value)
     {
         var (type, text) = (value.GetProperty("type").GetString(),

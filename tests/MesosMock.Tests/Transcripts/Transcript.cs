@@ -6,9 +6,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Tests.Transcripts;
 
 /// <summary>
-/// Plays a story: lines with <c>&gt;</c> are executed, the effects of each are written below it,
-/// and comments and empty lines stay. Ids are written without the master's id. Each line <c># with
-/// …</c> starts a new cluster.
+/// Plays a test transcript: lines with <c>&gt;</c> are executed, the effects of each are written
+/// below it, and comments and empty lines stay. Ids are written without the master's id. Each line
+/// <c># with …</c> starts a new cluster.
 /// </summary>
 internal sealed class Transcript
 {
@@ -20,10 +20,12 @@ internal sealed class Transcript
     public Transcript(TestCluster cluster, StringBuilder text) =>
         (_cluster, _text) = (cluster, text);
 
-    /// <summary>The subscriptions by the names that the story gives them.</summary>
+    /// <summary>The subscribed frameworks, by the names that the test transcript gives
+    /// them.</summary>
     public Dictionary<string, TestFramework> Frameworks => _frameworks;
 
-    /// <summary>Plays the steps of a story and returns them with their effects.</summary>
+    /// <summary>Plays the steps of a test transcript, and returns them with their
+    /// effects.</summary>
     public static string Play(string story)
     {
         var text = new StringBuilder();
@@ -147,7 +149,8 @@ internal sealed class Transcript
         }
     }
 
-    /// <summary>Adds a fault (<c>fault ID name=value …</c>), or does something to one.</summary>
+    /// <summary>Runs a transcript step that adds a fault rule (<c>fault ID name=value …</c>) or
+    /// acts on an existing one.</summary>
     private void Fault(string[] words)
     {
         var book = _cluster.Simulator.Faults;
@@ -221,7 +224,7 @@ internal sealed class Transcript
         Tell($"= {reply.Status} {_cluster.Short(reply.Body)}".TrimEnd());
     }
 
-    /// <summary>An operator's call, with its response.</summary>
+    /// <summary>Makes an operator call, and writes its response to the transcript.</summary>
     private void Operate(string type, string rest, string? principal)
     {
         var call = $"{{\"type\":\"{type}\"{(rest.Length > 0 ? "," : "")}{Long(rest)}}}";

@@ -94,7 +94,7 @@ internal static class TranscriptLines
         return $"{Upper(message.Type)} {text}";
     }
 
-    /// <summary>A name as the wire spells it.</summary>
+    /// <summary>An enum value's name in upper snake case, as on the wire.</summary>
     private static string Upper<T>(T value) => string.Concat($"{value}".Select((letter, place) =>
         place > 0 && char.IsUpper(letter) ? $"_{letter}" : $"{char.ToUpperInvariant(letter)}"));
 }

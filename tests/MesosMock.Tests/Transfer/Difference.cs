@@ -72,8 +72,8 @@ internal sealed class Difference(string? ignoredPath)
     private static IEnumerable<object> Moments(TaskView task) =>
         Enumerable.Range(0, task.Statuses.Count).Select(index => (object)task.ReachedAt(index));
 
-    /// <summary>Whether a type's own equality is too shallow; wire messages already compare
-    /// deeply.</summary>
+    /// <summary>Whether a type must be compared property by property, since its own equality is too
+    /// shallow; wire messages already compare deeply.</summary>
     private static bool IsOwn(Type type) =>
         type.Namespace?.StartsWith("MesosMock.Simulation", StringComparison.Ordinal) == true
             || type.Name.StartsWith("KeyValuePair", StringComparison.Ordinal)

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>Sends snapshots through a writer and a reader, in pieces of odd sizes.</summary>
+/// <summary>Round-trips cluster snapshots through the serializer and deserializer, in chunks of
+/// irregular sizes.</summary>
 internal sealed class Journey
 {
     private readonly SnapshotReader _reader = new();
@@ -8,7 +9,7 @@ internal sealed class Journey
 
     public SnapshotWriter Writer { get; } = new();
 
-    /// <summary>Bytes of the last snapshot.</summary>
+    /// <summary>The serialized size of the last snapshot, in bytes.</summary>
     public int Bytes { get; private set; }
 
     public ClusterSnapshot Send(ClusterSnapshot snapshot)

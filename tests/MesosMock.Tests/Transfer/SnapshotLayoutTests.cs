@@ -5,8 +5,9 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Tests.Transfer;
 
 /// <summary>
-/// Writer and reader share one list of properties, so a round trip passes in any order. Released
-/// consoles need the order of the golden file: a type may only gain lines at its end.
+/// Pins the order of snapshot properties, which a round trip cannot test since writer and reader
+/// share one list. Released consoles need the golden file's order: a type may only gain properties
+/// at its end.
 /// </summary>
 public sealed class SnapshotLayoutTests
 {
@@ -52,8 +53,8 @@ public sealed class SnapshotLayoutTests
         return Block(SourceOf(copy), codec.Lines);
     }
 
-    /// <summary>Even without a source object, a serializing method still names each of its
-    /// properties.</summary>
+    /// <summary>Calls a serializing method without a source object, which still makes it name each
+    /// of its properties.</summary>
     private static void Invoke(MethodBase copy, ViewCodec codec)
     {
         if (copy is not { IsStatic: false, DeclaringType: { } type })
@@ -77,7 +78,8 @@ public sealed class SnapshotLayoutTests
         return $"{name}\n{string.Concat(lines.Select(line => $"  {line}\n"))}";
     }
 
-    /// <summary>Notes each property, and how its value begins on the wire.</summary>
+    /// <summary>A codec that records each snapshot property's name, and how its encoded value
+    /// begins.</summary>
     private sealed class LayoutCodec : ViewCodec
     {
         private int _depth;

@@ -50,7 +50,8 @@ public sealed class SnapshotTests
         {
             View = cluster.Cluster.View,
 
-            // The operations are not sent: only waits read them, and those run in the mock.
+            // A journal entry's operations are not sent to remote consoles: only wait conditions
+            // read them, and those run in the mock.
             Journal = [.. journal.Entries.Select(entry => entry with { Operations = default })],
             Totals = new(1, 2, 3),
             TrafficMissed = 5,
@@ -156,7 +157,8 @@ public sealed class SnapshotTests
         Assert.Null(Difference.FindExcept(untold, sent, Assert.Single(snapshots).View));
     }
 
-    /// <summary>Appends one property to cluster snapshots, or removes their last one.</summary>
+    /// <summary>Simulates a newer or an older mock by appending one property to serialized
+    /// snapshots, or removing their last one.</summary>
     private static void Rewrite(ReadOnlySpan<byte> piece, bool isNewer, ByteBuffer output)
     {
         while (piece.Length > 0)

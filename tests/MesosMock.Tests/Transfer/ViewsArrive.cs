@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>Now and then the cluster's view is sent, and compared with what arrives.</summary>
+/// <summary>A fuzz invariant that occasionally serializes the cluster's snapshot, and compares it
+/// with the deserialized copy.</summary>
 internal sealed class ViewsArrive(World world) : Rule(world)
 {
     private const int Interval = 9;
@@ -8,12 +9,14 @@ internal sealed class ViewsArrive(World world) : Rule(world)
     private readonly Journey _journey = new();
     private int _steps;
 
-    /// <summary>The first difference; null for none.</summary>
+    /// <summary>The first difference between a sent snapshot and the received one; null for
+    /// none.</summary>
     public string? Difference { get; private set; }
 
     public int Sent { get; private set; }
 
-    /// <summary>Objects that are remembered for the reader.</summary>
+    /// <summary>The number of shared snapshot objects that the writer remembers having
+    /// sent.</summary>
     public int ObjectCount => _journey.Writer.ObjectCount;
 
     public ClusterSnapshot? Last { get; private set; }

@@ -14,7 +14,7 @@ public sealed class FrameworkInfoValidationTests
 
     [Fact]
     [Trait("Fact", "S-076")]
-    public void Several_roles_need_the_MULTI_ROLE_capability() => Refused(
+    public void The_roles_field_is_refused_without_MULTI_ROLE() => Refused(
         Single with { Roles = ["eng"] },
         "'FrameworkInfo.roles' must not be set when the framework is not MULTI_ROLE capable");
 

@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The menu of outages, faults and ratios. A letter ends an entry; a digit opens the other
-/// actions of a fault.</summary>
+/// <summary>The menu of active outages, faults and ratios. Pressing an entry's letter ends it; a
+/// digit opens a fault's other actions.</summary>
 internal static class ActiveChangeMenu
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz";

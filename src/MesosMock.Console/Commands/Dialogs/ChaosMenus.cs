@@ -28,7 +28,7 @@ internal static class ChaosMenus
         ["share"] = "share taken",
     };
 
-    // With more targets, a menu opens without checking what is possible.
+    // With more targets than this, a menu opens without checking which actions are possible.
     private const int ChecksMax = 100;
 
     private const char More = '+';
@@ -323,7 +323,7 @@ internal sealed record ChaosRequest(
 {
     private const int NamesMax = 8;
 
-    // Lasting actions on more tasks than this need the same confirmation as final ones.
+    // A lasting action on more tasks than this needs the same confirmation as an irreversible one.
     private const int LastingMax = 10;
 
     /// <summary>Title of the confirmation, such as <c>force state: FAILED</c>.</summary>

@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The checks for a framework, with their verdicts. Enter runs the selected check, or
-/// cancels it if it is running.</summary>
+/// <summary>The dialog that lists a framework's <c>grade</c> checks with their verdicts. Enter runs
+/// the selected check, or cancels it if it is running.</summary>
 internal sealed class ChecksDialog(CheckSession checks) : Chooser
 {
     private const int IdColumns = 26;

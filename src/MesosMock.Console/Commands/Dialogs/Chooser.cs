@@ -62,17 +62,19 @@ internal sealed record PaletteEntry(string Name, string Help, string Keys = "") 
     /// <summary>Whether the entry is listed only if its name or its keywords are typed.</summary>
     public bool IsHidden { get; init; }
 
-    /// <summary>The whole line that Enter proposes after a search by words; null for none.
-    /// </summary>
+    /// <summary>The command line that Enter fills in if a keyword search found this palette entry;
+    /// null for none.</summary>
     public string? Proposal { get; init; }
 
     /// <summary>Whether Enter completes the name instead of running it.</summary>
     public bool NeedsMore { get; init; }
 
-    /// <summary>Text that Enter adds to the name; may be empty.</summary>
+    /// <summary>Text that Enter appends when it completes the palette entry's name; may be
+    /// empty.</summary>
     public string Tail { get; init; } = "";
 
-    /// <summary>Shows an object with its actions; null for a command.</summary>
+    /// <summary>Shows the palette entry's agent, framework or task with its actions; null for a
+    /// command.</summary>
     public Action? Open { get; init; }
 }
 
@@ -214,8 +216,8 @@ internal sealed class Palette(
         }
     }
 
-    /// <summary>Searches names by the first two words, and keywords by all of them.
-    /// Without a match, the most similar names are shown.</summary>
+    /// <summary>Matches the first two typed words against entry names, and all typed words against
+    /// keywords. Without a match, the most similar names are shown.</summary>
     protected override void Search()
     {
         var typed = string.Join(' ', Text.Split(' ').Take(2)).TrimEnd();
@@ -234,8 +236,11 @@ internal sealed class Palette(
         }
     }
 
-    /// <summary>A search may begin with a command, as "agents down" and "fault add conn" do. But a
-    /// valid line always takes precedence over an entry for another action.</summary>
+    /// <summary>
+    /// Whether Enter runs the typed text instead of the selected palette entry. A search such as
+    /// "agents down" or "fault add conn" may begin like a command, but a valid line wins over an
+    /// entry for another action.
+    /// </summary>
     private bool RunsAsTyped(string line, PaletteEntry chosen)
     {
         if (line.Contains('(') || line == chosen.Name || _proposed is not null)
@@ -259,8 +264,8 @@ internal sealed class Palette(
     private static bool Begins(string line, string name) =>
         line == name || line.StartsWith(name + " ", StringComparison.Ordinal);
 
-    /// <summary>A user who types the start of a name wants it completed, and then types the rest of
-    /// the line.</summary>
+    /// <summary>Whether a palette entry was found by keywords. The start of a listed name does not
+    /// count: the user then wants only the name completed.</summary>
     private static bool IsFoundByWords(string line, PaletteEntry entry)
     {
         var isStartOfName = entry.Name.StartsWith(line, StringComparison.OrdinalIgnoreCase);

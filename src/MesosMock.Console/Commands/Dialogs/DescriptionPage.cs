@@ -16,20 +16,21 @@ internal sealed class DescriptionPage(string title) : Page
 
     public override int Count => Shown.Count;
 
-    /// <summary>Leaves the page and shows the findings that it lists; null if it lists
+    /// <summary>Closes the description dialog and shows its lint findings; null if it lists
     /// none.</summary>
     public Action? ShowFindings { get; set; }
 
     private List<Row> Shown => _wrapped ?? _rows;
 
-    /// <summary>The ID of the agent or framework whose no-offer reasons the open page is waiting
-    /// for; null for none.</summary>
+    /// <summary>The ID of the agent or framework whose open description is still waiting to learn
+    /// why there is no offer; null for none.</summary>
     public static string? FindQuestion(ConsoleContext context) =>
         context is { Dialog: DescriptionPage page, View.OfferReport: not null }
             ? page._question?.Id
             : null;
 
-    /// <summary>Adds a fact with a line for each value, unless all are empty.</summary>
+    /// <summary>Adds a labelled field with a line for each value, unless all values are
+    /// empty.</summary>
     public void AddFact(string name, params IEnumerable<string?> values)
     {
         var label = $"{name}:";

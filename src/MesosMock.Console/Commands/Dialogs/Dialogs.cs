@@ -13,8 +13,8 @@ internal interface IDialog
 /// <summary>A choice that may be disabled because the cluster would refuse it.</summary>
 internal abstract record Choice
 {
-    /// <summary>The action line that is checked to see whether the choice is possible; empty if it
-    /// always is.</summary>
+    /// <summary>The action line that is validated to see whether this choice is possible now; empty
+    /// if it always is.</summary>
     public string Check { get; init; } = "";
 
     /// <summary>Why the choice is not possible; empty if it is.</summary>
@@ -25,7 +25,8 @@ internal abstract record Choice
 /// closed.</summary>
 internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
 {
-    /// <summary>Defaults that apply, such as times; may be empty.</summary>
+    /// <summary>The default values that the menu entry uses, such as durations; may be
+    /// empty.</summary>
     public string Note { get; init; } = "";
 
     /// <summary>A note that changes while the menu is open; null for none.</summary>
@@ -39,7 +40,8 @@ internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
     /// <summary>Help in one sentence, shown while the entry is selected; may be empty.</summary>
     public string Help { get; init; } = "";
 
-    /// <summary>What the entry would do now; empty until the cluster has answered.</summary>
+    /// <summary>The predicted effect of the menu entry's action; empty until the cluster has
+    /// answered.</summary>
     public string Effect { get; set; } = "";
 
     public Tone Tone { get; init; } = Tone.Text;
@@ -135,7 +137,7 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     }
 }
 
-/// <summary>A confirmation prompt: Enter or y accepts, but for a final action only y
+/// <summary>A confirmation prompt: Enter or y accepts, but for an irreversible action only y
 /// does.</summary>
 internal sealed class Question(string title, string detail, Action accept) : IDialog
 {
@@ -146,10 +148,12 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
     /// <summary>The predicted effect; empty until the cluster has answered.</summary>
     public string Effect { get; set; } = "";
 
-    /// <summary>Whether Enter does not accept, because it is easily pressed by mistake.</summary>
+    /// <summary>Whether only y confirms the prompt, because Enter is easily pressed by
+    /// mistake.</summary>
     public bool IsFinal { get; init; }
 
-    /// <summary>Keys that opened the question; pressed again, they accept.</summary>
+    /// <summary>The keyboard keys that opened the confirmation prompt; pressing one again
+    /// confirms.</summary>
     public string[] ConfirmKeys { get; init; } = [];
 
     public bool Press(string key, ConsoleContext context)

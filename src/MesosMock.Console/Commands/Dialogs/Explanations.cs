@@ -46,8 +46,8 @@ internal static class Explanations
         IReadOnlyList<Finding> findings, ClusterView view, ConsoleContext context) =>
         context.Goto($"lint /{FindingText.FilterOf(findings, view.Lint)}");
 
-    /// <summary>A missing role, capability or attribute may be why nothing launches, so an empty
-    /// fact is shown, too.</summary>
+    /// <summary>Creates a description that shows empty fields, too: a missing role, capability or
+    /// attribute may be why nothing launches.</summary>
     private static DescriptionPage CreatePage(string title, (string Name, string Value)[] facts)
     {
         var page = new DescriptionPage(title);

@@ -66,8 +66,8 @@ internal static class Fuzzy
         return Math.Max(1, score);
     }
 
-    /// <summary>Rates a search by words, each of which must begin a word of the name or of the
-    /// keywords. It ranks below a prefix of a name, and above scattered letters.</summary>
+    /// <summary>Scores a search in which each typed word must start a word of the name or keywords.
+    /// Such a match ranks below a name prefix, and above scattered letters.</summary>
     public static int ScoreWords(string typed, string name, string keywords)
     {
         var wanted = WordsOf(typed);

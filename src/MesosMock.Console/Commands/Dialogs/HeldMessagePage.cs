@@ -4,7 +4,8 @@ namespace MesosMock.Console.Commands;
 /// one automatically.</summary>
 internal sealed class HeldMessagePage(ConsoleContext console) : Page
 {
-    // These keys can end a breakpoint, so they work here as in the panes.
+    // These keyboard keys can end a breakpoint, so they also work in the dialog of a held event or
+    // call.
     private static readonly string[] SharedKeys =
         [GlobalKeys.Undo, GlobalKeys.ActiveChanges, "panic", "command"];
 

@@ -12,8 +12,8 @@ internal sealed record HelpLine(string Keys, string Text) : Choice
     public Action? Run { get; init; }
 }
 
-/// <summary>The main keys on one screen. Under "more", and for a search, it lists all keys and the
-/// actions on the selected row; Enter runs the selected line.</summary>
+/// <summary>The help dialog, with the main shortcuts on one screen. Under "more", and for a search,
+/// it lists all shortcuts and the selected row's actions; Enter runs the selected line.</summary>
 internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOverview overview)
     : Chooser
 {
@@ -128,7 +128,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             return;
         }
 
-        // Close all dialogs first: the key bindings are for the pane, not for a text above it.
+        // Close all dialogs first: the key bindings act on the pane, not on a dialog above it.
         context.Close(context.Dialogs[0]);
         _found.ElementAtOrDefault(Selected)?.Run?.Invoke();
     }

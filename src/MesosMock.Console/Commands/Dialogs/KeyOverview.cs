@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The main keys in columns that fit 80x24. Keys that do not apply here are
-/// dimmed.</summary>
+/// <summary>The help's overview of the main shortcuts, in columns that fit 80x24. Those that do not
+/// apply in the current pane are dimmed.</summary>
 internal sealed class KeyOverview(ConsoleApp app)
 {
     private const int ColumnWidthMin = 24;
@@ -47,7 +47,7 @@ internal sealed class KeyOverview(ConsoleApp app)
         return cells;
     }
 
-    /// <summary>The key as configured; empty if it was unbound.</summary>
+    /// <summary>The keyboard key configured for a main shortcut; empty if it was unbound.</summary>
     private static (string Key, bool CanAct) FindKey(MainKey main, ConsoleApp app)
     {
         if (main.Names.Count == 0)

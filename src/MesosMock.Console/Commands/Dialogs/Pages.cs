@@ -22,7 +22,8 @@ internal abstract class Page : ListDialog
 
     public bool IsSearching { get; set; }
 
-    /// <summary>Takes the available width; long lines may be wrapped again.</summary>
+    /// <summary>Fits the dialog's text to the available width, which may rewrap long
+    /// lines.</summary>
     public virtual void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
     }

@@ -1,11 +1,11 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The whole stories of all actions, the newest first. They update live.</summary>
+/// <summary>The dialog with the full story of each action, newest first. It updates live.</summary>
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
     private readonly List<ToneText> _lines = [];
 
-    // The story of each line; null for a check that has run no action.
+    // The story that each displayed line belongs to; null for a grade check that has run no action.
     private readonly List<ActionStory?> _storiesByLine = [];
     private (ClusterView? View, IReadOnlyList<CheckRun>? Runs, int Width) _linesMadeFor;
 
@@ -96,13 +96,15 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private static ToneText EndOf(ActionStory story) =>
         ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
 
-    /// <summary>A check that has run no action has only its verdict.</summary>
+    /// <summary>The lines shown for a <c>grade</c> check that has run no action, and so has only a
+    /// verdict.</summary>
     private IEnumerable<ToneText> CheckLinesOf(CheckRun run, ClusterView view) =>
         CheckStory.Of(run, view.Stories) is { } story
             ? LinesOf(story, view.Now).Concat(VerdictOf(run))
             : VerdictOf(run);
 
-    /// <summary>A hint about the next check is shown after the newest verdict.</summary>
+    /// <summary>The lines of a check's verdict. The newest verdict is followed by a hint about the
+    /// next check.</summary>
     private IEnumerable<ToneText> VerdictOf(CheckRun run)
     {
         yield return CheckText.LineOf(run);

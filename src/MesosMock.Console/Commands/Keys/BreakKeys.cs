@@ -31,7 +31,8 @@ internal static class BreakKeys
         Toggle(expression, context);
     }
 
-    /// <summary>Sets or removes a breakpoint at messages of the same type and state.</summary>
+    /// <summary>Sets or removes a breakpoint at calls or events with this one's type and task
+    /// state.</summary>
     public static void At(TrafficRecord record, ConsoleContext context)
     {
         if (FindWaiting(context) is not null)
@@ -97,8 +98,8 @@ internal static class BreakKeys
         context.Act("time step 1s");
     }
 
-    /// <summary>After a snapshot, opens the page if a breakpoint was hit, and keeps the page up to
-    /// date.</summary>
+    /// <summary>After a snapshot, opens the held-message dialog if a breakpoint was hit, and keeps
+    /// it up to date.</summary>
     public static void Follow(ConsoleContext context)
     {
         var waiting = FindWaiting(context);
@@ -115,7 +116,7 @@ internal static class BreakKeys
             return;
         }
 
-        // The page must not steal the focus while the user is typing or choosing.
+        // The breakpoint dialog must not steal the focus while the user is typing or choosing.
         var isBusy =
             context.IsFiltering || context.Dialog is not (null or Page { IsSearching: false });
         var isNewHit =
@@ -161,7 +162,8 @@ internal static class BreakKeys
     private static bool IsPaused(ConsoleContext context) =>
         context.View is { Clock.IsPaused: true };
 
-    /// <summary>A mock without breakpoints can only pause.</summary>
+    /// <summary>The action line that stops the cluster. A mock without breakpoint support can only
+    /// pause its clock.</summary>
     private static string StopLineOf(ConsoleContext context) =>
         context.View is { Breaks: null } ? "time pause" : BreakActions.StopTime;
 }

@@ -80,7 +80,8 @@ internal static class GlobalKeys
 
     private static void HealAll(ConsoleContext context)
     {
-        // The action knows only the cluster, and not the framework's process.
+        // The heal action covers only the cluster, so bring back the framework's process
+        // separately.
         var changes = context.View?.ActiveChanges ?? [];
         foreach (var stop in changes.Where(change => change.Kind == ActiveChangeKind.Scheduler))
         {
@@ -92,7 +93,8 @@ internal static class GlobalKeys
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)
     {
-        // A mistyped key must not disturb the framework under test.
+        // Do not start the demo beside an existing framework: the key may have been pressed by
+        // mistake.
         if (context.View?.Frameworks.Count > 0)
         {
             context.Notify("there is a framework already; :demo starts the demo beside it");

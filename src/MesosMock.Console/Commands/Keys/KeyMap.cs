@@ -10,7 +10,8 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, boo
     /// <summary>The binding name that disables a keyboard key.</summary>
     public const string None = "none";
 
-    /// <summary>The keys of <c>keymap = "classic"</c> that differ, by binding.</summary>
+    /// <summary>The keyboard keys that <c>keymap = "classic"</c> changes, by binding
+    /// name.</summary>
     public static readonly Dictionary<string, string> Classic = new()
     {
         ["fail"] = "f",
@@ -46,7 +47,7 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, boo
     public string? FindLine(string key) =>
         configured.GetValueOrDefault(key) is { } line && NameIn(line) is null ? line : null;
 
-    /// <summary>The first binding that takes a key now; null for none.</summary>
+    /// <summary>The first enabled binding for a keyboard key; null for none.</summary>
     public KeyBinding? Find(string key, IReadOnlyList<KeyBinding> bindings) =>
         Find(key, bindings, binding => binding.Applies());
 

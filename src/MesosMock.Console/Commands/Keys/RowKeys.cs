@@ -71,8 +71,8 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             $"offers rescind offer(agent={id})"));
     }
 
-    /// <summary>A key that acts on the selected row itself gets space in the key bar
-    /// first.</summary>
+    /// <summary>Ranks a binding for the key bar: one that acts on the selected row itself gets
+    /// space first.</summary>
     private Func<KeyRank> RankFor(params TargetKind?[] kinds) =>
         () => kinds.Contains(findKind()) ? KeyRank.Usual : KeyRank.Last;
 
@@ -106,7 +106,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         {
             context.Notify(problem, Tone.Lost);
 
-            // The next letter was meant for the menu.
+            // Ignore the next typed letter, which was meant for the menu that did not open.
             context.IgnoreTyping();
             return;
         }
@@ -166,7 +166,8 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         }
         else if (rows is { Kind: not TargetKind.Offer, Agents: [var agent] })
         {
-            // The line names the agent, since the offer on the screen may just have been replaced.
+            // The rescind action selects the offer by its agent, since the offer on the screen may
+            // just have been replaced.
             context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
         }
         else

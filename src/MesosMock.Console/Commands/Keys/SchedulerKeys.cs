@@ -26,7 +26,8 @@ internal static class SchedulerKeys
         .Add(Tone.Dim, " plays this again")
         .Finish();
 
-    /// <summary>The keys for the test that <c>--console</c> runs.</summary>
+    /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
+    /// runs.</summary>
     public static ToneText HintForTest(CheckRun test, ConsoleContext context)
     {
         var steps = (GlobalKeys.Stories, "all steps");
@@ -67,8 +68,8 @@ internal static class SchedulerKeys
         }
     }
 
-    /// <summary>If nothing has failed, the key to run again may have been pressed by accident,
-    /// which would discard the cluster's state.</summary>
+    /// <summary>Replays all actions on a fresh cluster. Asks first if nothing has failed, since an
+    /// accidental key press would discard the cluster's state.</summary>
     private static void PlayAgain(ConsoleContext context)
     {
         void Play() => context.Act(SchedulerActions.Replay);

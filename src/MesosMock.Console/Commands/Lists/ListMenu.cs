@@ -6,7 +6,7 @@ internal static class ListMenu
     /// <summary>The letter that opens the list menu from an action menu.</summary>
     public const char Letter = 'v';
 
-    // Titles for the keys whose names do not say what they act on.
+    // Menu titles for the key bindings whose names do not say what they act on.
     private static readonly Dictionary<string, string> Titles = new(StringComparer.Ordinal)
     {
         ["zero"] = "clear value",

@@ -12,8 +12,8 @@ internal static class TableNote
     private const int FilterMin = 6;
     private const string FilterPrefix = " · /";
 
-    /// <summary>Writes the text. If space is short, the state is left out first and then the filter
-    /// is shortened; some of the filter always stays visible.</summary>
+    /// <summary>Writes the text in a list's frame. If space is short, the list's state is left out
+    /// first and then the search text is shortened; some of it always stays visible.</summary>
     public static void Write<TRow>(
         TextLine line,
         TableModel<TRow> model,

@@ -59,7 +59,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
-    // The key bar offers marks only where an action can use them.
+    // The key bar shows the key for marking rows only in lists whose rows an action can target.
     private string MarkWord => Targets is null ? "" : $"mark {Noun}";
 
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
@@ -110,7 +110,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     public override bool WriteDetail(int index, TextLine line) =>
         Model.TrySelected(out var row) && WriteDetail(row, index, line);
 
-    /// <summary>Closes the detail, or clears the filter or the marks, one per call.</summary>
+    /// <summary>Handles Esc: closes the detail, or clears the search text or the row marks, one per
+    /// press.</summary>
     public override bool Back()
     {
         if (IsDetailed)
@@ -296,13 +297,13 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
 
-    /// <summary>The unique names of rows for selectors.</summary>
+    /// <summary>The unique names by which an action's selector identifies these rows.</summary>
     protected virtual IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TRow> rows) =>
         [.. rows.Select(row => new TargetKey(IdOf(row)))];
 
     protected IReadOnlyList<TargetKey> TargetKeys() => SelectorKeysOf(Model.Targets());
 
-    /// <summary>Shows other rows, even while the pane is paused.</summary>
+    /// <summary>Replaces the list's rows, even while the pane is paused.</summary>
     protected void Show(IReadOnlyList<TRow> rows)
     {
         Model.Update(rows);

@@ -158,7 +158,8 @@ internal sealed partial class TableText<TRow>(
     /// <summary>Text of a cell without symbols.</summary>
     private static string ValueOf(TableColumn<TRow> column, TRow row)
     {
-        // Cells aligned to the left have words or a bar beside the number.
+        // Only right-aligned cells are exported as a bare number; left-aligned ones also have words
+        // or a bar.
         if (column.IsRight && column.Number?.Invoke(row) is { } number)
         {
             return double.IsNaN(number) ? "" : number.ToString("0.###", null);

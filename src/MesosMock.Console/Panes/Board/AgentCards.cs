@@ -205,7 +205,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         return rows.Count;
     }
 
-    /// <summary>Amounts say more than a percentage, which is near 0 for small tasks.</summary>
+    /// <summary>An agent's resource usage as amounts, since a percentage would be near 0 for small
+    /// tasks.</summary>
     private static ToneText LoadOf(AgentLoad load, string unit, int width)
     {
         const int BarWidthMin = 4;
@@ -235,7 +236,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         static string TextOf(double amount) => amount < 1 ? $"{amount:0.##}" : $"{amount:0.#}";
     }
 
-    /// <summary>Fills an empty row, so that a lost agent stands out.</summary>
+    /// <summary>Fills an empty row of a lost agent's card, so that the agent stands out.</summary>
     private void DrawGap(AgentCondition condition, Rectangle row)
     {
         switch (ActiveChangeText.ToneOf(condition))
@@ -267,8 +268,8 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             .ToList();
     }
 
-    /// <summary>The tasks that fit: those around the cursor, or else those with problems first.
-    /// </summary>
+    /// <summary>The tasks that fit on an agent's card: those around the cursor, or else those with
+    /// problems first.</summary>
     private List<TaskView> Choose(IReadOnlyList<TaskView> tasks, int rows)
     {
         var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == picture.Cursor.Task);

@@ -35,7 +35,8 @@ internal sealed class BoardGroups
 
     public string Key { get; }
 
-    /// <summary>The keys that agents can be grouped by, the most useful first.</summary>
+    /// <summary>The properties, such as attributes, that agents can be grouped by, the most useful
+    /// first.</summary>
     public static IReadOnlyList<string> KeysOf(BoardData data)
     {
         // The sampling stride is odd, so that the sample has both values of an attribute that
@@ -51,8 +52,8 @@ internal sealed class BoardGroups
         return [.. attributes.Append(ByState).OrderBy(key => OrderOf(key, sample))];
     }
 
-    /// <summary>Limits the number of groups; the last group then stands for all the remaining
-    /// ones.</summary>
+    /// <summary>Limits the number of agent groups on the board; the last group then stands for all
+    /// the remaining ones.</summary>
     public IReadOnlyList<BoardGroup> Limit(int count)
     {
         if (_shown.Count != count)
@@ -86,7 +87,8 @@ internal sealed class BoardGroups
         return matches.SetEquals(agents) ? condition : null;
     }
 
-    /// <summary>Attributes with a few values come first, then the state, then the rest.</summary>
+    /// <summary>Orders the ways to group agents: attributes with few distinct values first, then
+    /// the agent's state, then the rest.</summary>
     private static int OrderOf(string key, AgentView[] sample)
     {
         if (key == ByState)
@@ -129,7 +131,7 @@ internal sealed class BoardGroups
 
     private AgentView[] Sort(IEnumerable<AgentView> agents)
     {
-        // There are few ranks, so sorting them is cheaper than sorting all agents.
+        // There are few severity ranks, so sorting the ranks is cheaper than sorting all agents.
         var worstFirst = agents.GroupBy(RankOf).OrderByDescending(sameRank => sameRank.Key);
         return [.. worstFirst.SelectMany(sameRank => sameRank)];
     }

@@ -144,7 +144,8 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
     }
 
-    /// <summary>The board at a size; the same object until something changes.</summary>
+    /// <summary>Lays out the board for a size; returns the cached picture until something
+    /// changes.</summary>
     public BoardPicture Draw(Size size)
     {
         if (_picture?.Size != size)

@@ -46,8 +46,8 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 
     public bool IsSelected(BoardSpot spot) => ReferenceEquals(spot, Selected);
 
-    /// <summary>Adds a line that the cursor can be on; it begins with the cursor's column.
-    /// </summary>
+    /// <summary>Adds a selectable line to the board. Its first character is reserved for the cursor
+    /// mark.</summary>
     public void Put(BoardSpot spot, TextLine text, bool isAlarm = false)
     {
         AddSpot(spot);
@@ -137,6 +137,7 @@ internal enum BoardKind
     Agent,
     Task,
 
-    /// <summary>The offers of an agent. They change too fast to follow a single one.</summary>
+    /// <summary>The cursor is on all offers of an agent, since offers change too fast to follow a
+    /// single one.</summary>
     Offers,
 }

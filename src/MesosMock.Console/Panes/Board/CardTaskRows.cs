@@ -146,8 +146,8 @@ internal sealed class CardTaskRows
             : TaskStateText.ToneOf(task.State);
     }
 
-    /// <summary>The state word that replaces the columns; null for a task that runs
-    /// normally.</summary>
+    /// <summary>The state word shown instead of a task's columns on its card; null for a task that
+    /// runs normally.</summary>
     private static string? FindStateWord(TaskView task)
     {
         if (task.Process is { IsPaused: true })

@@ -12,14 +12,15 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
 
     public Mistake Mistake => Checks[0].Mistake;
 
-    /// <summary>A cause that only other checks could rule out; null for none.</summary>
+    /// <summary>Another possible cause of the failure, which only other checks could rule out; null
+    /// for none.</summary>
     public Cause? Alternative { get; init; }
 
     /// <summary>Whether the framework is to blame.</summary>
     public bool IsBlamed => Simplest.Verdict is Verdict.Fail or Verdict.Weak;
 
-    /// <summary>Groups the noteworthy checks, the worst cause first. Each known failure stays
-    /// apart, and comes last.</summary>
+    /// <summary>Groups the noteworthy <c>grade</c> checks by cause, the worst first. Each known
+    /// failure of the baseline file stays apart, and comes last.</summary>
     public static IReadOnlyList<Cause> FindAll(GradeResult grade)
     {
         TaskEnd[] handled =
@@ -94,8 +95,8 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
             MistakeKind.LaunchAtRestart or MistakeKind.KillAtSubscribe =>
                 [new(MistakeKind.LaunchAtSubscribe)],
 
-            // Offers arrive at any time, including while a process is crashing because of an
-            // update.
+            // The last event before an exit may be OFFERS by chance, while an earlier update is
+            // crashing the process.
             MistakeKind.Exited when mistake.Subject == Timeline.Offers =>
                 [mistake with { Subject = "UPDATE", Fault = "" }, mistake with { Fault = "" }],
             _ => [mistake with { Fault = "" }],

@@ -156,8 +156,8 @@ internal sealed class CauseText(Cause cause)
         _ => "refuse_seconds",
     };
 
-    /// <summary>A lint rule's own remedy is not enough if the framework usually follows the
-    /// rule.</summary>
+    /// <summary>Extra advice for a framework that breaks a lint rule only in this check's
+    /// situation, where the rule's own remedy is not enough.</summary>
     private string RemedyOfMoment => (Subject, cause.Simplest) switch
     {
         (CheckVerdict.NewIdRule, { Check.IsDeep: true }) =>
@@ -215,7 +215,8 @@ internal sealed class CauseText(Cause cause)
     /// <returns>Null if there is no such fault.</returns>
     private static string? MustOf(string fault) => FaultCatalogue.Find(fault)?.Must;
 
-    /// <summary>Only the first state has its prefix: TASK_LOST or GONE.</summary>
+    /// <summary>Lists task states with the prefix only on the first, as in "TASK_LOST or
+    /// GONE".</summary>
     private static string ListStates(IEnumerable<JournalEntry> updates)
     {
         const string Prefix = "TASK_";

@@ -44,12 +44,12 @@ internal enum MistakeKind
     /// <summary>The framework handles the task state, but not with certain reasons.</summary>
     IgnoredReason,
 
-    /// <summary>The framework handles the task state, but not for the sort of task that the subject
-    /// names.</summary>
+    /// <summary>The framework handles the task state, but not for one category of task, which is
+    /// the mistake's subject.</summary>
     IgnoredSort,
 
-    /// <summary>The framework dropped work, although it handles the same update
-    /// elsewhere.</summary>
+    /// <summary>The framework did not relaunch a task, although it reacts to the same kind of
+    /// update at other times.</summary>
     DroppedWork,
     DroppedWorkAtSubscribe,
     DroppedWorkAtRestart,
@@ -79,7 +79,7 @@ internal enum MistakeKind
     Slow,
 }
 
-/// <summary>The mistake that one check shows.</summary>
+/// <summary>The framework's mistake that one <c>grade</c> check shows.</summary>
 /// <param name="Result">The check.</param>
 /// <param name="Mistake">The mistake.</param>
 /// <param name="Last">The message that was ignored, or the call that was wrong; null if the wire
@@ -89,7 +89,7 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     private const int ActionsShown = 2;
     private const int UpdatesShown = 2;
 
-    /// <summary>The finding of a broken rule; else null.</summary>
+    /// <summary>The lint finding, if the mistake is a broken lint rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
 
     /// <summary>The mistake to report instead if the framework handles the same update at other
@@ -103,7 +103,7 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
             one => one.Is(EventType.Subscribed) || one.Is(CallType.Reconcile))
             is { Kind: JournalKind.Event };
 
-    /// <summary>The few entries that lead to <see cref="Last"/>, and end with it.</summary>
+    /// <summary>The few journal entries that lead to <see cref="Last"/>, and end with it.</summary>
     public IReadOnlyList<Evidence> Evidence
     {
         get

@@ -53,8 +53,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private static bool IsInbound(JournalEntry entry) =>
         entry.Kind is JournalKind.Event or JournalKind.Refusal or JournalKind.End;
 
-    /// <summary>The lint rules that do not count as root errors report damage that is also visible
-    /// without them, and sooner.</summary>
+    /// <summary>Whether a lint error counts as a root cause. The excluded rules only report damage
+    /// that shows sooner without the linter.</summary>
     private static bool IsRootError(ProvenFinding proven) => proven.Finding is
     {
         Severity: Severity.Error,
@@ -109,8 +109,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         return new(result, mistake, message);
     }
 
-    /// <summary>The master keeps sending until it notices the exit, so the last message may not be
-    /// the cause.</summary>
+    /// <summary>Finds the message that crashed the framework. It may not be the last one, since the
+    /// master keeps sending until it notices the exit.</summary>
     private JournalEntry? FindFatalMessage()
     {
         if (Entries.Latest(IsInbound) is not { } last)
@@ -136,8 +136,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
     }
 
-    /// <summary>The linter ignores calls that may have been in flight, so its evidence comes later
-    /// than the first call that got the same response.</summary>
+    /// <summary>Finds the first call refused for a wrong stream ID. The linter's evidence comes
+    /// later, since it ignores calls that may have been in flight.</summary>
     private Blame? FindWrongStreamId()
     {
         if (FindRule(IsRootError) is not
@@ -280,7 +280,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             ?? _ends.Unreplaced.LastOrDefault();
         if (end is null)
         {
-            // Stated health does not say whether too few tasks run, or too many.
+            // A failed user-defined health condition does not tell whether too few tasks run or too
+            // many, so also look for a duplicate.
             var mayBeCopy = result.Problem is { IsOfStatedHealth: true };
             return FindUnreportedEnd() ?? (mayBeCopy ? FindCopy() : null);
         }
@@ -379,7 +380,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var hasOtherReason =
             later.Exists(entry => entry.Is(CallType.Accept) || entry.Is(EventType.Subscribed));
 
-        // Some frameworks revive on a timer, so the offers must also have changed.
+        // Blame declined offers only if an agent was disturbed, too: a REVIVE alone may just come
+        // from a timer.
         var hasLostAgent = result.Timeline.Lanes.Any(lane => lane.Kind == LaneKind.Agent);
         if (hasLostAgent && later.Exists(IsAnsweredRevive) && !hasOtherReason)
         {

@@ -11,7 +11,7 @@ internal sealed class TaskEnds
     private readonly CheckResult _result;
     private readonly ILookup<string, Lane> _lanes;
 
-    // The piece of work of each task that has been seen.
+    // Maps each task seen so far to the piece of work that it runs.
     private readonly Dictionary<string, string> _work = [];
 
     // Tasks that were replaced or killed, and so need no reaction when they end.
@@ -146,6 +146,7 @@ internal sealed record TaskEnd(string Work, JournalEntry Update)
     /// <summary>The call that replaced the task; null for none.</summary>
     public JournalEntry? Accept { get; init; }
 
-    /// <summary>Whether a REVIVE came between the end and the replacement.</summary>
+    /// <summary>Whether the framework sent a REVIVE between the task's end and its
+    /// replacement.</summary>
     public bool HasRevived { get; init; }
 }

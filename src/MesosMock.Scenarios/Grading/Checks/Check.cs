@@ -24,14 +24,14 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// </summary>
     public TimeSpan Delay { get; init; }
 
-    /// <summary>The time from the check's last step to the end of the failure.</summary>
+    /// <summary>How long the injected failure lasts after the check's last step.</summary>
     public TimeSpan Lasts { get; init; }
 
     /// <summary>How long a careful framework waits on purpose before it recovers.</summary>
     public TimeSpan Grace { get; init; }
 
-    /// <summary>How long a correct framework may take, whatever the timeout. Only the profile
-    /// <c>full</c> waits for it.</summary>
+    /// <summary>How long a correct framework may need to recover, even if the timeout is shorter.
+    /// Only the profile <c>full</c> waits that long.</summary>
     public TimeSpan TimeoutOfFull { get; init; }
 
     public Ending Ending { get; init; }
@@ -42,8 +42,8 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether a batch job may give up, if its exit code says so.</summary>
     public bool MayGiveUp { get; init; }
 
-    /// <summary>The sentence reported for a framework that passes with an open ending, or without a
-    /// launch; null to report the time that it took.</summary>
+    /// <summary>The sentence reported for a pass that needed no steady state at the end, or no
+    /// launch; null to report the recovery time.</summary>
     public string? PassSentence { get; init; }
 
     /// <summary>The checks from which the framework must recover, or this one does not apply.
@@ -53,10 +53,11 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether the check combines failures that other checks inject separately.</summary>
     public bool IsDeep => Requires.Count > 0;
 
-    /// <summary>Whether <c>explore</c> drew the check's failures.</summary>
+    /// <summary>Whether the check is a random fault sequence from <c>explore</c>.</summary>
     public bool IsBurst { get; init; }
 
-    /// <summary>A call that the framework must have made before; null for none.</summary>
+    /// <summary>A call that the framework must have been seen to make for the check to apply; null
+    /// for none.</summary>
     public string? ShownBy { get; init; }
 
     /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
@@ -100,23 +101,25 @@ internal enum Needs
     /// <summary>The check needs a framework that relaunches failed work.</summary>
     Retry = 2 | Tasks,
 
-    /// <summary>The framework's tasks run until something ends them.</summary>
+    /// <summary>The check needs a framework whose tasks run until something ends them.</summary>
     Service = 4 | Tasks,
 
-    /// <summary>The framework's process can be killed, and its tasks survive that.</summary>
+    /// <summary>The check needs a framework whose process can be killed without ending its
+    /// tasks.</summary>
     Restart = 8 | Tasks,
 
-    /// <summary>The framework's process can be suspended.</summary>
+    /// <summary>The check needs a framework whose process can be suspended.</summary>
     Signals = 16 | Tasks,
 
-    /// <summary>The framework launches long-running tasks as soon as it starts.</summary>
+    /// <summary>The check needs a framework that launches long-running tasks as soon as it
+    /// starts.</summary>
     Start = 32 | Service,
 
-    /// <summary>The framework asks for the status of operations, such as RESERVE, as it
-    /// starts.</summary>
+    /// <summary>The check needs a framework that requests status feedback for operations, such as
+    /// RESERVE, as it starts.</summary>
     Operations = 64 | Start,
 
-    /// <summary>The framework has a custom executor.</summary>
+    /// <summary>The check needs a framework with a custom executor.</summary>
     Executor = 128 | Tasks,
 }
 

@@ -50,8 +50,8 @@ internal static class CheckCatalogue
 
     private static Dictionary<string, Check> ById { get; } = All.ToDictionary(check => check.Id);
 
-    /// <summary>The baseline check always runs first. Its findings are not held against other
-    /// checks.</summary>
+    /// <summary>The check without faults, which always runs first. Its lint findings are not held
+    /// against other checks.</summary>
     public static Check Baseline { get; } = Find(CheckIds.Baseline);
 
     /// <summary>The check that shows whether a framework has <see cref="Needs.Retry"/>.</summary>

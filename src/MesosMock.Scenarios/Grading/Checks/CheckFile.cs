@@ -44,15 +44,16 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         _ => [SteadyStart],
     };
 
-    /// <summary>The steps up to the check's own verdict.</summary>
+    /// <summary>The steps that decide the check's own verdict, without the final liveness
+    /// test.</summary>
     public IReadOnlyList<CheckStep> OwnSteps =>
     [
         .. Opening,
         .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
     ];
 
-    /// <summary>The last steps in the <c>full</c> profile. A framework that does nothing is steady,
-    /// too, and only a restart shows what it has stored.</summary>
+    /// <summary>The liveness test that ends a check in the <c>full</c> profile. A framework that
+    /// does nothing also looks steady, and only a restart shows what it has stored.</summary>
     public IReadOnlyList<CheckStep> Liveness
     {
         get
@@ -81,7 +82,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         }
     }
 
-    /// <summary>The linter waits 15 s before it calls a volume abandoned.</summary>
+    /// <summary>A final pause for a framework with volumes, since the linter waits 15 s before it
+    /// calls a volume abandoned.</summary>
     public IReadOnlyList<CheckStep> WaitForLinter =>
         facts.Seen.HasVolumes && check.Ending != Ending.Open
             ? [Sleep(TimeSpan.FromSeconds(12))]
@@ -92,25 +94,27 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>How long the framework may take to recover, from the end of the fault.</summary>
     public TimeSpan Timeout => Allowance + ProfileTimeout;
 
-    /// <summary>How long the framework may take without being judged slow.</summary>
+    /// <summary>How long the framework may take to recover without being judged slow.</summary>
     public TimeSpan Prompt => Allowance + (plan.Timeout / 4);
 
-    /// <summary>Whether the timeout ends before a correct framework must have recovered.</summary>
+    /// <summary>Whether the profile's timeout is shorter than a correct framework may need to
+    /// recover.</summary>
     public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
 
     /// <summary>Whether a framework that is still waiting at the end is only judged weak.</summary>
     public bool MayWait => IsTimeoutTooShort || LosesData
         || (check.Ending == Ending.SteadyOrWaiting && !IsWaitStated);
 
-    /// <summary>Whether the framework may have jobs, and the mock lets none of them end.</summary>
+    /// <summary>Whether the framework may have batch tasks, which the mock keeps running
+    /// forever.</summary>
     public bool HoldsJobs => facts.Kind == FrameworkKind.Service
         && plan.Kind is null
         && (facts.MayBeQueue || plan.IgnoresRunTimes);
 
     public TimeSpan CalmTime => plan.Design.CalmTime;
 
-    /// <summary>Whether the check fails one task of a gang, which may then restart all tasks
-    /// once.</summary>
+    /// <summary>Whether the check fails one task of a gang-scheduled framework, which may then
+    /// restart all its tasks once.</summary>
     public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
         && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
 
@@ -135,8 +139,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         ? Durations.Max(check.TimeoutOfFull, plan.Timeout)
         : plan.Timeout;
 
-    /// <summary>The time that is added to each limit. A job may end before the fault does, so its
-    /// limits count from the start of the fault.</summary>
+    /// <summary>The time added to each recovery limit. A batch job may end before the fault does,
+    /// so its limits count from the start of the fault.</summary>
     private TimeSpan Allowance => IsJob
         ? check.Grace + OwnWaits + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
         : check.Grace + OwnWaits;
@@ -150,8 +154,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             var mayRestart = plan.IsSupervised || check.Needs == Needs.Restart || check.IsDeep
                 || check.IsBurst;
 
-            // An agent doubles its retry interval, so resending a missed update may take as long
-            // again.
+            // Count the time to subscribe twice: an agent doubles its retry interval, so resending
+            // a missed update may take as long again.
             return mayRestart ? waits + (2 * facts.SubscribeTime) : waits;
         }
     }
@@ -182,13 +186,15 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return needsWork ? [Work, waitForTask] : [waitForTask];
     }
 
-    /// <summary>Gives steps the variables for this framework.</summary>
+    /// <summary>Builds a scenario from the steps, with the variables' values for this
+    /// framework.</summary>
     public CheckScenario ScenarioOf(IReadOnlyList<CheckStep> steps)
     {
         var noticed = (Excuses.HeartbeatsMissed * plan.Server.Cluster.HeartbeatInterval) + Margin;
         var deaf = Durations.Max(noticed + Margin, FixedHeartbeatTimeout);
 
-        // A framework is steady only after a calm time.
+        // The recovery limits include the quiet period that must pass before a framework counts as
+        // steady.
         (string, TimeSpan)[] limits =
         [
             (TimeLimit.PromptName, Prompt + FrameworkDesign.CalmTimeDefault),
@@ -207,8 +213,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return new CheckScenario(steps, limits, values);
     }
 
-    /// <summary>The file for <c>--show</c>. It has steps in place of the linter queries that
-    /// <c>grade</c> makes.</summary>
+    /// <summary>The scenario file that <c>--show</c> prints. It has <c>never</c> steps in place of
+    /// the linter queries that <c>grade</c> makes.</summary>
     public string Show()
     {
         CheckStep[] lint = [Never("lint(error)"), Never("lint(warning)").OtherwiseWeak()];

@@ -102,8 +102,8 @@ internal static class CheckReader
         }
     }
 
-    /// <summary>Only a service gets a second round. A batch job is steady only at its end, and an
-    /// idle framework may have a new ID by then.</summary>
+    /// <summary>Repeats the check's steps after the recovery, but only for a service. A batch job
+    /// is steady only at its end, and an idle framework may have a new ID by then.</summary>
     private static Check WithSecondTime(Check check)
     {
         var recovery = CheckStep.Recovery.After(check.Lasts) with

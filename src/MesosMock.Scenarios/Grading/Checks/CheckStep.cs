@@ -4,8 +4,8 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="Step">The step without its time limits.</param>
 internal sealed record CheckStep(Step Step)
 {
-    /// <summary>Stands in a <c>because</c> for the entries that the expression has counted.
-    /// </summary>
+    /// <summary>The placeholder in a <c>because</c> text for the number of journal entries that the
+    /// step's expression counted.</summary>
     public const string CountPlaceholder = "{count}";
 
     public const string Steady = SteadyCondition.Word;

@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Reads a step of a built-in file. Tests validate its actions and expressions, so that a
-/// start does not have to.</summary>
+/// <summary>Reads a step of a built-in check file. Its actions and expressions are validated by
+/// tests, not at each program start.</summary>
 /// <param name="table">The step's table.</param>
 /// <param name="values">The values of a variant, which replace their names in braces.</param>
 internal sealed class CheckStepReader(SectionReader table, Dictionary<string, string?> values)

@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 /// </summary>
 internal static partial class TaskSelectors
 {
-    /// <summary>The field that selects the check's own task.</summary>
+    /// <summary>The selector field for the task that the check targets.</summary>
     public const string OwnTask = "{task}";
 
     /// <param name="text">An action or an expression.</param>

@@ -6,10 +6,8 @@ using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>
-/// A framework on a cluster that <c>grade</c> has not configured. The mock may end tasks by itself
-/// there, so only services count, as in stories.
-/// </summary>
+/// <summary>A framework on a cluster that <c>grade</c> has not configured. The mock may end tasks
+/// by itself there, so only long-running tasks are judged, as in the stories of actions.</summary>
 /// <param name="id">The framework.</param>
 internal sealed class LiveFramework(FrameworkId id)
 {
@@ -27,7 +25,8 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>The names of some services, for a selector.</summary>
     public string ServiceNames { get; private set; } = "";
 
-    /// <summary>The built-in variables of a scenario, which then aim at a service.</summary>
+    /// <summary>The values of a scenario's built-in variables, chosen to target a long-running
+    /// task.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
     /// <summary>Whether the master knows the framework. If not, the other properties keep their
@@ -65,7 +64,8 @@ internal sealed class LiveFramework(FrameworkId id)
             },
             NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
 
-            // The framework may have its own reasons to kill a job.
+            // Tolerate kills if the framework has batch tasks, which it may kill for its own
+            // reasons.
             HasTimeLimit = HasJobs,
         };
         SetVariables(services);

@@ -124,7 +124,8 @@ internal sealed class LivePlay(
         var learned = await AwaitSteadyAsync(bed, plan);
         await _framework.RefreshAsync(Server);
 
-        // Jobs do not count as replicas here, which the obstacle explains.
+        // Batch tasks do not count as replicas here, so a framework with only those gets "not
+        // applicable" below, not a failed start.
         var lacksServices = _framework is { HasJobs: true, Facts.Kind: FrameworkKind.Idle }
             && check.Needs != Needs.Nothing
             && learned.Framework.Problem is { Damage: Damage.Lost };
@@ -172,7 +173,7 @@ internal sealed class LivePlay(
 
         _firstEntry = Server.Journal.Last;
 
-        // The user may see the bug, and ask for a replay, before the check has its verdict.
+        // Store the check's scenario now, since the user may ask to replay it before the verdict.
         var process = facts.HasProcess ? live.Supervisor?.Process : null;
         var toKeep = process?.View.Played;
         process?.Keep(ScenarioOf(file, rule: null, before));
@@ -220,7 +221,8 @@ internal sealed class LivePlay(
 
         if (check == CheckCatalogue.Baseline || check.Delay > TimeSpan.Zero)
         {
-            // These checks rely on an earlier scenario, which has learned the steady state.
+            // Add a wait for the steady state, which these checks expect an earlier scenario to
+            // have learned.
             steps.Add(CheckStep.Wait(CheckStep.Steady, TimeSpan.FromSeconds(60)));
         }
 
@@ -238,8 +240,8 @@ internal sealed class LivePlay(
         };
     }
 
-    /// <summary>A scenario may end before its last action has a reply. That action must not be
-    /// taken for the user's, so this waits for its sequence number.</summary>
+    /// <summary>Takes a snapshot once the scenario's last action has its reply. Without its
+    /// sequence number, that action would be taken for the user's.</summary>
     private async Task<ClusterView> TakeViewAsync(LiveRunner runner)
     {
         var view = await Server.TakeViewAsync();
@@ -256,8 +258,8 @@ internal sealed class LivePlay(
         return steps.Length == check.Steps.Length ? check : check with { Steps = steps };
     }
 
-    /// <summary>The lint rules that the framework broke before any action, or during
-    /// learning.</summary>
+    /// <summary>The lint rules that the framework broke before any action, or while its steady
+    /// state was being learned.</summary>
     private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start)
     {
         if (check == CheckCatalogue.Baseline)

@@ -39,7 +39,8 @@ internal sealed class LiveReplay(
         var ofUser = await watched.FindUserActionsAsync(cancellationToken);
         if (stop.IsCancellationRequested || quick?.IsDoubtful(result) == true)
         {
-            // A new start would take away the cluster on which the user is working.
+            // Do not restart the replay if the user has run an action: that would replace the
+            // cluster on which they are working.
             if (ofUser.FirstOrDefault(action => !WatchedRun.IsDebugging(action)) is { } other)
             {
                 return (Verdict.Unclear, Doubt.OfOtherAction(other.Line).Text);
@@ -64,14 +65,16 @@ internal sealed class LiveReplay(
         }
     }
 
-    /// <summary>The user's actions may have caused or fixed a failure. An action that only stops
-    /// the cluster can make the framework's own timers expire, but cannot cause a pass.</summary>
+    /// <summary>
+    /// Adjusts a replay's verdict for the user's actions, which may have caused or fixed a failure.
+    /// Merely pausing the cluster can expire the framework's timers, but cannot cause a pass.
+    /// </summary>
     public static (Verdict Verdict, string Sentence) Weigh(
         ScenarioResult result, IEnumerable<DoneAction> ofUser) =>
         Weigh(Conclude(result), result, ofUser);
 
-    /// <summary>Accounts for the user's actions in a verdict that was derived from the result in
-    /// another way.</summary>
+    /// <summary>Adjusts a verdict that the caller has already derived, to account for the user's
+    /// actions.</summary>
     public static (Verdict Verdict, string Sentence) Weigh(
         (Verdict, string) own, ScenarioResult result, IEnumerable<DoneAction> ofUser)
     {

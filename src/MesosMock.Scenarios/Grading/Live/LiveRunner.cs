@@ -21,8 +21,8 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
 
     public ValueTask DisposeAsync() => runner.DisposeAsync();
 
-    /// <summary>A step must select neither a job, nor another framework's task with the same id.
-    /// </summary>
+    /// <summary>Narrows a step's selectors, so that they match neither a batch task nor another
+    /// framework's task with the same id.</summary>
     private Step RestrictToServices(Step step) => step with
     {
         Lines = [.. step.Lines.Select(NarrowTaskSelectors)],

@@ -39,7 +39,7 @@ internal sealed class QuickStart(SeenReplicas seen)
             ? framework.IsByNumber
             : framework.Problem.Kind is ProblemKind.WorkTwice or ProblemKind.OtherTasks;
 
-        // The usual rate of calls was measured only for a moment.
+        // A reported call flood is doubtful, since the usual call rate was measured only briefly.
         var isFlood = framework.Problem is { Kind: ProblemKind.CallFlood };
         return isFlood || IsOutgrown(framework.Problem) || (seen.MayGrow && mayBeLateTask);
     }

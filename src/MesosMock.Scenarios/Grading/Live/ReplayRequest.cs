@@ -15,8 +15,8 @@ internal sealed class ReplayRequest : IReplayHost
 
     public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
 
-    /// <summary>Whether the requested replay must not rely on the services that were seen so
-    /// far.</summary>
+    /// <summary>Whether the requested replay must learn the steady state again, instead of reusing
+    /// the services seen so far.</summary>
     public bool LearnsAnew { get; private set; }
 
     /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>
@@ -62,7 +62,8 @@ internal sealed class ReplayRequest : IReplayHost
         return _replay.TrySetResult(played) ? null : "a fresh cluster is starting already";
     }
 
-    /// <summary>A framework may die before anybody has broken anything.</summary>
+    /// <summary>Writes a scenario that tests only the framework's start, since it may die before
+    /// any fault is injected.</summary>
     private static PlayedScenario WriteStartOnly(ClusterView view)
     {
         string[] steps =

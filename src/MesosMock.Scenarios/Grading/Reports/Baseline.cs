@@ -8,7 +8,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     private const string Weak = "weak";
     private const string AnyFailure = "fail";
 
-    // The mildest comes first. A known failure also excuses all milder ones.
+    // The failure levels of a baseline file, mildest first. A known failure also excuses all milder
+    // ones.
     private static readonly string[] Scale = [Weak, "wrong", "twice", "lost", "dead", AnyFailure];
 
     private static readonly string[] AllowedWords = [.. Scale, CheckResult.Unclear];
@@ -77,8 +78,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return actualRank <= worstExcusedRank ? known : null;
     }
 
-    /// <summary>This baseline, updated after a grade. Reasons are kept, and so are checks that were
-    /// not judged.</summary>
+    /// <summary>The baseline file's known failures, updated after a <c>grade</c> run. Their reasons
+    /// are kept, and so are entries for checks that were not judged.</summary>
     public Baseline After(GradeResult grade)
     {
         var entries = new Dictionary<string, KnownFailure>(Entries);

@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class CheckSentences(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
-    // A shorter time to recover is reported as none.
+    // A recovery faster than this is reported as immediate.
     private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
@@ -118,7 +118,8 @@ internal sealed class CheckSentences(
 
     public string DescribeRecoveryTime(StepResult step)
     {
-        // The step has also waited for the calm time, unless the process has exited.
+        // Subtract the quiet period that the step also waited for, unless the framework's process
+        // has exited.
         var calm = Framework.HasExited ? TimeSpan.Zero : file.CalmTime;
         if (IsJob)
         {

@@ -64,7 +64,8 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// <summary>Prints a line without wrapping it, because scripts read it.</summary>
     public void OnLine(string line) => Show([line]);
 
-    /// <summary>Says how long the whole run will take, before the framework is known.</summary>
+    /// <summary>Prints an estimate of how long <c>grade</c> will take, before anything is known
+    /// about the framework.</summary>
     public void OnStart()
     {
         var isStated = !_plan.Design.NeedsLearning();
@@ -193,8 +194,8 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         return TimeSpan.FromSeconds(Math.Max(shared, longest));
     }
 
-    /// <summary>Even with its own job slot, a check waits for the checks that it builds
-    /// on.</summary>
+    /// <summary>Estimates when a check will end. Even with a free parallel slot, it waits for its
+    /// prerequisite checks.</summary>
     private double EstimateSecondsToEnd(Check check)
     {
         var waits = AwaitedBy(check).Where(_pending.Contains).Select(EstimateSecondsToEnd);
@@ -205,15 +206,16 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         if (check == CheckCatalogue.Baseline)
         {
-            // This check is part of the baseline observation.
+            // This check takes no extra time, since it is part of the initial fault-free
+            // observation.
             return 0;
         }
 
         return Math.Max(SecondsLeftMin, UsualTimeLeft(check).TotalSeconds);
     }
 
-    /// <summary>The time that a passing framework still needs; negative once that time has
-    /// passed.</summary>
+    /// <summary>How much longer a check usually takes if the framework passes; negative once it is
+    /// overdue.</summary>
     private TimeSpan UsualTimeLeft(Check check)
     {
         var left = Durations.Max(check.Estimate, _jobTime);
@@ -251,7 +253,8 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var total = _plan.Checks.Count;
         var done = total - _plan.Checks.Count(_pending.Contains);
 
-        // Runs after the last verdict repeat a failure, and there is no estimate for them.
+        // After the last verdict only failed checks are rerun, and there is no time estimate for
+        // that.
         var left = done < total ? $", {DescribeTimeLeft()}" : "";
         var progress = Status?.Invoke() ?? $"{done} of {total} done{left}";
         var ids = string.Join(", ", _running.Select(other => other.Check.Id));

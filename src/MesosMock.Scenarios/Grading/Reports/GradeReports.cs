@@ -155,8 +155,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.Write(result.Timeline);
     }
 
-    /// <summary>An error for an interrupted run, whose skipped checks would look like a pass.
-    /// </summary>
+    /// <summary>A JUnit error case for an interrupted <c>grade</c> run, whose skipped checks would
+    /// otherwise look like a pass.</summary>
     private IEnumerable<JUnitCase> CasesOfRun()
     {
         if (grade.IsInterrupted)

@@ -13,7 +13,8 @@ internal sealed record GradeResult(
     /// <summary>All checks that ran only because others needed them.</summary>
     public IReadOnlyList<CheckResult> Prerequisites { get; init; } = [];
 
-    /// <summary>Errors and warnings that came too late to count for a check.</summary>
+    /// <summary>Lint errors and warnings that came too late to affect any check's
+    /// verdict.</summary>
     public IReadOnlyList<ProvenFinding> LateFindings { get; init; } = [];
 
     /// <summary>Whether no framework subscribed.</summary>
@@ -52,7 +53,8 @@ internal sealed record GradeResult(
     /// <inheritdoc cref="Cause.FindAll"/>
     public IReadOnlyList<Cause> Causes => Cause.FindAll(this);
 
-    /// <summary>The stated design, with what the run has learned.</summary>
+    /// <summary>The framework's design as the user stated it, plus what <c>grade</c> has
+    /// learned.</summary>
     public FrameworkDesign LearnedDesign
     {
         get
@@ -123,7 +125,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// null.</summary>
     public Problem? Problem { get; init; }
 
-    /// <summary>Why nobody is to blame; null for no such reason.</summary>
+    /// <summary>Why the result cannot be blamed on the framework; null for no such
+    /// reason.</summary>
     public Doubt? Doubt { get; init; }
 
     /// <inheritdoc cref="Judgement.Unverified"/>
@@ -205,8 +208,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     public WireLog Wire => Played?.Wire ?? WireLog.Empty;
 
-    /// <summary>The fault that the check tests; may be empty. A crash point uses a fault only as a
-    /// tool.</summary>
+    /// <summary>The fault that the check tests; may be empty. A <c>crash</c> step's helper fault
+    /// does not count.</summary>
     public string Fault => Check.Steps.Any(step => step.IsCrash) ? "" : Wire.LastFault;
 
     /// <summary>Whether the check restarted the framework's process.</summary>

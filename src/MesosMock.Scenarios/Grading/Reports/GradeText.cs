@@ -125,7 +125,8 @@ internal static partial class GradeText
         return [.. lines, .. MentionFull(grade), .. LearnedTable(grade)];
     }
 
-    /// <summary>The table <c>[framework]</c> to paste; nothing if all of it was stated.</summary>
+    /// <summary>A <c>[framework]</c> table of learned facts to paste into a configuration; nothing
+    /// if the user stated them all.</summary>
     public static IEnumerable<string> LearnedTable(GradeResult grade)
     {
         var learned = grade.LearnedDesign;
@@ -179,7 +180,8 @@ internal static partial class GradeText
         return lines;
     }
 
-    /// <summary>The decisive entries, the linter's remedies, and the last output.</summary>
+    /// <summary>The journal entries that explain a check's verdict, the linter's remedies, and the
+    /// framework's last output.</summary>
     public static IEnumerable<string> Evidence(CheckResult result)
     {
         var remedies = RemediesOf(result.Findings);
@@ -267,8 +269,8 @@ internal static partial class GradeText
         return titles.Count > 1 ? [.. lines] : [];
     }
 
-    /// <summary>A smaller profile without a failure must not look like a conclusive
-    /// result.</summary>
+    /// <summary>Suggests the <c>full</c> profile after a smaller one found no failure, so that the
+    /// result does not look conclusive.</summary>
     private static string[] MentionFull(GradeResult grade)
     {
         var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0;
@@ -298,7 +300,8 @@ internal static partial class GradeText
     {
         var result = blame.Result;
 
-        // A stack trace would push the error's own line off the screen.
+        // Pick the error line from the framework's output, since its stack trace would push it off
+        // the screen.
         var error = result.Output.Where(line => ErrorLine().IsMatch(line)).TakeLast(1);
         List<string> lines =
         [

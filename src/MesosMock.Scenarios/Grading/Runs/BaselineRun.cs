@@ -21,8 +21,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     public static CheckStep EndOfJob { get; } =
         CheckStep.Need(CheckStep.Steady, TimeSpan.FromSeconds(155));
 
-    /// <summary>Called at most once with the first facts, as soon as a framework meets its stated
-    /// health condition, and so before it has been observed.</summary>
+    /// <summary>Called at most once with preliminary facts, as soon as the framework meets its
+    /// user-defined health condition, before the fault-free observation ends.</summary>
     public Action<FrameworkFacts>? OnHealthyAsStated { get; init; }
 
     /// <summary>The last scenario's result, with the findings and the total time of all
@@ -52,7 +52,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         CheckStep[] steps = facts.NeedsWork ? [CheckFile.Work, Steady] : [Steady];
         if (facts is { Kind: FrameworkKind.Service, Seen.HasStatedHealth: true })
         {
-            // The stated health may hold before the first task runs.
+            // The user-defined health condition may hold before the first task runs, so wait for
+            // that task, too.
             steps = [.. CheckFile.OpeningOfJob(facts.NeedsWork, bed.LearningTime), Steady];
         }
 
@@ -229,8 +230,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return await RunWholeJobAsync(RealEnd) ?? facts;
     }
 
-    /// <summary>Stated health needs no learning time, but the linter needs that time to see what
-    /// the framework does while nothing is broken.</summary>
+    /// <summary>Observes a framework with a user-defined health condition. Nothing needs learning,
+    /// but the linter needs that time to see its fault-free behaviour.</summary>
     private async Task<FrameworkFacts> ObserveStatedAsync(FrameworkFacts facts)
     {
         if (!await TryStepsAsync(LearningOf(facts), Steady))
@@ -309,7 +310,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
                 return job;
             }
 
-            // A job that saves its progress elsewhere had one task less to do, so it runs again.
+            // Rerun the batch job: if it saves its progress externally, it had one task less to do
+            // this time.
             return await RunJobAsync(How) ?? Aborted(NoEnd);
         }
 

@@ -36,7 +36,7 @@ internal sealed class FreshPlayer(
 
     private bool IsParallel => plan.Jobs > 1;
 
-    /// <summary>Starts checks while the baseline is still being observed. Each check is judged when
+    /// <summary>Starts checks while the fault-free baseline check still runs. Each is judged when
     /// its result is requested, using the facts known at that time.</summary>
     public void StartEarly(FrameworkFacts facts)
     {
@@ -126,7 +126,8 @@ internal sealed class FreshPlayer(
             var first = await StartAndPlayAsync(bed, check, facts);
             if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
             {
-                // The first run may only have finished the rest of the previous job.
+                // Run the check again: the batch job may only have finished what an interrupted
+                // earlier run left over.
                 return await StartAndPlayAsync(bed, check, facts);
             }
 
@@ -134,7 +135,8 @@ internal sealed class FreshPlayer(
         });
         if (IsParallel && result.HasFailedToStart)
         {
-            // One failed start may be the fault of a busy computer.
+            // Retry once, since the framework may have failed to start only because the computer
+            // was busy.
             result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
             var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
             var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
@@ -196,7 +198,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 
     public Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts)
     {
-        // A check may require several others, which are asked for at once.
+        // Lock, since a check's prerequisite checks are requested concurrently.
         lock (_lock)
         {
             var result = PlayAfterAsync(_playing, check, facts);
@@ -264,14 +266,14 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
     }
 }
 
-/// <summary>Keeps a mock until a check fails, because the service's state outlives a mock.
-/// </summary>
+/// <summary>Runs checks on the same mock until one fails, because the framework would carry its
+/// saved state over to a new mock.</summary>
 /// <param name="bed">The mock on which the service has built its state.</param>
 /// <param name="listener">Is notified when a check begins.</param>
 internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     : ICheckPlayer, IDisposable
 {
-    // A check may require several others, which are asked for at once.
+    // Runs checks one at a time, since a check's prerequisites are requested concurrently.
     private readonly SemaphoreSlim _turn = new(1);
     private CheckResult? _lastResult;
     private ScenarioResult? _lastStart;

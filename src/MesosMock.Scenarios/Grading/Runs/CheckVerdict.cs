@@ -28,7 +28,7 @@ internal sealed class CheckVerdict(
 
     private bool HasExitedAsUsual => IsJob && Framework.ExitCode == facts.Seen.ExitCode;
 
-    /// <summary>The findings about the framework under test that fail something.</summary>
+    /// <summary>The lint findings about the framework under test that are not ignored.</summary>
     public static IEnumerable<ProvenFinding> FindingsOf(ScenarioResult result)
     {
         var name = result.Framework.Name;
@@ -178,7 +178,7 @@ internal sealed class CheckVerdict(
         return true;
     }
 
-    /// <summary>A finding must not hide that the framework has recovered.</summary>
+    /// <summary>Adds to a verdict based on a lint finding that the framework did recover.</summary>
     private CheckResult? MentionRecovery(CheckResult? judged) => judged is { HasRecovered: true }
         ? judged with { Sentence = $"{Sentences.DescribeRecovery()}, but {judged.Sentence}" }
         : judged;
@@ -287,8 +287,8 @@ internal sealed class CheckVerdict(
             : Weak(plain, WeakReason.Noisy, sentence);
     }
 
-    /// <summary>A finding's own entries do not show the failure that led to it, so those of the
-    /// scenario are added.</summary>
+    /// <summary>Adds the scenario's journal entries to a lint finding's evidence, which alone does
+    /// not show the failure that led to it.</summary>
     private static Evidence[] AddContext(
         IReadOnlyList<Evidence> ofFinding, IReadOnlyList<Evidence> ofScenario)
     {
@@ -355,7 +355,8 @@ internal sealed class CheckVerdict(
             return JudgeProblem(plain, problem, source);
         }
 
-        // A framework that the first failure has stopped never reaches the second failure.
+        // A framework that hangs after the first injected failure never reaches the second one, so
+        // it is judged dead.
         var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
         if (HasEndedScenario(step) && isHung && Framework.Problem is { } death)
         {
@@ -412,7 +413,8 @@ internal sealed class CheckVerdict(
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
         if (waits.Any(wait => step.Duration - wait <= step.Step.Within))
         {
-            // How long to wait for an unreachable task is the framework's own policy.
+            // Not judged slow: how long to wait for an unreachable task is the framework's own
+            // policy.
             return null;
         }
 
@@ -426,7 +428,7 @@ internal sealed class CheckVerdict(
         var lostAt = lost.Stretches.First(stretch => stretch.Phase == Phase.Away).From;
         var later = result.Timeline.Launches.Where(lane => lane.Stretches[0].From > lostAt);
 
-        // Without names, any later task of a job may be the replacement.
+        // If tasks cannot be matched by name, any later task of a batch job may be the replacement.
         var replacement = IsJob && Framework.IsByNumber
             ? later.LastOrDefault()
             : later.FirstOrDefault(lane => lane.Work == lost.Work) ?? later.FirstOrDefault();
@@ -436,7 +438,8 @@ internal sealed class CheckVerdict(
 
     private bool StayedUnreachable(Lane lane)
     {
-        // The TEARDOWN of a job ends such a task.
+        // For a batch job, ignore the task's end: the job's TEARDOWN also ends a task that is still
+        // unreachable.
         var last = lane.Stretches.FindLast(stretch => !IsJob || stretch.Phase != Phase.Ended);
         return lane.WasLost && last is { Phase: Phase.Away };
     }
@@ -466,7 +469,7 @@ internal sealed class CheckVerdict(
 
         var isAtEndOfRound = source.AwaitsRecovery || Closing.Problem is not null;
 
-        // A queue may limit its retries.
+        // A job queue may limit its retries, and so may give up on a task.
         var mayGiveUp = check.MayGiveUp && (IsJob || (IsQueue && check.CausesBackoff));
         var isExcused = file.MayWait || mayGiveUp;
         if (isAtEndOfRound && isExcused)

@@ -1,13 +1,13 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Runs a check again for each sort of task that it has not hit. These are separate runs,
-/// since several failures in one run would add up to a long backoff.</summary>
+/// <summary>Reruns a check for each category of task that it has not yet targeted. The runs are
+/// separate, since several failures in one would add up to a long backoff.</summary>
 internal static class EachSort
 {
     private const int RunsMax = 8;
 
-    // Task names may differ between runs of a check, and then each run waits for a task that never
-    // comes.
+    // Limits the reruns that find no target. If task names differ between runs, each would wait for
+    // a task that never comes.
     private const int RunsInVainMax = 2;
 
     /// <returns>The worst result; the first in case of a tie.</returns>
@@ -25,20 +25,20 @@ internal static class EachSort
             return first.Verdict == Verdict.Fail ? NameHitSorts(first) : first;
         }
 
-        // A job may have a limit on its retries, which a check for services would exceed.
+        // A check for services skips batch tasks, whose retry limit it might exceed.
         var sparesJobs = check.Needs.HasFlag(Needs.Service);
         var sorts = facts.Seen.Sorts.Where(sort => !(sort.IsJob && sparesJobs)).ToList();
         List<CheckResult> results = [first];
         if (player is not FreshPlayer)
         {
-            // On one mock, the failures of several runs would add up, too.
+            // No reruns on a shared mock, where their failures would add up to a long backoff.
             return Combine(results, sorts);
         }
 
         var learned = facts.LearnDesign(first);
         var runsInVain = 0;
 
-        // Services come first, since they surely run.
+        // Target long-running tasks first, since they are sure to be running.
         foreach (var sort in sorts.OrderBy(sort => sort.IsJob))
         {
             var hasRunsLeft = results.Count + runsInVain < RunsMax && runsInVain < RunsInVainMax;
@@ -66,8 +66,8 @@ internal static class EachSort
         return Combine(results, sorts);
     }
 
-    /// <summary>A batch job may have to do an earlier stage again if an agent had its output.
-    /// </summary>
+    /// <summary>Whether to rerun a check for each task category. Not if it hits an agent of a batch
+    /// job, which may then have to redo a stage whose output was there.</summary>
     private static bool AppliesTo(Check check, FrameworkFacts facts)
     {
         var hitsAgent = check.Steps.Any(step => step.Uses(Template.Agent));

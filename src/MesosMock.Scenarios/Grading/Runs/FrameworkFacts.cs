@@ -36,7 +36,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public static FrameworkFacts Unknown { get; } =
         new(FrameworkKind.Service, "") { AbortReason = "interrupted" };
 
-    /// <summary>The framework at the end of its time without faults.</summary>
+    /// <summary>The framework as seen at the end of the fault-free baseline check.</summary>
     public SeenFramework Seen { get; init; } = SeenFramework.None;
 
     /// <summary>Whether the framework runs tasks only after the command of <c>--work</c>.</summary>
@@ -75,8 +75,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     public int GangSize => KnownGangSize ?? 1;
 
-    /// <summary>Whether the framework looks like a service only because the mock lets no job
-    /// end.</summary>
+    /// <summary>Whether the framework may be a job queue that looks like a service only because the
+    /// mock lets no task finish.</summary>
     public bool MayBeQueue { get; init; }
 
     public bool IsGang => GangSize > 1;
@@ -93,14 +93,17 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// quick.</summary>
     public TimeSpan FirstTaskTime { get; init; }
 
-    /// <summary>Whether a job is known to leave out work that it did on another mock.</summary>
+    /// <summary>Whether a batch job is known to skip work that it already did on another
+    /// mock.</summary>
     public bool SharesCheckpoint { get; init; }
 
     /// <summary>The sort of task that a check is to hit; null for any.</summary>
     public TaskSort? Victim { get; init; }
 
-    /// <summary>Whether a task that finishes leaves work missing. Among several sorts of task, or
-    /// in a pod, one may be a job that only runs on because the mock lets none end.</summary>
+    /// <summary>
+    /// Whether the framework must replace a task that finishes. With several task categories, or in
+    /// a pod, the task may be a batch task that only the mock keeps running.
+    /// </summary>
     public bool MustReplaceFinished =>
         Seen.HasStatedHealth || (Seen.Sorts is [{ IsInPod: false }] && !MayBeQueue);
 
@@ -145,7 +148,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         RolloutTime = (stated.Timeout ?? Steadiness.RecoveryTimeout) / 2,
     };
 
-    /// <summary>A design that also states what was learned.</summary>
+    /// <summary>Adds the learned facts to the framework design that the user stated.</summary>
     public FrameworkDesign AddTo(FrameworkDesign stated)
     {
         var hasReplicas = Kind == FrameworkKind.Service
@@ -173,7 +176,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             var killed = played.Timeline.Lanes
                 .Count(lane => lane.GotKillWhileLive && lane.Stretches[0].From <= failedAt);
 
-            // The rest of a pod is killed in any case.
+            // The other tasks of a pod are killed anyway, so with pods it takes more kills to infer
+            // gang scheduling.
             var killedMin = Seen.HasPods ? Math.Max(1, (Seen.Replicas ?? 0) - 1) : 1;
             return this with { KnownGangSize = killed >= killedMin ? killed + 1 : 1 };
         }

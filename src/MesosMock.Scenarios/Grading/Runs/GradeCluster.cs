@@ -153,8 +153,8 @@ internal static class GradeCluster
         });
     }
 
-    /// <summary>The same mock, in which tasks without a run time of their own finish soon if the
-    /// framework has only jobs.</summary>
+    /// <summary>Adapts the mock's options to a framework with only batch tasks: those without their
+    /// own run time finish soon.</summary>
     public static MasterServerOptions For(FrameworkKind kind, MasterServerOptions server)
     {
         if (kind is not (FrameworkKind.Batch or FrameworkKind.Queue))
@@ -179,8 +179,8 @@ internal static class GradeCluster
     private static string? FindDropped(ConfigurationRow row) =>
         Dropped.Where(glob => glob.Matches(row.Path)).Select(glob => glob.Text).FirstOrDefault();
 
-    /// <summary>A competitor without a limit takes everything, and leaves the framework no free
-    /// resources.</summary>
+    /// <summary>Whether emulated competing frameworks have resource limits. Without limits they
+    /// would leave the framework under test nothing.</summary>
     private static bool HasLimitedCompetitors(ResourceEmulationOptions resources) =>
         resources is { CompetitorCpus: > 0, CompetitorMem: > 0 };
 }

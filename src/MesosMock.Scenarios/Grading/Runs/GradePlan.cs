@@ -25,7 +25,7 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
     /// <summary>The framework to grade; null for the first one that subscribes.</summary>
     public string? Framework { get; init; }
 
-    /// <summary>Whether the configuration lets tasks end, and the checks do not.</summary>
+    /// <summary>Whether the configuration gives tasks run times that the checks ignore.</summary>
     public bool IgnoresRunTimes { get; init; }
 
     public bool HasWork { get; init; }

@@ -88,8 +88,8 @@ internal sealed class Grader(
         _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
         if (early is not null && _baseline.Verdict is not (Verdict.Pass or Verdict.Weak))
         {
-            // Possibly no check's result is requested after this verdict, and then a conflict would
-            // go unreported.
+            // Await the checks that started early: their results may never be requested, and a
+            // conflict between framework copies would go unreported.
             await early.AwaitEarlyAsync();
         }
     }
@@ -108,7 +108,8 @@ internal sealed class Grader(
         }
         catch (OperationCanceledException) when (player.Conflict is not null)
         {
-            // The conflict has cancelled the checks, which start again below.
+            // A conflict between parallel copies of the framework has cancelled the checks, which
+            // start again below.
         }
 
         if (player.Conflict is not { } why)
@@ -121,8 +122,8 @@ internal sealed class Grader(
         _results.Clear();
         if (player.HasStartedEarly)
         {
-            // Copies of the framework that share a port or their state may have disturbed the
-            // observed copy.
+            // Drop the lint findings: parallel copies of the framework that share a port or state
+            // may have caused them.
             bed.ForgetFindings();
             await ObserveAsync(bed, early: null);
             listener.OnLearned(_facts);
@@ -183,7 +184,8 @@ internal sealed class Grader(
         }
     }
 
-    /// <summary>The checks without a result get a verdict and its reason.</summary>
+    /// <summary>Builds the result of <c>grade</c>. Checks that have no result get the given verdict
+    /// and reason.</summary>
     private GradeResult Conclude(
         IEnumerable<ProvenFinding> findings, Verdict verdictOfRest, string why)
     {
@@ -278,14 +280,15 @@ internal sealed class Grader(
 
         return facts with
         {
-            // The liveness test fails a task of any sort.
+            // The liveness test may fail a task of any category, so the framework must have
+            // recovered for all of them.
             ReplacesTasks = afterFailure.HasRecovered,
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
     }
 
-    /// <summary>Whether a check may end a task, and then forbids a gang's reaction to
-    /// that.</summary>
+    /// <summary>Whether a check may end a task and then forbid restarting the others, which a
+    /// gang-scheduled framework would do.</summary>
     private bool DependsOnGang(Check check)
     {
         if (check == CheckCatalogue.TaskFailed || check.Needs == Needs.Nothing || plan.IsByHand)
@@ -440,6 +443,7 @@ internal interface IGradeListener
 
     void OnResult(CheckResult result);
 
-    /// <summary>The results so far are dropped, and the checks run one after the other.</summary>
+    /// <summary>Parallel copies of the framework conflict, so the results so far are dropped and
+    /// the checks run one at a time.</summary>
     void OnConflict(string why);
 }

@@ -12,10 +12,11 @@ internal sealed class MockLauncher(
 {
     private const int AnyFreePort = 0;
 
-    // Frameworks that all start at once would take too long to subscribe.
+    // Limits concurrent framework starts, which would otherwise take too long to subscribe.
     private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
 
-    // A framework that waits before it subscribes must not hold up the other starts.
+    // The longest that one framework holds a start slot, so that one that delays its SUBSCRIBE does
+    // not block the others.
     private static readonly TimeSpan StartTurnMax = TimeSpan.FromSeconds(5);
 
     private int _zooKeeperNodes;
@@ -27,7 +28,7 @@ internal sealed class MockLauncher(
     public bool HasStatePerMock() => _newestRunner?.OwnMock?.Supervisor.HasStatePerMock()
         ?? run.Framework.NamesStatePerMock;
 
-    /// <summary>A <see cref="MockStarter"/>.</summary>
+    /// <summary>Starts a mock for a check; this is a <see cref="MockStarter"/>.</summary>
     public async Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, string name, CancellationToken cancellationToken)
     {
@@ -61,7 +62,8 @@ internal sealed class MockLauncher(
         Starts.Release();
     }
 
-    /// <summary>Mocks that run in parallel must not elect each other in ZooKeeper.</summary>
+    /// <summary>Gives the mock its own ZooKeeper node, so that parallel mocks do not join one
+    /// election.</summary>
     private MasterServerOptions WithOwnNode(MasterServerOptions options)
     {
         if (options.ZooKeeper is not { } url)
@@ -73,7 +75,7 @@ internal sealed class MockLauncher(
         return options with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" };
     }
 
-    /// <summary>Each mock has the ports of the first one, as far as that is possible.</summary>
+    /// <summary>Starts a mock on the same ports as the first mock, if possible.</summary>
     private async Task<ScenarioRunner> StartOnSamePortsAsync(
         MasterServerOptions options, RunPlan own, CancellationToken cancellationToken)
     {

@@ -43,7 +43,8 @@ internal static partial class StaleState
         return restarted.Verdict == Verdict.Pass;
     }
 
-    /// <summary>Cuts a job short, and sees whether it does less on the next mock.</summary>
+    /// <summary>Interrupts a batch job, and tests whether it resumes from a checkpoint on the next
+    /// mock.</summary>
     public static async Task<bool> SharesCheckpointAsync(TestBed bed, FrameworkFacts facts)
     {
         var assumptions = new Assumptions { Kind = FrameworkKind.Batch };

@@ -38,7 +38,8 @@ internal sealed class TestBed(
         _runner = await start(GradeCluster.For(kind, plan.Server), name, cancellationToken);
     }
 
-    /// <summary>Drops the findings of an observation that does not count.</summary>
+    /// <summary>Drops the lint findings so far, when the observation that produced them is
+    /// discarded.</summary>
     public void ForgetFindings() => _findings.Clear();
 
     /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
@@ -113,7 +114,8 @@ internal sealed class TestBed(
             GangSize = facts.GangSize,
             Victim = facts.Victim,
 
-            // These checks expect an exit, which a supervisor would hide.
+            // Do not restart the framework in checks that expect it to exit, since that would hide
+            // the exit.
             IsSupervised = plan.IsSupervised && !check.MayExit,
         };
 

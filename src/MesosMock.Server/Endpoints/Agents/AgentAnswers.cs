@@ -114,7 +114,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         return (CallReply.Done, response);
     }
 
-    /// <summary>All processes of the mock share one logging level.</summary>
+    /// <summary>Sets the logging level, which all masters and agents of the mock share.</summary>
     private ValueTask<CallReply> SetLevelAsync(SetLoggingLevelCall set) =>
         services.OperateAsync(new()
         {

@@ -4,9 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// <c>/api/v1</c> of an agent: checks in the order of src/slave/http.cpp, Http::api and Http::_api.
-/// </summary>
+/// <summary><c>/api/v1</c> of an agent: validates requests in the order of src/slave/http.cpp,
+/// Http::api and Http::_api.</summary>
 internal sealed class AgentCallEndpoint(EndpointServices services)
 {
     private const string RecordIo = "application/recordio";
@@ -55,7 +54,8 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 
         if (RequestHeader.ValueOf(context.Request.Headers.ContentType) == RecordIo)
         {
-            // Only ATTACH_CONTAINER_INPUT arrives as a streaming request.
+            // The only streaming request is ATTACH_CONTAINER_INPUT, which the mock does not
+            // implement.
             return (null, CallReply.NotImplemented());
         }
 
@@ -190,7 +190,8 @@ internal static class AgentCallRules
     public static string NameOf(Call call) =>
         Encoding.UTF8.GetString(CallTypeCodec.Table.NameOf(call.Type ?? CallType.Unknown));
 
-    /// <summary>Only some calls have streams as request or response.</summary>
+    /// <summary>Refuses an agent call that uses streaming where it is unsupported, or lacks it
+    /// where it is required.</summary>
     public static CallReply? RefuseStream(Call call, bool isStream)
     {
         var name = NameOf(call);

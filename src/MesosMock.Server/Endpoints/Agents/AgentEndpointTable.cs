@@ -56,7 +56,8 @@ internal static class AgentEndpointTable
         JsonResponse.SendObjectAsync(
             context, (ref json) => Json.Strings("pending"u8, [], ref json));
 
-    /// <summary>Resource providers are emulated and never call.</summary>
+    /// <summary>Answers that the resource provider API is not implemented: the mock's emulated
+    /// providers never call it.</summary>
     private static Task NotImplementedAsync(HttpContext context) =>
         PlainResponse.SendReply(context, CallReply.NotImplemented());
 }

@@ -31,7 +31,7 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
             return _calls.RefuseAsync(context, failure.Reply);
         }
 
-        // A web page that lets its own name resolve to this computer could read real sandboxes.
+        // Guard against DNS rebinding, with which a web page could read real sandboxes.
         var hasOpenSandboxes =
             options.Cluster.RunsTasks && !options.Authentication.AuthenticatesAtAgents;
         if (hasOpenSandboxes && !Hosts.IsOwnHost(context))

@@ -80,7 +80,7 @@ internal static class AgentMessages
         return new() { Containers = [.. containers] };
     }
 
-    /// <summary>Nested containers: their parent appears only in their status
+    /// <summary>Lists nested containers. Their parent ID appears only in their status
     /// (src/internal/evolve.cpp).</summary>
     private static IEnumerable<GetContainersResponseContainer> Nested(AgentProcessView agent) =>
         from executor in ExecutorUsage.Running(agent)

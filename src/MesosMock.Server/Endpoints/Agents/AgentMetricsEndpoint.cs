@@ -106,8 +106,8 @@ internal static class AgentMetrics
     ];
 
     /// <summary>
-    /// The folders of each executor run that is over, of its executor and of its framework; with
-    /// checkpoints, each has a second folder (src/slave/slave.cpp, Slave::removeExecutor and
+    /// Counts the folders to garbage-collect: those of each ended executor run, its executor and
+    /// its framework, doubled with checkpointing (src/slave/slave.cpp, Slave::removeExecutor and
     /// Slave::removeFramework).
     /// </summary>
     private static int PathsToRemove(AgentFrameworkView framework)

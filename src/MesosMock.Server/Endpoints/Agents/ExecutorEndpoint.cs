@@ -18,7 +18,7 @@ internal sealed class ExecutorEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
-        // Differs from Mesos, which can ask for a token instead: all executors are local.
+        // Only local executors are accepted. Differs from Mesos, which can ask for a token instead.
         if (context.Connection.RemoteIpAddress is { } peer && !LocalHttp.IsLocal(peer))
         {
             await _calls.RefuseAsync(context, CallReply.Forbidden("Executors are local"));

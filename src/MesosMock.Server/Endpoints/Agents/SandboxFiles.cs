@@ -21,8 +21,8 @@ internal sealed class SandboxFiles : IFiles
         var options = services.Options;
         _files = new() { WorkDirectory = services.Loop.Processes?.Directory };
 
-        // The log is shared with the master, so an agent shows it only if the master does not
-        // protect it.
+        // Agents share the master's log, so they serve it only if the master does not restrict
+        // access to it.
         var isProtected = options.Authentication.AuthenticatesReadOnly
             || options.Authentication.AuthenticatesReadWrite
             || options.Cluster.Acls is not null;

@@ -22,7 +22,8 @@ internal static class AgentModel
         json.EndObject();
     }
 
-    /// <summary>Writes the recovered agents that have not re-registered, as a member.</summary>
+    /// <summary>Writes a JSON property with the recovered agents that have not
+    /// re-registered.</summary>
     public static Task WriteAwaitedAsync(ClusterView view, JsonStream stream) =>
         stream.WriteListAsync(
             WireNames.RecoveredAgents,
@@ -83,7 +84,7 @@ internal static class AgentModel
         Json.Message("domain"u8, agent.Info.Domain, ref json);
     }
 
-    /// <summary>Writes the members that all endpoints show.</summary>
+    /// <summary>Writes the JSON properties of an agent that all state endpoints share.</summary>
     public static void WriteMembers(AgentView agent, ClusterView view, ref JsonOutput json)
     {
         WriteInfo(agent, ref json);

@@ -47,7 +47,8 @@ internal static class EndpointResources
 
         if (resource.Reservations.Count > 1)
         {
-            // The old form cannot express a refined reservation.
+            // The old resource format cannot express a refined reservation, so the resource stays
+            // unchanged.
             return resource;
         }
 

@@ -36,7 +36,8 @@ internal static class ExecutorModel
         }
     }
 
-    /// <summary>A default executor has no command, and shows an empty one.</summary>
+    /// <summary>Writes an executor's command as JSON. A default executor has none, so an empty
+    /// command is written.</summary>
     public static void Write(CommandInfo? command, ref JsonOutput json)
     {
         json.StartObject();

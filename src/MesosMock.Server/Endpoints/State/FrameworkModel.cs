@@ -13,7 +13,7 @@ internal static class FrameworkModel
     public static IEnumerable<TaskView> TasksOf(FrameworkView framework) =>
         framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
 
-    /// <summary>Writes the members that all endpoints show.</summary>
+    /// <summary>Writes the JSON properties of a framework that all state endpoints share.</summary>
     public static void WriteSummary(FrameworkView framework, ref JsonOutput json)
     {
         var info = framework.Info;
@@ -29,7 +29,7 @@ internal static class FrameworkModel
         Json.Member("recovered"u8, framework.IsRecovered, ref json);
     }
 
-    /// <summary>Writes a list of whole frameworks as a member, and sends it in parts.</summary>
+    /// <summary>Streams a JSON property that lists frameworks in full detail.</summary>
     public static async Task WriteAllAsync(
         string name, IEnumerable<FrameworkView> frameworks, ViewRights rights, JsonStream stream)
     {

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>Methods that several models share (src/common/http.cpp).</summary>
+/// <summary>Helpers that the JSON writers of the state endpoints share
+/// (src/common/http.cpp).</summary>
 internal static class Json
 {
     public static void Member(ReadOnlySpan<byte> name, string? value, ref JsonOutput json)
@@ -23,7 +24,7 @@ internal static class Json
         json.Bool(value);
     }
 
-    /// <summary>Writes a member that is a text, if it is set.</summary>
+    /// <summary>Writes a JSON string property, unless the value is null.</summary>
     public static void Optional(ReadOnlySpan<byte> name, string? value, ref JsonOutput json)
     {
         if (value is not null)
@@ -42,7 +43,7 @@ internal static class Json
     public static void Message<T>(T message, ref JsonOutput json)
         where T : IWireMessage<T> => T.WriteJson(message, ref json);
 
-    /// <summary>Writes a member that is a message, if it is set.</summary>
+    /// <summary>Writes a protobuf message as a JSON property, unless it is null.</summary>
     public static void Message<T>(ReadOnlySpan<byte> name, T? message, ref JsonOutput json)
         where T : class, IWireMessage<T>
     {

@@ -72,7 +72,8 @@ internal sealed class ResourceSums
         json.EndObject();
     }
 
-    /// <summary>Writes a role's quantities: no zeros, and ranges and sets counted.</summary>
+    /// <summary>Writes a role's resource quantities as JSON. Zeros are omitted, and ranges and sets
+    /// become counts.</summary>
     public static void WriteQuantities(
         ReadOnlySpan<byte> name, Repeated<Resource> resources, ref JsonOutput json)
     {

@@ -8,7 +8,8 @@ internal static class TaskModel
     public static void Write(TaskView task, ref JsonOutput json) =>
         Write(task, task.State, task.Statuses, ref json);
 
-    /// <summary>Writes a task with the given state and statuses, such as an agent's.</summary>
+    /// <summary>Writes a task as JSON with the given state and statuses, such as those that its
+    /// agent knows.</summary>
     public static void Write(
         TaskView task,
         TaskState state,

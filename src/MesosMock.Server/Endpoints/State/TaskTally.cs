@@ -15,7 +15,7 @@ internal sealed class TaskTally
         TaskState.Unreachable,
     ];
 
-    /// <summary>The counts without any task.</summary>
+    /// <summary>A tally in which every task state has a count of zero.</summary>
     public static readonly TaskTally Empty = new();
 
     private readonly long[] _counts = new long[Enum.GetValues<TaskState>().Length];

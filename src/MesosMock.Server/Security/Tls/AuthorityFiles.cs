@@ -5,10 +5,8 @@ using System.Text;
 
 namespace MesosMock.Server.Security;
 
-/// <summary>
-/// Keeps the mock's authority in files, so that clients go on trusting a mock that is restarted,
-/// and all mocks of a folder have the same authority. Only a mock's files are overwritten.
-/// </summary>
+/// <summary>Stores the mock's CA in files, so that clients still trust a restarted mock, and all
+/// mocks that use one folder share the CA. Only files that a mock wrote are overwritten.</summary>
 /// <remarks>The key file also contains the certificate, and the other files are derived from it. It
 /// is locked while the files are used, since mocks may start at the same moment.</remarks>
 internal static class AuthorityFiles
@@ -52,7 +50,8 @@ internal static class AuthorityFiles
     {
         try
         {
-            // The checks come first, so that a refused start leaves nothing behind.
+            // Existing certificate files are checked before any is written, so that a refused start
+            // leaves nothing behind.
             ThrowIfForeign(path);
             if (clientNames is not null)
             {
@@ -102,7 +101,7 @@ internal static class AuthorityFiles
     /// <exception cref="IOException">The file was not written by a mock.</exception>
     private static string ReadOwnOrThrow(string path)
     {
-        // A device looks like an empty file.
+        // Devices are checked for explicitly, since they look like empty files.
         if (Directory.Exists(path) || IsDevice(path))
         {
             throw new IOException($"{path} is not a file");
@@ -170,7 +169,7 @@ internal static class AuthorityFiles
         {
             try
             {
-                // A complete file needs no write access, so its folder may be read-only.
+                // A key file that already has content is only read, so its folder may be read-only.
                 return HasContent(path)
                     ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None)
                     : Open(path, FileMode.OpenOrCreate, isSecret: true);
@@ -241,8 +240,8 @@ internal static class AuthorityFiles
         var written = ReadOwnOrThrow(path);
         if (written.Length == 0 && File.Exists(path))
         {
-            // The user has prepared the file, maybe as a container's mount, which cannot be
-            // replaced.
+            // Write in place: the user created the file, maybe as a container mount, which a rename
+            // cannot replace.
             File.WriteAllText(path, pem);
         }
         else if (written.ReplaceLineEndings("\n") != pem)
@@ -266,7 +265,8 @@ internal static class AuthorityFiles
         var pem = CertificateAuthority.Export(authority.Certificate);
         if (!OperatingSystem.IsWindows())
         {
-            // An empty file may have been there, with another mode.
+            // Set the key file's permissions explicitly, since an empty file with other permissions
+            // may have existed.
             File.SetUnixFileMode(
                 keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         }
@@ -277,7 +277,8 @@ internal static class AuthorityFiles
         }
         catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
         {
-            // The next start accepts an empty file, but not a partly written key.
+            // Empty the key file after a failed write: the next start accepts an empty file, but
+            // not a partial key.
             keyFile.SetLength(0);
             throw new IOException(error.Message, error);
         }

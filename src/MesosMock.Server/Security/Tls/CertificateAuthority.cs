@@ -41,7 +41,8 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         return new(request.CreateSelfSigned(now.AddYears(-2), now.AddYears(YearsValid)));
     }
 
-    /// <summary>Whether some authority of a mock has issued a certificate.</summary>
+    /// <summary>Whether a certificate was issued by a CA that any MesosMock instance
+    /// generated.</summary>
     public static bool IsOfMock(X509Certificate2 certificate) =>
         certificate.Issuer.StartsWith(NameStart, StringComparison.Ordinal)
         && certificate.Issuer.EndsWith(Organization, StringComparison.Ordinal);
@@ -117,7 +118,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         return Issue(key, ForClients, names, Validity.Of(CertificateFlaw.None));
     }
 
-    /// <summary>Writes a certificate of the mock that has an elliptic key.</summary>
+    /// <summary>Exports a mock-generated certificate and its elliptic-curve key as PEM.</summary>
     public static PemCertificate Export(X509Certificate2 certificate)
     {
         using var key = certificate.GetECDsaPrivateKey()!; // Only servers have other keys.
@@ -133,7 +134,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
         }
         catch (ArgumentException)
         {
-            // This is no valid DNS name, so no client asks for it.
+            // An invalid DNS name is left out of the certificate, since no client can ask for it.
         }
     }
 }
@@ -144,8 +145,8 @@ internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
     // Browsers refuse certificates that are valid for more than 398 days.
     private const int Days = 365;
 
-    /// <summary>One year. A valid certificate's period began yesterday, for clients whose clock is
-    /// behind.</summary>
+    /// <summary>A certificate's validity period of one year. For a valid certificate it began
+    /// yesterday, for clients whose clock is behind.</summary>
     public static Validity Of(CertificateFlaw flaw)
     {
         const int Yesterday = -1;

@@ -24,7 +24,8 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
         return policy;
     }
 
-    /// <summary>Why a handshake has refused a certificate, and what helps.</summary>
+    /// <summary>Explains why the TLS handshake rejected a client certificate, and how to fix
+    /// that.</summary>
     public Refusal Explain(X509Certificate? certificate, X509Chain? chain)
     {
         var remedy = options.ClientFile is { } file
@@ -101,7 +102,8 @@ internal sealed class ClientCheck(TlsOptions options, X509Certificate2Collection
         }
         catch (SocketException)
         {
-            // 3rdparty/stout/include/stout/net.hpp, getHostname: the address stands for the name.
+            // 3rdparty/stout/include/stout/net.hpp, getHostname: if the reverse lookup fails, the
+            // IP address is used as the host name.
             return $"{peer}";
         }
     }

@@ -16,7 +16,8 @@ internal sealed partial class HandshakeLog(
 
     private readonly Dictionary<string, long> _loggedAt = [];
 
-    /// <summary>Some clients look at the certificate only after the handshake.</summary>
+    /// <summary>The logged reason for a TLS connection closed without a request: some clients
+    /// reject the certificate only after the handshake.</summary>
     public Refusal LeftUnused => CertificateRefusal(
         "it has closed the connection right after the handshake",
         $"if it refuses the certificate, {TrustAdvice}");
@@ -34,7 +35,8 @@ internal sealed partial class HandshakeLog(
         var text = error.GetBaseException().Message;
         bool Has(string words) => text.Contains(words, StringComparison.OrdinalIgnoreCase);
 
-        // .NET asks for the certificate only if it can read the client's hello.
+        // These exceptions mean an unreadable ClientHello: .NET asks for the server certificate
+        // only if it can parse that.
         if (error is NotSupportedException or IndexOutOfRangeException)
         {
             return new("its first message is not valid TLS", "let it use https://");

@@ -44,7 +44,8 @@ internal sealed class ServerCertificates
         }
     }
 
-    /// <summary>What is wrong with the certificates of handshakes from now on.</summary>
+    /// <summary>The defect that a fault injects into the server certificates of new TLS
+    /// handshakes.</summary>
     public CertificateFlaw Flaw
     {
         get => _flaw;
@@ -144,8 +145,8 @@ internal sealed class ServerCertificates
 
     private SslStreamCertificateContext Issue(CacheKey wanted)
     {
-        // The mock cannot sign for the user's authority. So if the user has a certificate, the
-        // untrusted authority issues all flawed ones.
+        // The mock cannot sign with the user's CA. So if the user supplied a certificate, the
+        // mock's untrusted CA issues all deliberately flawed ones.
         var authority = _authority is null || wanted.Flaw == CertificateFlaw.UnknownAuthority
             ? _untrusted.Value
             : _authority;

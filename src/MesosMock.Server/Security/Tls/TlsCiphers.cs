@@ -66,7 +66,7 @@ public static class TlsCiphers
             throw new IOException("ciphers cannot be chosen on Windows; remove [tls] ciphers");
         }
 
-        // As in Mesos, the list says nothing about TLS 1.3.
+        // As in Mesos, the configured cipher list does not restrict TLS 1.3.
         TlsCipherSuite[] tls13Suites =
             [TLS_AES_256_GCM_SHA384, TLS_CHACHA20_POLY1305_SHA256, TLS_AES_128_GCM_SHA256];
         return new CipherSuitesPolicy([.. suites, .. tls13Suites]);

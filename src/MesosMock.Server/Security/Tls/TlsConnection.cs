@@ -95,7 +95,7 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     {
         try
         {
-            // The task completes at once, since SocketStream never waits.
+            // The TLS shutdown does not block, since SocketStream never waits.
             Ssl.ShutdownAsync().GetAwaiter().GetResult();
         }
         catch (Exception error) when (IsBroken(error))

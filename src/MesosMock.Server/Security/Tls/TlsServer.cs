@@ -19,7 +19,8 @@ internal sealed class TlsServer
     // TLS begins with this byte, and no HTTP request does.
     private const byte HandshakeRecord = 0x16;
 
-    // A connection that is closed unused after a longer time was a spare one.
+    // A TLS connection that is closed unused after more than this time counts as a spare
+    // connection, not as a rejected certificate.
     private static readonly TimeSpan RefusalTimeMax = TimeSpan.FromSeconds(1);
 
     private readonly TlsOptions _options;
@@ -53,8 +54,8 @@ internal sealed class TlsServer
         _log = new HandshakeLog(_options, Certificates, logger, time);
         if (_options.RequiresClientCertificate)
         {
-            // If the user names the certificate authorities, clients in this process get a private
-            // authority.
+            // If the user configures the CAs for client certificates, in-process clients get their
+            // certificate from an extra private CA.
             var clientIssuer =
                 _options.IssuesClientCertificate ? authority : CertificateAuthority.Create();
             X509Certificate2Collection trusted = [clientIssuer.Certificate];
@@ -67,10 +68,12 @@ internal sealed class TlsServer
 
     public ServerCertificates Certificates { get; }
 
-    /// <summary>The issuer of the servers' certificates as PEM; null if it is the user's.</summary>
+    /// <summary>The CA certificate of the mock's servers as PEM; null if the user supplied the
+    /// server certificate.</summary>
     public string? Authority { get; }
 
-    /// <summary>A certificate that the servers accept; null if they ask for none.</summary>
+    /// <summary>A client certificate that the mock's servers accept; null if they require
+    /// none.</summary>
     public PemCertificate? ClientCertificate { get; }
 
     /// <summary>Serves one connection.</summary>
@@ -213,7 +216,8 @@ internal sealed class TlsServer
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
-            // Any type is caught, since a malformed hello even causes IndexOutOfRangeException.
+            // Catch every exception type, since a malformed ClientHello even causes
+            // IndexOutOfRangeException.
             return certificateRefusal ?? _log.Explain(error);
         }
 

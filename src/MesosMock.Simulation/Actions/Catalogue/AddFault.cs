@@ -36,7 +36,8 @@ internal sealed class AddFault : ClusterAction
             return ActionRefusal.Bad(problem);
         }
 
-        // For a rule that is added now, the time counts from now.
+        // The times of a fault rule that is added at runtime count from now, not from the cluster's
+        // start.
         var elapsed = simulator.Now - simulator.Started;
         var (rule, ruleProblem) = simulator.Faults.Add(options with { At = options.At + elapsed });
         if (ruleProblem is not null)

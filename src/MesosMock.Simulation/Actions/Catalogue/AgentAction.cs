@@ -12,7 +12,7 @@ internal sealed class AgentAction(ActionInfo info)
     private const string Revocable = "revocable";
     private const string None = "none";
 
-    /// <summary>Failures of agents, and what operators do to them.</summary>
+    /// <summary>The actions on agents: failures, and operators' interventions.</summary>
     public static readonly AgentAction[] All =
     [
         new(new ActionInfo(
@@ -307,7 +307,7 @@ internal sealed class AgentAction(ActionInfo info)
         },
     };
 
-    /// <summary>Actions on offers that concern their agents.</summary>
+    /// <summary>The actions that select offers but act on those offers' agents.</summary>
     public static readonly AgentAction[] OnOffers =
     [
         new(new ActionInfo(
@@ -353,7 +353,8 @@ internal sealed class AgentAction(ActionInfo info)
         },
     ];
 
-    /// <summary>The agent is offered again from the next round on.</summary>
+    /// <summary>Lets the allocator offer the agent again from the next allocation round
+    /// on.</summary>
     public static void Release(Agent agent, Simulator simulator)
     {
         agent.IsWithheld = false;
@@ -502,7 +503,7 @@ internal sealed class AgentAction(ActionInfo info)
     private static string? RefuseAbsent(Agent agent) =>
         agent.IsPresent ? null : DescribeState(agent);
 
-    /// <summary>For example <c>agent S2 is unreachable</c>.</summary>
+    /// <summary>Describes an agent's state, such as <c>agent S2 is unreachable</c>.</summary>
     public static string DescribeState(Agent agent)
     {
         // An agent's absence matters more than its being drained or deactivated.
@@ -521,12 +522,13 @@ internal sealed class AgentAction(ActionInfo info)
         ? $"the mesos-agent process of agent {NameOf(agent)} does not run; start or resume it"
         : null;
 
-    /// <summary>The master may still list an agent whose host runs another one by now.</summary>
+    /// <summary>Refuses an action on an agent that the master still lists, but that a new agent on
+    /// its host has replaced.</summary>
     private static string? RefuseEnded(Agent agent) => agent.IsPresent && agent.IsReplaced
         ? $"agent {NameOf(agent)} has come back under a new id"
         : RefuseAbsent(agent);
 
-    /// <summary>For example <c>2 offers</c>.</summary>
+    /// <summary>Counts the agents' offers as text, such as <c>2 offers</c>.</summary>
     private static string Offers(IEnumerable<Agent> agents) =>
         Counts.Of(agents.Sum(agent => agent.Offers.Count), "offer");
 

@@ -8,8 +8,8 @@ internal static class AgentForecast
     private const string NoTasks = "no task runs there";
 
     /// <summary>
-    /// Sockets break: frameworks without checkpoints lose their tasks at once, the others later,
-    /// for example when the agent becomes unreachable.
+    /// Predicts the effect of broken agent connections: frameworks without checkpointing lose their
+    /// tasks at once, the others later, for example when the agent becomes unreachable.
     /// </summary>
     /// <param name="agents">The agents.</param>
     /// <param name="nextState">The state of a task that is lost later.</param>
@@ -21,7 +21,8 @@ internal static class AgentForecast
         return Join(DescribeLostAtOnce(agents), TaskForecast.Of(others, nextState, when));
     }
 
-    /// <summary>Processes restart: tasks run on, except those without checkpoints.</summary>
+    /// <summary>Predicts the effect of an agent restart: tasks keep running, except those of
+    /// frameworks without checkpointing.</summary>
     public static string OfRestart(IReadOnlyList<Agent> agents)
     {
         var count = TaskForecast.Living(agents).Count(task => !LosesAtOnce(task));
@@ -34,7 +35,8 @@ internal static class AgentForecast
         return Join(DescribeLostAtOnce(agents), survivors);
     }
 
-    /// <summary>All tasks are lost at one time.</summary>
+    /// <summary>Predicts the effect of an agent failure in which all tasks are lost at the same
+    /// time.</summary>
     public static string OfLoss(
         IReadOnlyList<Agent> agents, Func<ClusterTask, TaskState> nextState, string when) =>
         Join(TaskForecast.Of(TaskForecast.Living(agents), nextState, when));
@@ -49,8 +51,8 @@ internal static class AgentForecast
             ? TaskForecast.After(span)
             : "when the master gives it up";
 
-    /// <summary>Whether the task's framework does not checkpoint, and the socket will
-    /// break.</summary>
+    /// <summary>Whether an agent failure loses the task at once: its framework does not checkpoint,
+    /// and the agent's socket will break.</summary>
     public static bool LosesAtOnce(ClusterTask task) =>
         task.Agent.IsReachable && !task.Framework.Info.Checkpoint;
 

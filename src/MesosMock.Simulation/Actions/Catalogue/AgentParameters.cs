@@ -27,7 +27,8 @@ internal static class AgentParameters
         return context.Simulator.AgentRatios.DelayAgentDetected.Sample(draw);
     }
 
-    /// <summary>The detection time, or null if it is random.</summary>
+    /// <summary>How long the master takes to detect the lost agent; null if that time is
+    /// random.</summary>
     public static TimeSpan? DetectionIfCertain(ActionContext context)
     {
         if (context.Arguments.OptionalDuration(Detect.Name) is { } given)

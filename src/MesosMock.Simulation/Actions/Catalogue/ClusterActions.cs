@@ -255,7 +255,8 @@ internal static class ClusterActions
             return "nothing is due: a framework has to do something first";
         }
 
-        // Long-running tasks end in a year, and simulating that year would block the cluster.
+        // Do not step to a timer more than a day away: long-running tasks end in a year, and
+        // simulating that would block the cluster.
         var isTooFar = next - simulator.Now > TimeSpan.FromDays(1);
         return isTooFar ? "nothing is due within a day; time step goes further" : null;
     }

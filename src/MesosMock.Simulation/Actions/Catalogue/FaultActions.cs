@@ -92,7 +92,8 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     /// <summary>Whether the action applies to a fault rule that has not ended.</summary>
     public Func<FaultRule, bool> AppliesTo { get; init; } = _ => true;
 
-    /// <summary>Acts, and returns what it did in words that follow the rule's number.</summary>
+    /// <summary>Applies the action to a fault rule, and returns the result text that follows the
+    /// rule's number.</summary>
     public required Func<FaultRule, string> Act { get; init; }
 
     /// <summary>The action that undoes this action for the same rule; null for none.</summary>
@@ -230,7 +231,7 @@ internal sealed class FaultShortcut(
         }
         else if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
         {
-            // The fault's own duration and that of its rule end together.
+            // The fault gets the same duration as its fault rule, so that both end together.
             line += $" parameters.{For}={ActionLexer.Quote(time)}";
         }
 
@@ -409,7 +410,7 @@ internal sealed class FaultShortcut(
                 Targets = TargetKind.Framework,
                 Key = 'm',
 
-                // The console holds messages with breakpoints.
+                // Not in the console's menu, where breakpoints are the way to hold messages.
                 IsInMenu = false,
                 Keywords = "intercept, delay",
             },
@@ -418,7 +419,7 @@ internal sealed class FaultShortcut(
             new("task", ParameterType.Text, "only messages about these tasks, such as web-*")),
     ];
 
-    /// <summary>Writes the mode and the target of the rule.</summary>
+    /// <summary>Writes the mode and target arguments of the fault rule to add.</summary>
     private string WriteTargets(ActionContext context)
     {
         if (PickTasks(context) is { Count: > 0 } tasks)
@@ -434,9 +435,8 @@ internal sealed class FaultShortcut(
         return $"mode={context.Line.Mode}{string.Concat(targets)}";
     }
 
-    /// <summary>
-    /// A rule follows only the replacements of its targets, so a number of tasks is picked now.
-    /// </summary>
+    /// <summary>If the action asks for a number of tasks, they are picked now, since a fault rule
+    /// follows only the replacements of its targets.</summary>
     /// <returns>No tasks if the rule is to select tasks as they appear.</returns>
     private IReadOnlyList<ClusterTask> PickTasks(ActionContext context)
     {

@@ -7,7 +7,7 @@ internal sealed class FrameworkAction(ActionInfo info)
     private const string For = "for";
     private const string Text = "text";
 
-    // No user waits for a longer timeout to expire.
+    // A failover timeout longer than this counts as infinite.
     private const double LongestTimeoutSeconds = 1e9;
 
     public static readonly FrameworkAction[] All =
@@ -212,11 +212,13 @@ internal sealed class FrameworkAction(ActionInfo info)
     private static string Names(IReadOnlyList<Framework> frameworks) =>
         Counts.Names(frameworks, NameOf, "framework");
 
-    /// <summary>For example <c>4 tasks killed</c>.</summary>
+    /// <summary>Counts the frameworks' tasks that an action kills, as text such as <c>4 tasks
+    /// killed</c>.</summary>
     private static string Killed(IEnumerable<Framework> frameworks) =>
         TasksKilled(frameworks.Sum(framework => framework.TaskCounts.Living));
 
-    /// <summary><c>4 tasks killed</c>, including ended ones without acknowledgement.</summary>
+    /// <summary>A text such as <c>4 tasks killed</c>, whose count includes terminal tasks with
+    /// unacknowledged updates.</summary>
     private static string Ended(IEnumerable<Framework> frameworks) =>
         TasksKilled(frameworks.Sum(framework => framework.Tasks.Count));
 

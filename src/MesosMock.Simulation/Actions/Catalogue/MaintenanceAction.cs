@@ -42,8 +42,8 @@ internal static class MaintenanceAction
         agent.WindowOfAction is { } window
         && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
 
-    /// <summary>Ends this action's maintenance windows. Those that were posted to the master
-    /// stay.</summary>
+    /// <summary>Ends the maintenance windows that this action created. Windows that an operator
+    /// posted to the master stay.</summary>
     /// <returns>A description of the effect; null if none of the agents has such a
     /// window.</returns>
     public static string? CallOff(IEnumerable<Agent> agents, Simulator simulator)
@@ -113,7 +113,8 @@ internal static class MaintenanceAction
         return effect;
     }
 
-    /// <summary>Agents with one host name and address are on one machine.</summary>
+    /// <summary>Describes what the maintenance affects. Agents with the same host name and address
+    /// count as one machine.</summary>
     private static string DescribeAffected(IReadOnlyList<Agent> agents, Simulator simulator)
     {
         var machines = agents.Select(MachineKey.Of).ToHashSet();

@@ -70,7 +70,8 @@ internal static class MessageActions
         },
     ];
 
-    /// <summary>The outcome of a delivery, with the master's reply if that is a refusal.</summary>
+    /// <summary>The outcome of delivering a held call or event, with the master's reply if it
+    /// refused the call.</summary>
     public static ActionOutcome Sent(HeldMessage held, string effect, CallReply reply) =>
         reply.IsSuccess
             ? Done(held, effect)
@@ -140,7 +141,8 @@ internal static class MessageActions
         }
     }
 
-    /// <summary>The outcome, with the message's framework as the target.</summary>
+    /// <summary>The outcome of an action on a held call or event, with its framework as the
+    /// target.</summary>
     private static ActionOutcome Done(HeldMessage held, string effect) =>
         ActionOutcome.Done($"{held.View.Text} {held.View.Way} {effect}") with
         {

@@ -78,7 +78,8 @@ internal sealed class OfferAction(ActionInfo info)
         },
     ];
 
-    /// <summary>For example <c>takes 2 offers back from web</c>.</summary>
+    /// <summary>Describes the rescinding of offers, such as <c>takes 2 offers back from
+    /// web</c>.</summary>
     private static string TakeBack(IReadOnlyList<Offer> offers)
     {
         var frameworks = offers.Select(offer => offer.Framework).Distinct().ToArray();

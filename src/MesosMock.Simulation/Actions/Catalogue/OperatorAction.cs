@@ -18,7 +18,8 @@ internal static class OperatorAction
         UndoneBy = call.UndoneBy,
     };
 
-    /// <summary>The words to add to the effect of a call; empty if a master leads.</summary>
+    /// <summary>The note in an action's result that its operator call waits for a leader; empty if
+    /// a master leads.</summary>
     public static string DescribeWait(Simulator simulator) =>
         simulator.Masters.HasLeader ? "" : " (as soon as a master leads)";
 

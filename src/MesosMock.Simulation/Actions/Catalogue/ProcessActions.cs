@@ -156,7 +156,8 @@ internal static class ProcessActions
         }
         else if (task.Stage == TaskStage.Ended)
         {
-            // The task has ended with an executor that it shared with an earlier target.
+            // Skip this task: it already ended when the action ended the executor that it shares
+            // with an earlier target.
             return;
         }
         else if (task.Executor is { IsDefault: false } executor)

@@ -42,7 +42,8 @@ internal static class RatioLines
     public static string Of(IEnumerable<EmulationSetting> keys, EmulationValues ratios) =>
         string.Join(' ', keys.Select(key => $"{key.Name}={key.Read(ratios)}"));
 
-    /// <summary>The end of a line whose ratios apply to services; empty for null.</summary>
+    /// <summary>The option that makes an action line's outcome ratios apply to long-running tasks
+    /// at an interval; empty for null.</summary>
     public static string EveryOption(TimeSpan? interval) =>
         interval is { } every ? $" --every {DurationText.Format(every)}" : "";
 
@@ -111,7 +112,8 @@ internal sealed class SetRatios : ClusterAction
         Example = "task_failed=0.3 --every 10s",
     };
 
-    /// <summary>Whether a line sets ratios that go on ending services.</summary>
+    /// <summary>Whether an action line sets outcome ratios that keep ending long-running
+    /// tasks.</summary>
     public static bool AppliesToServices(ParsedAction line) =>
         line.Action is SetRatios && line.Arguments.Has(Every);
 
@@ -169,8 +171,9 @@ internal sealed class SetRatios : ClusterAction
         setting.Key.Read(values).Equals(setting.Value);
 
     /// <summary>
-    /// A line that sets a ratio to its permanent value only ends a temporary value. Returns the
-    /// arguments that restore that, such as <c>task_failed=0.5 for 12s</c>; null for other lines.
+    /// Setting a ratio to its permanent value only cancels a temporary override. Returns the
+    /// arguments that restore the override, such as <c>task_failed=0.5 for 12s</c>; null for other
+    /// action lines.
     /// </summary>
     private static string? WriteResumption(List<SettingValue> changes, Simulator simulator)
     {
@@ -211,7 +214,8 @@ internal sealed class SetRatios : ClusterAction
         return lasting.With(restored);
     }
 
-    /// <summary>Reads <c>then</c>, the value that each changed key gets after its time.</summary>
+    /// <summary>Parses the <c>then</c> argument: the value that each changed ratio gets when its
+    /// temporary value expires.</summary>
     private static ActionRefusal? ReadThen(
         ActionContext context, List<SettingValue> changes, out List<SettingValue> laterValues)
     {
@@ -242,7 +246,8 @@ internal sealed class SetRatios : ClusterAction
     {
         if (EmulationSettings.Find(written) is not { } key)
         {
-            // In a short line the end of a long list of names would be truncated.
+            // Suggest similar setting names, since the full list would be truncated in a one-line
+            // message.
             var near = NearestName.FindAll(written, EmulationSettings.Names);
             var hint = near.Count > 0
                 ? NearestName.Suggest(written, EmulationSettings.Names)
@@ -265,7 +270,8 @@ internal sealed class SetRatios : ClusterAction
         return null;
     }
 
-    /// <summary>A return to the default or the configured value is always possible.</summary>
+    /// <summary>Refuses a change of resource settings under infinite capacity, unless it restores
+    /// the default or the configured value.</summary>
     private static ActionRefusal? CheckCapacity(
         IEnumerable<SettingValue> changes, ClusterOptions options)
     {

@@ -72,7 +72,8 @@ internal static class ReconfigureAgents
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
 
-    /// <summary>A lost host can boot again.</summary>
+    /// <summary>Why an agent cannot be restarted with new settings; null if it can. A lost host may
+    /// be rebooted.</summary>
     private static string? RefuseRestart(Agent agent, ActionContext context)
     {
         var startsAfresh = context.Arguments.Flag(Reboot) || context.Arguments.Flag(NewId);
@@ -122,7 +123,8 @@ internal static class ReconfigureAgents
         return $"restarts {names}: {AgentForecast.OfRestart(agents)}";
     }
 
-    /// <summary>For example <c>back in 5s under a new id</c>.</summary>
+    /// <summary>Describes how reconfigured agents return, such as <c>back in 5s under a new
+    /// id</c>.</summary>
     private static string Outcome(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var start = StartOf(context);

@@ -6,8 +6,8 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class TaskAction(ActionInfo info)
     : TargetedAction<ClusterTask>(info with { Targets = TargetKind.Task }, NameOf, NameOf)
 {
-    /// <summary>This text is part of a response, and so of the digests in record files of earlier
-    /// releases.</summary>
+    /// <summary>Do not reword this text: it is part of a response, and so of the digests in record
+    /// files of earlier releases.</summary>
     public const string StateIsSent = "the state is told";
 
     private const string Grace = "grace";
@@ -195,7 +195,8 @@ internal sealed class TaskAction(ActionInfo info)
     private static string Names(IReadOnlyList<ClusterTask> tasks) =>
         Counts.Names(tasks, NameOf, "task");
 
-    /// <summary>Why a task that is over is refused; null if it is not over.</summary>
+    /// <summary>The reason for refusing an action on a task that has ended; null if it has not
+    /// ended.</summary>
     private static string? RefuseIfOver(ClusterTask task)
     {
         if (!ForcedStates.IsOver(task))
@@ -207,10 +208,8 @@ internal sealed class TaskAction(ActionInfo info)
         return $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
     }
 
-    /// <summary>
-    /// What an agent has to wait for before it can send an update: its framework has not
-    /// acknowledged the last one. Empty if there is nothing, or more than one task.
-    /// </summary>
+    /// <summary>The note that a task's new update is delayed until the framework acknowledges the
+    /// previous one. Empty without such a delay, or for several tasks.</summary>
     private static string DescribeDelay(IReadOnlyList<ClusterTask> tasks)
     {
         if (tasks is not [var task] || task.Updates?.InFlight is not { } pending)
@@ -222,7 +221,8 @@ internal sealed class TaskAction(ActionInfo info)
         return $" once {task.Framework.Info.Name} has acknowledged {state}";
     }
 
-    /// <summary>One update, now or later; none if the task is over by then.</summary>
+    /// <summary>Forces a task into a state with one status update, now or after a delay, unless the
+    /// task has ended by then.</summary>
     private sealed class ForcedState(
         ClusterTask task, TaskState state, TaskStatusReason? reason, string? message) : Timer
     {
@@ -242,7 +242,8 @@ internal sealed class TaskAction(ActionInfo info)
 /// <summary>Describes what will happen to tasks.</summary>
 internal static class TaskForecast
 {
-    /// <summary>With more tasks a forecast would delay the cluster, so there is none.</summary>
+    /// <summary>The most tasks for which an action's effect is predicted; predicting more would
+    /// delay the cluster.</summary>
     public const int TasksMax = 10_000;
 
     private const int GroupsMax = 3;
@@ -252,9 +253,8 @@ internal static class TaskForecast
         agents.SelectMany(agent => agent.Tasks)
             .Where(task => task.Place == TaskPlace.Tracked && !task.State.IsTerminal());
 
-    /// <summary>
-    /// For example <c>4 tasks of web become TASK_UNREACHABLE after 1 s</c>; null without tasks.
-    /// </summary>
+    /// <summary>Predicts an action's effect on tasks, such as <c>4 tasks of web become
+    /// TASK_UNREACHABLE after 1 s</c>; null without tasks.</summary>
     /// <param name="tasks">Living tasks.</param>
     /// <param name="nextState">The next state of each task.</param>
     /// <param name="when">When the state changes, such as <c>at once</c>.</param>
@@ -288,7 +288,7 @@ internal static class TaskForecast
         return $"{string.Join(", ", parts)} {when}";
     }
 
-    /// <summary><c>at once</c>, or <c>after 1 s</c>.</summary>
+    /// <summary>Formats a delay as <c>at once</c> or <c>after 1 s</c>.</summary>
     public static string After(TimeSpan span) =>
         span == TimeSpan.Zero ? "at once" : $"after {SpanText.Exact(span)}";
 

@@ -102,8 +102,8 @@ internal sealed class UndoAction : ClusterAction
     }
 
     /// <summary>
-    /// An action that cannot be undone is only skipped after that was reported: a user who undoes a
-    /// mistake does not expect an older action to change.
+    /// Undoes the last action. If that is irreversible, this undo says so and only the next skips
+    /// it: a user who undoes a mistake does not expect an older action to change.
     /// </summary>
     private static ActionOutcome UndoLast(ActionContext context)
     {

@@ -23,7 +23,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
         _ => null,
     };
 
-    /// <summary>Validates the status in a call.</summary>
+    /// <summary>Validates the task status in an executor's call.</summary>
     /// <returns>The error; null if the status is valid.</returns>
     public static string? ValidateStatus(Call call, TaskStatusInfo status)
     {
@@ -44,8 +44,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
         };
     }
 
-    /// <summary>Why an agent refuses a valid call; null if the call is accepted. Changes
-    /// nothing.</summary>
+    /// <summary>Why an agent refuses a well-formed executor call; null if it accepts the call.
+    /// Changes nothing.</summary>
     public static CallReply? Refuse(AgentId agentId, Call call, Simulator simulator)
     {
         if (simulator.RealTasks?.Calls.Find(agentId, call) is { } connection)
@@ -91,7 +91,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
         var (agentId, streamId, call) = command;
         if (Refuse(agentId, call, simulator) is { } refusal)
         {
-            // The executor has ended, or its agent has, since its stream was accepted.
+            // The executor or its agent has ended after the executor's stream was accepted.
             if (streamId is not null)
             {
                 simulator.Emit(new Effect.EndExecutorStream(streamId));

@@ -17,13 +17,14 @@ internal sealed class ExecutorConnection(
     /// </summary>
     private const int UuidsMax = 10_000;
 
-    /// <summary>The year 5138. Later timestamps cannot be shown as times.</summary>
+    /// <summary>The largest timestamp taken from an executor's update, in the year 5138. Later ones
+    /// cannot be shown as times.</summary>
     private const double TimestampMax = 1e11;
 
     /// <summary>
-    /// An agent drops a task's second terminal update until the first is acknowledged
-    /// (Executor::updateTaskState). A real agent's containerizer and disk make that take longer
-    /// than in the mock.
+    /// The least time for which a task's terminal update counts as unacknowledged, during which an
+    /// agent drops a second one (Executor::updateTaskState). A real agent is slower than the mock
+    /// because of its containerizer and disk.
     /// </summary>
     private static readonly TimeSpan AcknowledgementTimeMin = TimeSpan.FromMilliseconds(250);
 
@@ -46,7 +47,7 @@ internal sealed class ExecutorConnection(
 
     public Executor Executor => executor;
 
-    /// <summary>The open stream; null if there is none.</summary>
+    /// <summary>The id of the executor's open event stream; null if there is none.</summary>
     public string? StreamId { get; private set; }
 
     /// <summary>Whether the executor has subscribed since its agent's process started.</summary>
@@ -71,7 +72,8 @@ internal sealed class ExecutorConnection(
         task.Process = process;
     }
 
-    /// <summary>The executor's time to register includes the fetch of its URIs.</summary>
+    /// <summary>Starts the executor's registration timeout, which includes the time to fetch its
+    /// URIs.</summary>
     public void OnLaunched() => AwaitRegistration(Agent.ExecutorRegistrationTimeout);
 
     /// <summary>Whether the agent has sent a task to the executor.</summary>
@@ -88,8 +90,8 @@ internal sealed class ExecutorConnection(
         return IsRegistered;
     }
 
-    /// <summary>Tracks the agent's process, and forwards queued messages in both
-    /// directions.</summary>
+    /// <summary>Reacts to a stop or restart of the agent's process, and forwards queued messages to
+    /// and from the real executor.</summary>
     public void Update()
     {
         if (!Agent.IsRunning)
@@ -212,8 +214,8 @@ internal sealed class ExecutorConnection(
         Send(new Event { Type = EventType.Shutdown });
     }
 
-    /// <summary>The executor's framework is removed. The agent ignores its updates from now on.
-    /// </summary>
+    /// <summary>Shuts the executor down because its framework was removed. The agent ignores its
+    /// updates from now on.</summary>
     public void ShutDownForGood()
     {
         _isReleased = true;
@@ -235,7 +237,7 @@ internal sealed class ExecutorConnection(
 
     public void OnStreamClosed() => StreamId = null;
 
-    /// <summary>The executor is gone.</summary>
+    /// <summary>Closes the agent's connection to a real executor that is gone.</summary>
     public void Close()
     {
         _isReleased = true;
@@ -243,7 +245,8 @@ internal sealed class ExecutorConnection(
         simulator.Timers.Cancel(_timeout);
         real.Calls.Remove(this);
 
-        // Completed tasks still refer to this object, so it frees its memory.
+        // Clear the collections to free memory, since completed tasks keep this executor connection
+        // alive.
         _endedByMock.Clear();
         _uuids.Clear();
         _uuids.TrimExcess();
@@ -300,14 +303,15 @@ internal sealed class ExecutorConnection(
     {
         if (TryDiscardForEndedTask(status))
         {
-            // The scheduler has received one terminal update, and a real cluster would not send
-            // another.
+            // Discard the executor's update: the scheduler already has the task's terminal update,
+            // and a real cluster would not send another.
             return true;
         }
 
         if (status.State == TaskState.Unreachable)
         {
-            // Differs from Mesos, whose master would free the resources of a task that runs on.
+            // An executor's TASK_UNREACHABLE does not change the task. Differs from Mesos, whose
+            // master would free the resources of a task that still runs.
             return false;
         }
 
@@ -465,7 +469,8 @@ internal sealed class ExecutorConnection(
     private Repeated<Resource> Allocated(Repeated<Resource> resources) =>
         WireResources.Upgrade(resources, executor.Role);
 
-    /// <summary>The executor has to stop the work of a task that the mock has ended.</summary>
+    /// <summary>Removes a task from a real executor, which has to stop the task's work if the mock
+    /// has ended it.</summary>
     private void Remove(GivenTask given)
     {
         _tasks.Remove(given.Task.Id);
@@ -503,8 +508,8 @@ internal sealed class ExecutorConnection(
         }
     }
 
-    /// <summary>src/slave/slave.cpp, registerExecutorTimeout and reregisterExecutorTimeout.
-    /// </summary>
+    /// <summary>Handles an executor that did not register or re-register in time
+    /// (src/slave/slave.cpp, registerExecutorTimeout and reregisterExecutorTimeout).</summary>
     private void OnRegistrationTimeout()
     {
         var state = TaskState.Failed;
@@ -529,7 +534,8 @@ internal sealed class ExecutorConnection(
         /// <summary>Whether the task's LAUNCH was sent; the executor may have missed it.</summary>
         public bool IsSent { get; set; }
 
-        /// <summary>Whether the agent restarted before the LAUNCH. It keeps no TaskInfo.</summary>
+        /// <summary>Whether the agent restarted before it sent the task's LAUNCH. An agent keeps no
+        /// TaskInfo across a restart.</summary>
         public bool IsForgotten { get; set; }
 
         public bool HasReported { get; set; }

@@ -108,8 +108,8 @@ internal sealed class HostProcesses(Simulator simulator)
         simulator.Emit(new Effect.RunCheck(number, target));
     }
 
-    /// <summary>Kills the checks of tasks that are no longer checked; one may hang for ever.
-    /// </summary>
+    /// <summary>Kills the running checks of real tasks that no longer need checking, since a check
+    /// may hang forever.</summary>
     public void StopUnwantedChecks()
     {
         foreach (var check in _checks)
@@ -160,7 +160,7 @@ internal sealed class HostProcesses(Simulator simulator)
     /// unknown.</summary>
     public RealProcess? Find(long number) => _running.GetValueOrDefault(number);
 
-    /// <summary>The task of a check that runs; null if it is unknown.</summary>
+    /// <summary>The task to which a running check belongs; null if the check is unknown.</summary>
     public ClusterTask? FindChecked(long number) =>
         _checks.TryGet(number, out var check) ? check.Task : null;
 
@@ -173,8 +173,8 @@ internal sealed class HostProcesses(Simulator simulator)
             process.Status = ended.Status;
             if (WaitStatus.ExitCodeOf(ended.Status) > 0)
             {
-                // The status update does not say why the process ended, and the sandbox may be gone
-                // after the mock stops.
+                // Log a warning, since the status update does not say why the process ended, and
+                // the sandbox may be gone after the mock stops.
                 Warn(process, $"The process of {process.Name} {ended.Describe()}");
             }
         }
@@ -200,8 +200,8 @@ internal sealed class HostProcesses(Simulator simulator)
         Warn(process, $"Cannot start {process.Name}: {cause}");
     }
 
-    /// <summary>Names the framework in the warning, since reports show only such
-    /// warnings.</summary>
+    /// <summary>Logs a warning about a real process and names its framework, since reports show
+    /// only warnings with a framework.</summary>
     private void Warn(RealProcess process, string text) => simulator.Emit(
         new Effect.Note(NoteLevel.Warning, text) { Framework = process.First.Framework.Info.Name });
 

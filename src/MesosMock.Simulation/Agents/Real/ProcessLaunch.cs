@@ -55,7 +55,8 @@ internal sealed class ProcessLaunch
     public static CommandInfo? CommandOf(ClusterTask task) =>
         task.Executor is { IsDefault: false } executor ? executor.Info.Command : task.Info.Command;
 
-    /// <summary>A command with the variables that it inherits and its own.</summary>
+    /// <summary>Builds the program to launch for a CommandInfo, with inherited environment
+    /// variables and its own.</summary>
     public static ProgramLaunch ProgramOf(
         CommandInfo command, string sandbox, IEnumerable<KeyValuePair<string, string>> inherited)
     {

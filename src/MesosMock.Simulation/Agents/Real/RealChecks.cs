@@ -32,7 +32,8 @@ internal static class CheckTargets
             Port = check.Tcp?.Port ?? 0,
         };
 
-    /// <summary>src/checks/health_checker.cpp, interpretCheckStatusInfo.</summary>
+    /// <summary>Whether a health check's result means healthy (src/checks/health_checker.cpp,
+    /// interpretCheckStatusInfo).</summary>
     public static bool IsHealthy(CheckTarget target, int? result)
     {
         // The result of an HTTP check is its status code. For other checks, 0 is success.

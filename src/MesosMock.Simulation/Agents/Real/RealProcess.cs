@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>The simulator's record of a host process: a command or a custom executor.</summary>
+/// <summary>The simulator's state for a real operating system process: a task's command or a custom
+/// executor.</summary>
 /// <param name="number">Identifies the process in commands and effects.</param>
 /// <param name="first">The process's task, or the first task of its executor.</param>
 internal sealed class RealProcess(long number, ClusterTask first)
@@ -19,10 +20,12 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// <summary>Whether the process is a task's command, not a custom executor.</summary>
     public bool IsCommand => Connection is null;
 
-    /// <summary>The program that was started; null until the host is asked to start it.</summary>
+    /// <summary>The program that was started; null until the simulator asks the server to start
+    /// it.</summary>
     public ProgramLaunch? Program { get; set; }
 
-    /// <summary>The process id; null until the host has started it.</summary>
+    /// <summary>The operating system's process id; null until the server has started the
+    /// process.</summary>
     public int? Id { get; set; }
 
     /// <summary>The wait status; null until the process has ended.</summary>
@@ -32,7 +35,8 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// failed.</summary>
     public string? Failure { get; set; }
 
-    /// <summary>Fails a command whose URIs take too long to fetch; null for an executor.</summary>
+    /// <summary>The timer that fails a command task whose URIs take too long to fetch; null for a
+    /// custom executor.</summary>
     public Timer? StartTimeout { get; set; }
 
     /// <summary>Whether the process's task stays TASK_STARTING until its whole group is
@@ -49,13 +53,15 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// whatever it does next; 0 for none.</summary>
     public long Cause { get; set; }
 
-    /// <summary>Whether the host runs the process, or is about to start it.</summary>
+    /// <summary>Whether the real process is running, or the server is about to start it.</summary>
     public bool IsRunning => Program is not null && Status is null && Failure is null;
 
-    /// <summary>The snapshot of the process that tasks show.</summary>
+    /// <summary>The snapshot of the real process that is included in its tasks'
+    /// snapshots.</summary>
     public ProcessView View { get; private set; } = new(Sandbox: null, Id: null, IsPaused: false);
 
-    /// <summary>Such as <c>executor web on S1</c> or <c>task web-1</c>.</summary>
+    /// <summary>The process's name in messages, such as <c>executor web on S1</c> or <c>task
+    /// web-1</c>.</summary>
     public string Name => IsCommand
         ? $"task {first.Id.Value}"
         : $"executor {first.AgentExecutorId.Value} on {SelectorMatcher.ShortIdOf(Agent)}";

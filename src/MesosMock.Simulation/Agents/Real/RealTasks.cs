@@ -11,7 +11,8 @@ internal sealed class RealTasks(Simulator simulator)
 {
     private const string NoContainers = "MesosMock runs no images, networks or mounts";
 
-    // The newest tasks, whose output can be read after the masters have forgotten them.
+    // How many recent real tasks are remembered, so that their output can be read after the masters
+    // have forgotten them.
     private const int RecentMax = 10_000;
 
     private readonly List<RealProcess> _processes = [];
@@ -34,7 +35,7 @@ internal sealed class RealTasks(Simulator simulator)
     {
         if (task.Executor is { IsDefault: false, Plan: not null } launchedExecutor)
         {
-            // The first task of a custom executor has decided whether all its tasks are real.
+            // A custom executor's first task decides whether all its tasks are real or simulated.
             if (launchedExecutor.Process?.Connection is { } connection)
             {
                 connection.Add(task);
@@ -329,7 +330,7 @@ internal sealed class RealTasks(Simulator simulator)
     {
         connection.Update();
 
-        // An agent that is down learns of an exit when it is back.
+        // An agent that is down learns of a process's exit only after it restarts.
         var agentSeesExit = !process.IsRunning && process.Agent.IsRunning;
         if (!agentSeesExit)
         {
@@ -349,7 +350,8 @@ internal sealed class RealTasks(Simulator simulator)
     /// <returns>In use until the end of the process is reported.</returns>
     private ProcessUse UpdateCommand(RealProcess process, ClusterTask task)
     {
-        // The end of a task that the master has lost is reported when the task is back.
+        // If the master considers a task lost, its process's exit is reported only when the task is
+        // recovered.
         if (task.Stage is TaskStage.Launched or TaskStage.TemporarilyLost or TaskStage.Ended)
         {
             return ProcessUse.InUse;
@@ -358,13 +360,15 @@ internal sealed class RealTasks(Simulator simulator)
         var isPastStaging = task.Stage != TaskStage.Staging;
         if (isPastStaging && task.Kill is null)
         {
-            // A forced state may have skipped the start.
+            // Make sure that the process is started: an action that forced the task's state may
+            // have skipped that.
             Start(process);
         }
 
         if (process.Failure is { } failure)
         {
-            // The default executor launches the containers of its tasks, and so reports for them.
+            // The default executor launches its tasks' containers, so it is the source of their
+            // launch failures.
             var status = LaunchFailed(task, failure);
             if (task.Executor is not null)
             {
@@ -401,7 +405,8 @@ internal sealed class RealTasks(Simulator simulator)
     private static bool IsLaunching(ClusterTask task) =>
         task.Stage != TaskStage.Ended && task.Process is { Id: null };
 
-    /// <summary>A command's executor registers only when the URIs are fetched.</summary>
+    /// <summary>The executor registration timeout of a real command task, whose executor registers
+    /// only after the URIs are fetched.</summary>
     private sealed class StartTimeout(ClusterTask task) : Timer
     {
         public override void Fire(Simulator simulator)

@@ -12,7 +12,7 @@ internal sealed class SandboxVolumes(Simulator simulator)
 {
     private readonly List<PersistentVolume> _persistent = [];
 
-    /// <summary>Whether a link can stand for a volume of a container.</summary>
+    /// <summary>Whether a container's volume can be emulated with a symbolic link.</summary>
     public static bool IsLinkable(Volume volume)
     {
         var hasSourcePath = volume.Source?.SandboxPath is not null

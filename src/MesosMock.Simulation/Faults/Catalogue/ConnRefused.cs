@@ -2,7 +2,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class ConnRefused : MasterFault
 {
-    // The fault ends by itself, since it may lock out the client that would heal it.
+    // The fault that refuses connections expires by default, since it may lock out the client that
+    // would heal it.
     private static readonly TypedParameter<DurationDistribution?> Lasts =
         Parameter.DurationOrNever("lasts", "5s", "Time until the ports open again.");
 

@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Faults;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class FaultCatalogue
 {
-    /// <summary>The healing text of a fault that just ends; the documentation of the faults does
-    /// not repeat it.</summary>
+    /// <summary>The description of healing for a fault that simply stops. The fault documentation
+    /// omits it.</summary>
     internal const string OnlyStops = "The fault ends.";
 
     private static readonly Dictionary<string, FaultDefinition> ById;

@@ -75,7 +75,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
 
         if (Value(Answer) == AnswerKind.TerminalUpdateLost)
         {
-            // The KILL works; OnUpdate drops the update that follows.
+            // Let the KILL through; OnUpdate drops the status update that follows.
             return false;
         }
 

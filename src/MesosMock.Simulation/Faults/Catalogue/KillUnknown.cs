@@ -64,7 +64,8 @@ internal sealed class KillUnknown : Fault, IKillFault
         return true;
     }
 
-    /// <summary>The agent's status, which decides the answer; null for no answer.</summary>
+    /// <summary>The agent status that the fault pretends, which decides the master's answer to the
+    /// KILL; null for no answer.</summary>
     private static AgentStatus? StatusOf(AgentKind agent) => agent switch
     {
         AgentKind.Unreachable => AgentStatus.Unreachable,

@@ -57,7 +57,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
             return false;
         }
 
-        // A group travels in one message, so its fate is decided before its first task starts.
+        // A task group is launched in one message, so whether the launch is lost is decided before
+        // its first task starts.
         var members = task.Group ?? [task];
         var isFirstOfGroup = task == members[0];
         if (isFirstOfGroup && TryFireForAny(members))

@@ -76,7 +76,8 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
         if (Simulator.Masters.Term != _lastStartedTerm)
         {
-            // The next master failed, too; another rule or action heals that.
+            // Do nothing if the new leader has failed, too: the fault rule or action that caused
+            // that will heal it.
             return;
         }
 
@@ -121,7 +122,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
         void AfterInThisTerm(TimeSpan delay, Action act) => After(delay, () =>
         {
-            // The next master may have failed, too.
+            // Continue only if the new leader has not failed in the meantime.
             if (Simulator.Masters.Term == term)
             {
                 act();
@@ -132,7 +133,8 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     public CallReply? OnSubscribe(Call subscribe) =>
         Simulator.Masters.IsRecovering ? LeaderElection.Refusal : null;
 
-    /// <summary>Among several masters one is elected, and the old leader comes back.</summary>
+    /// <summary>In a cluster with several masters, schedules the election of a new leader and the
+    /// old leader's restart.</summary>
     private void ScheduleElectionAndRestart(
         MasterProcess oldLeader, TimeSpan gap, in FaultSubject target)
     {
@@ -140,7 +142,8 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         var term = _lastStartedTerm;
         var restartCount = oldLeader.Restarts;
 
-        // The election ends within the gap, and the old leader is down at least until then.
+        // The election ends within the failover's leaderless period, and the old leader is down at
+        // least until then.
         var election = Draw(Election, target);
         if (election > gap)
         {

@@ -73,7 +73,8 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
     public static bool CanHold(in JournalEntry entry) =>
         entry.Kind is JournalKind.Call or JournalKind.Event && TypeNames.Contains(entry.Type);
 
-    /// <summary>The usual answer, which a held call gets at once.</summary>
+    /// <summary>The normal HTTP reply, which the scheduler gets at once although its call is
+    /// held.</summary>
     public static CallReply AnswerTo(CallType type) =>
         type == CallType.UpdateFramework ? CallReply.Done : CallReply.Accepted;
 

@@ -33,7 +33,8 @@ internal sealed class ReadStale : ReadFault
 
     protected override CallReply Answer(in FaultSubject subject)
     {
-        // A rule that "fault fire" triggers may never have been armed.
+        // Take the stale snapshot now if there is none: a fault rule that "fault fire" triggers may
+        // never have been armed.
         _snapshot ??= Simulator.Snapshot;
         return CallReply.Accepted with { Content = _snapshot };
     }

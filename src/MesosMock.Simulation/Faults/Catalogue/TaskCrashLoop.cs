@@ -66,8 +66,8 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
 
     private void PlanFailure(ClusterTask task)
     {
-        // Whether the task is a service is noted first, because the new plan gives the task a short
-        // life.
+        // Remember first whether the task is long-running, because the crash loop is about to make
+        // it short-lived.
         task.IsKnownAsService = task.IsService(Simulator);
         task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime)) with
         {

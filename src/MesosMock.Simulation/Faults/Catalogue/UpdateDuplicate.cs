@@ -27,7 +27,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         byDefault: false,
         "Whether copies may follow later updates, unlike in Mesos; no ACKNOWLEDGE is lost then.");
 
-    // Updates whose next acknowledgements are lost: how many, and the last lost one.
+    // Per update to duplicate: how many more of its acknowledgements to drop, and the last one
+    // dropped.
     private readonly Dictionary<Bytes, (int Left, Framework Framework, Call? Lost)> _repeated = [];
 
     public override FaultDefinition Definition => new()
@@ -90,7 +91,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     protected override EventVerdict OnUpdate(
         Framework framework, Event message, TaskStatusInfo status)
     {
-        // The master sends its own updates, which have no uuid, once. Copies cause no copies.
+        // Updates from the master have no uuid and are never resent. The fault's duplicates are not
+        // duplicated again.
         var isSentOnce = status.Uuid is null && Simulator.Options.RequireAcknowledgement;
         var isCopy = status.Uuid is { } uuid && _repeated.ContainsKey(uuid);
         var isExcluded = Value(TerminalOnly) && !status.State.IsTerminal();
@@ -109,7 +111,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         {
             if (_repeated.Count >= RepeatedMax)
             {
-                // Entries pile up only if the framework does not acknowledge its updates.
+                // Bound the table of duplicated updates, which grows only if the framework does not
+                // acknowledge.
                 _repeated.Clear();
             }
 

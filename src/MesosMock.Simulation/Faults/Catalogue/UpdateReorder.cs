@@ -49,7 +49,8 @@ internal sealed class UpdateReorder : UpdateFault
             && held.Status.TaskId == status.TaskId);
         if (hasHeldUpdate && !Value(SameTask))
         {
-            // The update would overtake an earlier update of its task, or is a copy of that update.
+            // Drop this update: it would overtake a held update of the same task, or is a resend of
+            // that update.
             return EventVerdict.Drop;
         }
 

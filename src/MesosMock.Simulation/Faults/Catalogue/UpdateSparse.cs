@@ -71,8 +71,8 @@ internal sealed class UpdateSparse : UpdateFault
         return EventVerdict.Pass(ToEvent(sparse));
     }
 
-    /// <summary>Whether the fault omits a field of an update. Data may be all that a task delivers,
-    /// so it is not among "all fields".</summary>
+    /// <summary>Whether the fault omits a field of a status update. "All fields" excludes
+    /// <c>data</c>, which may be a task's only result.</summary>
     private bool Omits(FieldKind field) =>
         field == FieldKind.Data ? Value(Omit).Contains(field) : Includes(Omit, field);
 

@@ -4,7 +4,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class UpdateStorm : Fault, IActiveFault
 {
-    // The updates are sent in parts: enough to spread them, and few enough to cost few timers.
+    // The most batches of an update storm: enough to spread the updates over time, and few enough
+    // to need few timers.
     private const int PartsMax = 100;
 
     private static readonly TypedParameter<int> Count = Parameter.Integer(

@@ -55,7 +55,8 @@ internal sealed class WireCorrupt : Fault, IEventFault
 
         if (Value(Kind) == CorruptionKind.Truncate)
         {
-            // After the beginning of the record, nothing is sent before the connection closes.
+            // After the truncated RecordIO record, nothing more is sent before the connection
+            // closes.
             _closingStreamId = framework.StreamId;
             After(TimeSpan.Zero, () => Simulator.Frameworks.Cut(framework, StreamCut.Fin));
         }

@@ -48,7 +48,7 @@ internal sealed class WireUnknown : Fault, IEventFault
             return new EventVerdict(message, new RecordDamage(damage, Place: 0));
         }
 
-        // The damage turns this extra heartbeat into an event of an unknown type.
+        // Send an extra heartbeat, whose bytes are altered into an event of an unknown type.
         Simulator.SendWithoutFaults(
             framework,
             new Event { Type = EventType.Heartbeat },

@@ -59,7 +59,7 @@ internal abstract class CallFault : Fault, ICallFault
         return Includes(Calls, CallType.Subscribe) && TryFire(subject) ? Answer(subject) : null;
     }
 
-    /// <summary>The subject of a SUBSCRIBE, whose framework may not be known yet.</summary>
+    /// <summary>The fault target for a SUBSCRIBE, whose framework may not be known yet.</summary>
     public static FaultSubject SubjectOf(Call subscribe, Simulator simulator)
     {
         var info = subscribe.Subscribe!.FrameworkInfo; // validated before
@@ -74,10 +74,8 @@ internal abstract class CallFault : Fault, ICallFault
 
     protected abstract CallReply Answer(in FaultSubject subject);
 
-    /// <summary>
-    /// The parameter for call types. If a user gives it an endpoint instead, the error suggests the
-    /// faults for reads.
-    /// </summary>
+    /// <summary>The fault parameter that lists scheduler call types. If a user names an endpoint
+    /// instead, the error suggests the faults for read requests.</summary>
     private static TypedParameter<IReadOnlyList<CallType>> CreateCallsParameter()
     {
         var calls = Parameter.Choices<CallType>("call", "", "The call types to affect.");

@@ -11,11 +11,10 @@ internal abstract class Fault
 
     public FaultRule Rule { get; set; } = null!; // set as soon as both are made
 
-    /// <summary>The activities that are impossible for a framework while this fault hits each
-    /// attempt.</summary>
+    /// <summary>What a framework cannot do while this fault fires on every attempt.</summary>
     public virtual Blocks BlocksWhenFiring => Blocks.Nothing;
 
-    /// <summary>Whether an earlier firing still affects the attempts of frameworks.</summary>
+    /// <summary>Whether an earlier firing of the fault still obstructs frameworks.</summary>
     public virtual bool IsActing => false;
 
     /// <summary>Whether an earlier firing may still have an effect that healing ends.</summary>
@@ -43,7 +42,7 @@ internal abstract class Fault
     /// <inheritdoc cref="FaultRule.TryFire"/>
     protected bool TryFire(in FaultSubject subject) => Rule.TryFire(subject);
 
-    /// <summary>The value that the rule gives a parameter, or its default.</summary>
+    /// <summary>The value of a fault parameter in this fault rule, or its default.</summary>
     protected T Value<T>(TypedParameter<T> parameter)
     {
         if (!_values.TryGetValue(parameter, out var value))
@@ -55,7 +54,8 @@ internal abstract class Fault
         return (T)value!; // only null where T allows it
     }
 
-    /// <summary>Whether a list of words has a value; an empty list means all.</summary>
+    /// <summary>Whether a list parameter of the fault includes a value; an empty list includes
+    /// all.</summary>
     protected bool Includes<T>(TypedParameter<IReadOnlyList<T>> parameter, T value)
     {
         var words = Value(parameter);
@@ -72,7 +72,7 @@ internal abstract class Fault
         }
     }
 
-    /// <summary>Draws the duration of a parameter for a subject.</summary>
+    /// <summary>Samples a duration from a fault parameter's distribution, for one target.</summary>
     protected TimeSpan Draw(
         TypedParameter<DurationDistribution> parameter, in FaultSubject subject) =>
         Sample(Value(parameter), parameter.Name, subject);
@@ -104,12 +104,12 @@ internal enum Blocks
     Nothing = 0,
     Subscriptions = 1,
 
-    /// <summary>Getting and acknowledging events.</summary>
+    /// <summary>The fault keeps the framework from receiving and acknowledging events.</summary>
     Events = 2,
     Launches = 4,
     Kills = 8,
 
-    /// <summary>Keeping a task running.</summary>
+    /// <summary>The fault prevents the framework from keeping a task running.</summary>
     Running = 16,
     All = Subscriptions | Events | Launches | Kills,
 }

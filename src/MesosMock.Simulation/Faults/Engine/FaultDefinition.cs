@@ -25,16 +25,15 @@ public sealed record FaultDefinition
     /// <summary>What happens to the fault's effects when it heals.</summary>
     public required string Heals { get; init; }
 
-    /// <summary>Where the failure occurred, as owner/repository#number or a file of
-    /// Mesos.</summary>
+    /// <summary>Evidence that this failure occurs in real clusters: an issue as
+    /// owner/repository#number, or a Mesos source file.</summary>
     public required IReadOnlyList<string> Evidence { get; init; }
 
     /// <summary>The fault's parameters.</summary>
     public IReadOnlyList<FaultParameter> Parameters { get; init; } = [];
 
-    /// <summary>
-    /// Whether the fault acts by itself at its times, or waits for something to intercept.
-    /// </summary>
+    /// <summary>True if the fault acts on its own schedule; false if it waits for something to
+    /// intercept.</summary>
     public bool ActsByItself { get; internal init; }
 
     /// <summary>Common industry terms for the fault, separated by commas.</summary>
@@ -52,11 +51,12 @@ public sealed record FaultDefinition
     /// </summary>
     internal bool AffectsReplacements { get; init; }
 
-    /// <summary>Whether the fault also follows targets that share their name with other
-    /// tasks.</summary>
+    /// <summary>Whether the fault also affects the replacements of target tasks that share their
+    /// name with other tasks.</summary>
     internal bool FollowsSharedNames { get; init; }
 
-    /// <summary>Whether an existing task can be affected, or only its replacement.</summary>
+    /// <summary>Whether the fault can still affect an existing task; if not, only its
+    /// replacement.</summary>
     internal Func<ClusterTask, bool> CanStillAffect { get; init; } = _ => true;
 
     /// <summary>Creates the fault for a rule; set by the catalogue.</summary>

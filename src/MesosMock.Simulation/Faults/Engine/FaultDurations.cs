@@ -8,8 +8,8 @@ internal static class FaultDurations
 
     private const string Then = "then";
 
-    /// <summary>A fault with a duration of its own lasts as long as its rule, unless it repeats.
-    /// </summary>
+    /// <summary>Copies a fault rule's <c>for</c> to the fault's own duration parameter, unless the
+    /// rule repeats or sets that parameter.</summary>
     /// <param name="rule">The rule.</param>
     /// <param name="time">The rule's <c>for</c>, which may be "never"; null if not given.</param>
     public static FaultOptions PassOn(FaultOptions rule, string? time)

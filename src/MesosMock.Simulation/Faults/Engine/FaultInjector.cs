@@ -171,8 +171,10 @@ internal static class FaultInjector
         return CallReply.Accepted;
     }
 
-    /// <summary>Whether a fault takes an opportunity; later faults are not asked. The opportunity
-    /// is an argument so that nothing is allocated while there are no faults.</summary>
+    /// <summary>
+    /// Whether any fault fires at an injection point; faults after it are not asked. The context is
+    /// passed as an argument, so that nothing is allocated while there are no faults.
+    /// </summary>
     private static bool Any<TFault, TOpportunity>(
         TFault[]? faults, TOpportunity opportunity, Func<TFault, TOpportunity, bool> takes)
     {

@@ -65,10 +65,12 @@ public static partial class FaultPage
 
         """;
 
-    // Longer lists of values are task states or message types, which the introduction explains.
+    // The fault documentation omits longer lists of allowed values: they are task states or message
+    // types, which its introduction explains.
     private const int ValuesLengthMax = 120;
 
-    // A parameter that this many faults of a family have is described once, above them.
+    // The fault documentation describes a parameter once per family if this many of the family's
+    // faults share it.
     private const int SharingFaultsMin = 3;
 
     private const int ColumnsMax = 120;
@@ -174,8 +176,8 @@ public static partial class FaultPage
         return $"`{parameter.Name} = {defaultText}`{ValuesOf(parameter)}: {parameter.Help}";
     }
 
-    /// <summary>The allowed values, unless they follow from the default and the
-    /// introduction.</summary>
+    /// <summary>A parameter's allowed values for the fault documentation, unless its default and
+    /// the introduction make them obvious.</summary>
     private static string ValuesOf(FaultParameter parameter) =>
         parameter.ValuesOnPage is { Length: <= ValuesLengthMax } values ? $" ({values})" : "";
 

@@ -20,7 +20,8 @@ internal static class Parameter
         string name, string byDefault, string help) =>
         new(name, "duration", byDefault, TextTypes.Distribution, help);
 
-    /// <summary>A duration, or <c>never</c>, which is null.</summary>
+    /// <summary>Creates a fault parameter that takes a duration, or <c>never</c> for
+    /// null.</summary>
     public static TypedParameter<DurationDistribution?> DurationOrNever(
         string name, string byDefault, string help)
     {
@@ -31,7 +32,8 @@ internal static class Parameter
         };
     }
 
-    /// <summary>One of a few words: those of an enum, in lower case with dashes.</summary>
+    /// <summary>Creates a fault parameter that takes an enum member's name, in lower case with
+    /// dashes.</summary>
     public static TypedParameter<T> Choice<T>(string name, T byDefault, string help)
         where T : struct, Enum
     {
@@ -42,7 +44,8 @@ internal static class Parameter
         };
     }
 
-    /// <summary>Any of a few words with commas between them; empty for all.</summary>
+    /// <summary>Creates a fault parameter that takes a comma-separated list of choices; empty means
+    /// all.</summary>
     public static TypedParameter<IReadOnlyList<T>> Choices<T>(
         string name, string byDefault, string help)
         where T : struct, Enum
@@ -55,7 +58,7 @@ internal static class Parameter
         return new(name, "words", byDefault, words, help) { ValuesOnPage = word.Allowed };
     }
 
-    /// <summary>A few whole numbers with commas between them.</summary>
+    /// <summary>Creates a fault parameter that takes a comma-separated list of integers.</summary>
     public static TypedParameter<IReadOnlyList<int>> Integers(
         string name, string byDefault, int min, int max, string help)
     {
@@ -69,7 +72,7 @@ internal static class Parameter
     public static TypedParameter<string> Text(string name, string byDefault, string help) =>
         new(name, "text", byDefault, TextTypes.Text("any text", check: _ => null), help);
 
-    /// <summary>A pattern for names; null for any.</summary>
+    /// <summary>Creates a fault parameter that takes a glob for names; null matches any.</summary>
     public static TypedParameter<Glob?> Pattern(string name, string help)
     {
         const string Allowed = "a name with * and ?";
@@ -92,7 +95,7 @@ public abstract record FaultParameter(
     /// <summary>The allowed values as <see cref="FaultPage"/> lists them; null for none.</summary>
     internal string? ValuesOnPage { get; init; }
 
-    /// <summary>Checks a value.</summary>
+    /// <summary>Validates a value for this fault parameter.</summary>
     /// <param name="text">The value as it was written.</param>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
     public abstract string? Check(string text);
@@ -130,7 +133,7 @@ public static class FaultText
     // The prefix of a fault's own parameter that has the name of a common option.
     private const string ParameterPrefix = "parameters.";
 
-    /// <summary>Reads a fault.</summary>
+    /// <summary>Parses a fault rule from name-value pairs.</summary>
     /// <param name="id">The id of the fault.</param>
     /// <param name="values">Names, with underscores or dashes, and their values.</param>
     /// <returns>The fault, checked against the catalogue, or what is wrong.</returns>

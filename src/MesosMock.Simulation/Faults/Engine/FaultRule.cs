@@ -9,7 +9,8 @@ namespace MesosMock.Simulation.Faults;
 /// </summary>
 internal sealed class FaultRule
 {
-    // The most frameworks whose last hit is remembered; then all hits are forgotten.
+    // The most frameworks for which a fault rule remembers when it last hit them; beyond that it
+    // forgets them all.
     private const int HitFrameworksMax = 1000;
 
     private readonly OccurrenceCounter _occurrences = new();
@@ -44,7 +45,7 @@ internal sealed class FaultRule
 
     public int Number { get; }
 
-    /// <summary>The key of the rule's random draws.</summary>
+    /// <summary>The key that seeds this fault rule's random draws.</summary>
     public string Key { get; }
 
     public FaultDefinition Definition { get; }
@@ -55,12 +56,13 @@ internal sealed class FaultRule
 
     public Simulator Simulator { get; }
 
-    /// <summary>The rule's target; null for everything that its fault applies to.</summary>
+    /// <summary>The selector of the fault rule's targets; null for everything that its fault
+    /// applies to.</summary>
     public Selector? Target { get; }
 
     public FaultState State { get; private set; } = FaultState.Disarmed;
 
-    /// <summary>Whether the rule's effects are undone, and it does nothing more.</summary>
+    /// <summary>Whether the fault rule is healed or expired, and so has no more effect.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
 
     /// <summary>Whether the rule has fired for the last time, and has left nothing to
@@ -81,7 +83,8 @@ internal sealed class FaultRule
 
     public Instant? LastFiredAt { get; private set; }
 
-    /// <summary>The tasks that the rule already affects; it does not select them again.</summary>
+    /// <summary>The tasks that this fault rule already affects; it does not select them
+    /// again.</summary>
     public IEnumerable<ClusterTask> Held => _held;
 
     /// <summary>Whether the fault's injection points must consult this rule.</summary>
@@ -160,10 +163,8 @@ internal sealed class FaultRule
         _schedule.Start();
     }
 
-    /// <summary>
-    /// Fires regardless of chance and time: an active fault now, a passive one at its next
-    /// opportunity.
-    /// </summary>
+    /// <summary>Fires the fault rule regardless of probability and schedule: a self-acting fault
+    /// now, an intercepting one at its next opportunity.</summary>
     /// <returns>How many subjects the rule hit.</returns>
     public int Fire()
     {
@@ -184,7 +185,7 @@ internal sealed class FaultRule
         return 0;
     }
 
-    /// <summary>Stops the rule; its effects stay.</summary>
+    /// <summary>Disarms the fault rule without undoing its effects.</summary>
     public void Disarm()
     {
         if (State is FaultState.Armed or FaultState.Spent)
@@ -232,7 +233,8 @@ internal sealed class FaultRule
         return _successors.Contains(task) || NextLaunches.Contains(task);
     }
 
-    /// <summary>Counts an opportunity, and fires the rule if its options allow that.</summary>
+    /// <summary>Counts an opportunity for the fault rule, and fires it if its options allow
+    /// that.</summary>
     /// <returns>Whether the fault is to act on the subject; false in a dry run.</returns>
     public bool TryFire(in FaultSubject subject)
     {
@@ -276,7 +278,8 @@ internal sealed class FaultRule
         return true;
     }
 
-    /// <summary>A keyed random draw: a number in [0, 1), another one for each call.</summary>
+    /// <summary>A deterministic random number in [0, 1) for a fault target; each invocation gives a
+    /// new one.</summary>
     public double Draw(string what, ulong subject)
     {
         var counterKey = DeterministicRandom.Subject(what) ^ subject;
@@ -321,7 +324,7 @@ internal sealed class FaultRule
         _hits[framework.Info.Name] = Simulator.Now;
     }
 
-    /// <summary>When the rule last hit a message or a task of a framework; null if it never
+    /// <summary>When this fault rule last hit a framework's call, event or task; null if it never
     /// has.</summary>
     public Instant? LastHitOf(Framework framework) =>
         _hits.TryGetValue(framework.Info.Name, out var time) ? time : null;
@@ -355,8 +358,8 @@ internal sealed class FaultRule
         return Opportunities > Options.Skip && !isCoolingDown && draw < Options.Probability;
     }
 
-    /// <summary>If the fault rule's mode is a percentage or a number above one, only some subjects
-    /// are selected, always the same.</summary>
+    /// <summary>Whether the fault rule's mode selects this target. A percentage, or a number above
+    /// one, selects a fixed subset.</summary>
     private bool TrySelect(in FaultSubject subject)
     {
         if (_mode.Percent is { } percent)
@@ -365,7 +368,7 @@ internal sealed class FaultRule
             return draw < percent / 100.0;
         }
 
-        // The modes "all" and "one" do not limit a passive fault.
+        // With the modes "all" and "one", an intercepting fault may hit any number of targets.
         if (_mode.Count is null or 1)
         {
             return true;
@@ -391,7 +394,7 @@ internal sealed class FaultRule
         RecordFiring(reportPrefix + names);
         foreach (var target in targets)
         {
-            // An action on one target may change whether the next one is valid.
+            // Check each target again, since the fault's effect on one may rule out the next.
             if (!Options.DryRun && active.CanAct(target))
             {
                 active.Act(target);
@@ -484,7 +487,7 @@ public enum FaultState
     /// <summary>The rule fires at its time, or on a matching call or event.</summary>
     Armed,
 
-    /// <summary>The rule fired for the last time; its effects stay.</summary>
+    /// <summary>The fault rule has fired for the last time; its effects stay.</summary>
     Spent,
 
     /// <summary>The rule's effects are undone, and it does nothing more.</summary>
@@ -501,7 +504,7 @@ public enum FaultMoment
     /// <summary>The rule waits for its time, or for a matching call or event.</summary>
     Armed,
 
-    /// <summary>The rule fired.</summary>
+    /// <summary>The fault rule fired.</summary>
     Fired,
 
     /// <summary>The rule would have fired, but is a dry run.</summary>

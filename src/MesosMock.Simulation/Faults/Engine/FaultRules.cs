@@ -7,7 +7,8 @@ internal sealed class FaultRules(Simulator simulator)
     /// <summary>The most living fault rules at one time; further ones are refused.</summary>
     public const int AliveMax = 1000;
 
-    /// <summary>The most listed rules; then the oldest healed ones are removed.</summary>
+    /// <summary>The most fault rules that are listed; beyond that the oldest healed ones are
+    /// removed.</summary>
     public const int ListedMax = 2000;
 
     private readonly List<FaultRule> _rules = [];
@@ -75,14 +76,14 @@ internal sealed class FaultRules(Simulator simulator)
             }
             else
             {
-                // Each rule is valid by itself, but together with the manually added rules there
-                // are too many.
+                // Each configured fault rule is valid, but together with the manually added ones
+                // they exceed the limit.
                 simulator.Warn($"{fault.Fault}: {problem?.Message}");
             }
         }
     }
 
-    /// <summary>Adds a rule, and arms it if its options say so.</summary>
+    /// <summary>Adds a fault rule, and arms it if its options say so.</summary>
     /// <returns>The rule, or the error.</returns>
     public (FaultRule? Rule, FaultProblem? Problem) Add(FaultOptions options)
     {
@@ -126,7 +127,7 @@ internal sealed class FaultRules(Simulator simulator)
         return (rule, null);
     }
 
-    /// <summary>Finds a rule by its number; null when there is none.</summary>
+    /// <summary>Finds a fault rule by its number; null if there is none.</summary>
     public FaultRule? Find(int number) => _rules.Find(rule => rule.Number == number);
 
     /// <summary>Heals every rule that is not healed yet.</summary>

@@ -1,15 +1,17 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>
-/// The times of a rule. An active fault acts at these times. A passive fault may fire from the
-/// first of them on; if the rule has a period, it may fire once in each period.
+/// The schedule of a fault rule. A self-acting fault acts at the scheduled times. An intercepting
+/// fault may fire from the first of them on; with a period, once in each period.
 /// </summary>
 internal sealed class FaultSchedule(FaultRule rule)
 {
-    /// <summary>How often a fault without times checks whether there is a target.</summary>
+    /// <summary>How often a fault without a schedule checks whether a target has
+    /// appeared.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>With a period of 0, simulated time would stand still.</summary>
+    /// <summary>The minimum period of a fault rule; with 0, simulated time would stand
+    /// still.</summary>
     private static readonly TimeSpan PeriodMin = TimeSpan.FromMilliseconds(1);
 
     private FaultTimer? _timer;

@@ -76,11 +76,13 @@ internal static class FaultSettings
             (rule, value) => rule with { IsArmed = value }),
     ];
 
-    /// <summary>All options, in the order of a <c>[[fault]]</c> table.</summary>
+    /// <summary>The options common to all fault rules, in the order of a <c>[[fault]]</c>
+    /// table.</summary>
     public static IReadOnlyList<FaultSetting> InFiles { get; } =
         [.. Targets, .. Times, .. Limits, .. States];
 
-    /// <summary>All options, in the order of the action <c>fault add</c>.</summary>
+    /// <summary>The options common to all fault rules, in the order of the action <c>fault
+    /// add</c>.</summary>
     public static IReadOnlyList<FaultSetting> InLines { get; } =
         [.. Targets, .. Limits, .. Times, .. States];
 }
@@ -129,7 +131,7 @@ internal abstract record FaultSetting(ActionParameter Parameter)
     }
 }
 
-/// <summary>An option whose values are of one type.</summary>
+/// <summary>A fault rule option with a typed value.</summary>
 /// <param name="Parameter">The option's parameter in action lines.</param>
 /// <param name="Get">Returns the option's value in a rule.</param>
 /// <param name="Set">Returns the rule with another value.</param>

@@ -22,8 +22,8 @@ internal static class FaultTargets
         };
 }
 
-/// <summary>The subject of an opportunity to fire: selectors match it, and random draws are keyed
-/// by it.</summary>
+/// <summary>What a fault may fire on, such as a task or an agent. Selectors match it, and random
+/// draws are keyed by it.</summary>
 /// <param name="Key">Stable between runs, whatever else happens.</param>
 /// <param name="Text">The subject's name in the journal.</param>
 /// <param name="Framework">The framework that the subject belongs to; null without one.</param>
@@ -42,7 +42,7 @@ internal readonly record struct FaultSubject(
     /// RECONCILE do not change the draws for other updates.</summary>
     public ulong Part { get; init; }
 
-    /// <summary>The key of the draws that are made for each message.</summary>
+    /// <summary>The key that seeds a fault's random draws for a single call or event.</summary>
     public ulong MessageKey => Key ^ Part;
 
     /// <summary>Whether a selector matches the subject or its owner: an agent selects its tasks, a
@@ -53,7 +53,7 @@ internal readonly record struct FaultSubject(
         || (Agent is { } agent && selector.Matches(agent))
         || (Framework is { } framework && selector.Matches(framework));
 
-    /// <summary>The leading master; only <c>all</c> selects it.</summary>
+    /// <summary>The leading master as a fault target; only <c>all</c> selects it.</summary>
     public static FaultSubject Master { get; } =
         new(DeterministicRandom.Subject("master"), "the master");
 
@@ -68,7 +68,7 @@ internal readonly record struct FaultSubject(
     public static FaultSubject Of(ClusterTask task) =>
         new(task.Subject, $"task {task.Id.Value}", task.Framework, task.Agent, task);
 
-    /// <summary>A task of which the master may only know the id.</summary>
+    /// <summary>The fault target for a task, of which the master may know only the id.</summary>
     public static FaultSubject Of(Framework framework, TaskId taskId, ClusterTask? task) => new(
         DeterministicRandom.Subject(framework.Info.Name, taskId.Value),
         $"task {taskId.Value}",
@@ -76,7 +76,8 @@ internal readonly record struct FaultSubject(
         task?.Agent,
         task);
 
-    /// <summary>An offer has no stable name, so its agent and framework identify it.</summary>
+    /// <summary>The fault target for an offer. An offer has no stable name, so its agent and
+    /// framework identify it.</summary>
     public static FaultSubject Of(Offer offer) => new(
         DeterministicRandom.Subject(offer.Framework.Info.Name, $"offer of {offer.Agent.Index}"),
         $"offer {offer.Id.Value}",
@@ -103,7 +104,7 @@ internal readonly record struct FaultSubject(
         };
     }
 
-    /// <summary>A request that only reads; its sender is unknown.</summary>
+    /// <summary>The fault target for a read-only request, whose sender is unknown.</summary>
     public static FaultSubject OfRead(string endpoint, Agent? agent)
     {
         var text = $"request for {endpoint}";
@@ -145,7 +146,7 @@ public enum FaultTargetKind
     /// <summary>The leading master.</summary>
     Master,
 
-    /// <summary>Endpoints that are only read.</summary>
+    /// <summary>Read-only HTTP endpoints as targets of a fault.</summary>
     Endpoint,
 }
 
@@ -165,8 +166,8 @@ internal sealed class ReplacementTasks
 
     public bool Contains(ClusterTask task) => Lines.Contains(KeyOf(task));
 
-    /// <summary>Whether a task that was added was left out, since other tasks share its
-    /// name.</summary>
+    /// <summary>Whether a target task's replacements cannot be tracked by name, since other tasks
+    /// share that name.</summary>
     public bool HasSharedName(ClusterTask task)
     {
         var hasOwnName = task.Info.Name != task.Id.Value;
@@ -174,7 +175,7 @@ internal sealed class ReplacementTasks
         return hasOwnName && wasLeftOut;
     }
 
-    /// <summary>Adds more tasks; those that were added before stay.</summary>
+    /// <summary>Also tracks the replacements of these tasks.</summary>
     public void Add(IEnumerable<ClusterTask> tasks)
     {
         HashSet<ClusterTask> followed = [.. tasks];
@@ -196,10 +197,8 @@ internal sealed class ReplacementTasks
         (task.Framework.Id, task.Info.Name);
 }
 
-/// <summary>
-/// Items that end by themselves and are then removed. Only a set that has doubled is searched for
-/// ended ones, so that each addition costs the same, however many there are.
-/// </summary>
+/// <summary>A set that prunes its ended items whenever its size has doubled, so that adding takes
+/// amortized constant time.</summary>
 /// <param name="hasEnded">Whether an item may be removed.</param>
 internal sealed class SelfPruningSet<T>(Func<T, bool> hasEnded) : IEnumerable<T>
 {

@@ -21,7 +21,7 @@ internal sealed class HeldMessages(Simulator simulator)
     /// <summary>The oldest message that waits at a breakpoint; null for none.</summary>
     public HeldMessage? NextStopped => _held.FirstOrDefault(held => held.Holder is null);
 
-    /// <summary>Finds a message by its number; null if it is not held.</summary>
+    /// <summary>Finds a held call or event by its number; null if it is not held.</summary>
     public HeldMessage? Find(int number) =>
         _held.FirstOrDefault(candidate => candidate.View.Number == number);
 
@@ -64,7 +64,7 @@ internal sealed class HeldMessages(Simulator simulator)
     public bool Has(Framework framework, MessageHeld holder) =>
         _held.Any(held => held.Framework == framework && held.Holder == holder);
 
-    /// <summary>Forwards a held message.</summary>
+    /// <summary>Delivers a held call or event.</summary>
     /// <param name="held">The message; it is not held any more.</param>
     /// <param name="changed">The message to send instead; null for the held one.</param>
     /// <returns>A master's reply to a call; 202 for an event.</returns>
@@ -76,7 +76,7 @@ internal sealed class HeldMessages(Simulator simulator)
             return Deliver(held, changed ?? held.View.Message);
         }
 
-        // A breakpoint causes nothing, so the message keeps the cause that it had.
+        // A call or event released from a breakpoint keeps its original cause in the journal.
         var actionEntry = simulator.Timers.Cause;
         simulator.Timers.Cause = held.Cause;
         var reply = Deliver(held, held.View.Message);
@@ -147,7 +147,8 @@ internal sealed class HeldMessages(Simulator simulator)
         }
     }
 
-    /// <summary>An event passes through the faults first, and then the breakpoints.</summary>
+    /// <summary>Delivers a held event. Events pass the faults first, and then the
+    /// breakpoints.</summary>
     private void DeliverEvent(HeldMessage held, Event message)
     {
         simulator.StatusUpdateManager.OnReleased(held.Framework, message);
@@ -200,13 +201,13 @@ internal sealed class HeldMessage(HeldMessageView view, Framework framework, Mes
     public PageSlot PageSlot { get; set; }
 }
 
-/// <summary>Reads the message that is sent instead of a held one.</summary>
+/// <summary>Parses the user's edited version of a held call or event.</summary>
 internal static class ChangedMessage
 {
     /// <summary>The most characters of the JSON that replaces a held call or event.</summary>
     public const int LengthMax = 1_000_000;
 
-    /// <summary>Reads the JSON of a changed message.</summary>
+    /// <summary>Parses the JSON that replaces a held call or event.</summary>
     /// <param name="held">The held message.</param>
     /// <param name="json">The message to send.</param>
     /// <param name="message">The parsed message; null if it is refused.</param>

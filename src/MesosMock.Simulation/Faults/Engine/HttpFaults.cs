@@ -10,10 +10,10 @@ public sealed record HttpFaults
     /// <summary>No faults.</summary>
     public static HttpFaults None { get; } = new();
 
-    /// <summary>Redirects that lead nowhere.</summary>
+    /// <summary>The broken leader redirects that faults currently inject.</summary>
     public ImmutableList<BadRedirect> Redirects { get; init; } = [];
 
-    /// <summary>Credentials that are refused.</summary>
+    /// <summary>The credentials that faults currently make the masters reject.</summary>
     public ImmutableList<ExpiredCredential> Credentials { get; init; } = [];
 
     /// <summary>What is wrong with the certificate that new connections get.</summary>
@@ -26,7 +26,7 @@ public sealed record HttpFaults
     internal int PortOutages { get; init; }
 }
 
-/// <summary>A redirect that no master should give.</summary>
+/// <summary>A deliberately broken leader redirect that a fault injects.</summary>
 /// <param name="Location">Where the redirect points.</param>
 /// <param name="Status">The redirect's status code.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -42,10 +42,12 @@ public enum BadLocation
     /// <summary>The location is correct, as a master writes it.</summary>
     Usual,
 
-    /// <summary>Host and port alone, as in the example of Mesos's documentation.</summary>
+    /// <summary>The Location header has only host and port, as in the example in Mesos's
+    /// documentation.</summary>
     NoScheme,
 
-    /// <summary>A whole URL with the other scheme: https without TLS, http with it.</summary>
+    /// <summary>The Location header has the wrong scheme: https without TLS, http with
+    /// it.</summary>
     WrongScheme,
 
     /// <summary>The location has a port that no process can listen on.</summary>
@@ -65,7 +67,8 @@ public enum BadLocation
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ExpiredCredential(string Principals, string? NewSecret)
 {
-    /// <summary>The newest entry of a list that matches a principal; null if none does.</summary>
+    /// <summary>The newest expired credential that matches a principal; null if none
+    /// does.</summary>
     public static ExpiredCredential? Find(IReadOnlyList<ExpiredCredential> all, string principal) =>
         all.LastOrDefault(fault => new Glob(fault.Principals).Matches(principal));
 }

@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault that acts on its targets at its times.</summary>
+/// <summary>A fault that acts on its targets on a schedule, instead of intercepting
+/// something.</summary>
 internal interface IActiveFault
 {
     /// <summary>Whether the fault can act on a target as it is now.</summary>
@@ -18,7 +19,8 @@ internal interface IActiveFault
 /// <summary>A fault that intercepts calls before their handlers.</summary>
 internal interface ICallFault
 {
-    /// <summary>Called for a call that passed all checks of its stream.</summary>
+    /// <summary>Lets a fault intercept a scheduler call after its stream has been
+    /// validated.</summary>
     /// <returns>What happens to the call.</returns>
     CallVerdict OnCall(Framework framework, Call call);
 
@@ -70,7 +72,8 @@ internal interface ILaunchFault
     /// <returns>A reason to refuse the task; null to launch it.</returns>
     string? Refuse(Framework framework, TaskInfo task) => null;
 
-    /// <summary>Called when a valid task is about to be launched and in no table yet.</summary>
+    /// <summary>Called when a valid task is about to be launched, before the master tracks
+    /// it.</summary>
     /// <returns>Whether the task disappears before the master records it.</returns>
     bool DropsLaunch(ClusterTask task) => false;
 

@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Faults;
 /// <param name="Rule">The rule that interfered; null if it is not known.</param>
 internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
 {
-    /// <summary>Whether the message was withheld instead of delivered when it was sent.</summary>
+    /// <summary>Whether a fault kept the call or event from being delivered at the time it was
+    /// sent.</summary>
     public bool IsWithheld => Kind is InterferenceKind.Lost or InterferenceKind.Swallowed
         or InterferenceKind.Held;
 
@@ -36,7 +37,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
         return kind is null ? null : new Interference(kind.Value, rule);
     }
 
-    /// <summary>Such as <c>lost by fault 2 update.lost</c>.</summary>
+    /// <summary>Describes what a fault did to a call or event, such as <c>lost by fault 2
+    /// update.lost</c>.</summary>
     public override string ToString()
     {
         var cause = Rule is null ? "a fault" : $"fault {Rule.Number} {Rule.FaultId}";
@@ -78,7 +80,7 @@ internal sealed record FaultName(int Number, string FaultId);
 
 internal enum InterferenceKind
 {
-    /// <summary>A fault fired on the message, which arrived all the same.</summary>
+    /// <summary>A fault fired on the call or event, but it was still delivered.</summary>
     Hit,
     Lost,
 

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Faults;
 /// </summary>
 internal sealed class NextLaunches
 {
-    // The newest task of each piece of work that is followed.
+    // For each task that the fault follows, its newest replacement, or the task itself.
     private readonly HashSet<ClusterTask> _newestTasks = [];
     private readonly Dictionary<LaunchKey, List<ClusterTask>> _byKey = [];
 

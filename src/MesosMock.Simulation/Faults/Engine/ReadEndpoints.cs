@@ -57,7 +57,8 @@ public static class ReadEndpoints
     /// <summary>Whether an endpoint is written from a snapshot of the cluster.</summary>
     internal static bool ShowsCluster(string endpoint) => ClusterViews.Contains(endpoint);
 
-    /// <summary>A parameter that names some endpoints; an empty list means all.</summary>
+    /// <summary>A fault parameter that lists read-only endpoints; an empty list means
+    /// all.</summary>
     internal static TypedParameter<IReadOnlyList<string>> Parameter(bool ofCluster)
     {
         IReadOnlyList<string> known = ofCluster ? ClusterViews : All;
@@ -82,7 +83,8 @@ public static class ReadEndpoints
         }
     }
 
-    /// <summary>Finds a name, also written as <c>/master/state</c> or <c>state.json</c>.</summary>
+    /// <summary>Finds a read-only endpoint by name; forms such as <c>/master/state</c> and
+    /// <c>state.json</c> are accepted.</summary>
     private static string? Find(IReadOnlyList<string> known, string text)
     {
         var name = text.TrimStart('/');

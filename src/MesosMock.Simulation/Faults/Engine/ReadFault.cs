@@ -25,7 +25,7 @@ internal abstract class ReadFault : Fault, IReadFault
         var selector = Value(Agents);
         if (selector is null)
         {
-            // Without a selector, only the masters are affected.
+            // Without a target selector, a read fault affects only the masters, not the agents.
             return agent is null;
         }
 

@@ -1,9 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>
-/// The titles in the result of <c>fault add</c>. The digests of records cover that text, so it
-/// keeps a fault's first title.
-/// </summary>
+/// <summary>The original fault titles, for the result of <c>fault add</c>. The digests in record
+/// files cover that text, so it must not change when a fault is retitled.</summary>
 internal static class RecordedTitles
 {
     public static string Of(FaultDefinition fault) => fault.Id switch

@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>
-/// How the living rules change the streams. Each adds its own change, and the combined shape is
-/// sent whenever one is added or removed. Open streams change at once.
+/// How the active fault rules alter event streams. Each rule adds its own change, and the server
+/// gets their combination whenever one is added or removed. Open streams change at once.
 /// </summary>
 internal sealed class StreamFaults(Simulator simulator)
 {
@@ -56,7 +56,7 @@ internal sealed class StreamFaults(Simulator simulator)
         }
     }
 
-    /// <summary>Drops a stream that has ended.</summary>
+    /// <summary>Forgets the faults of an event stream that has ended.</summary>
     public void Forget(string streamId) => _changes.Remove(streamId);
 
     private static bool Silences(Change change) => change.Apply(StreamShape.Usual).IsSilent;
@@ -74,7 +74,8 @@ internal sealed class StreamFaults(Simulator simulator)
             shape = change.Apply(shape);
         }
 
-        // The effect names the rule that silences the stream, or else the newest one.
+        // Attribute the stream's change to the fault rule that silences it, or else to the newest
+        // one.
         var mainChange = changes.Find(Silences) ?? changes.LastOrDefault();
         var rule = mainChange?.Rule;
         simulator.Emit(new Effect.Shape(streamId, shape)
@@ -86,11 +87,13 @@ internal sealed class StreamFaults(Simulator simulator)
     private sealed record Change(FaultRule Rule, Func<StreamShape, StreamShape> Apply);
 }
 
-/// <summary>How a stream's records are written. The usual shape changes nothing.</summary>
+/// <summary>How faults delay, split or drop an event stream's RecordIO records. The default changes
+/// nothing.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StreamShape
 {
-    /// <summary>The usual way: one record at once, in one chunk.</summary>
+    /// <summary>No stream fault: each RecordIO record is written immediately, as one HTTP
+    /// chunk.</summary>
     public static StreamShape Usual { get; } = new();
 
     /// <summary>Whether nothing is written; events wait until the silence ends.</summary>
@@ -120,17 +123,18 @@ public sealed record StreamShape
     /// <summary>How records are cut into chunks.</summary>
     public StreamSplit Split { get; init; }
 
-    /// <summary>Bytes of a piece, if all pieces have the same size.</summary>
+    /// <summary>The size in bytes of each piece when RecordIO records are split into equal
+    /// pieces.</summary>
     public int PieceBytes { get; init; } = 1;
 
-    /// <summary>Time between two pieces of a record.</summary>
+    /// <summary>The delay between two pieces of a split RecordIO record.</summary>
     public TimeSpan PieceGap { get; init; }
 
-    /// <summary>Records that are collected and written in one chunk.</summary>
+    /// <summary>How many RecordIO records are batched into one HTTP chunk.</summary>
     public int Coalesce { get; init; } = 1;
 }
 
-/// <summary>How a stream is cut.</summary>
+/// <summary>How a fault breaks an event stream's connection.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum StreamCut
 {
@@ -140,7 +144,7 @@ public enum StreamCut
     /// <summary>The connection is closed without the last chunk: TCP FIN.</summary>
     Fin,
 
-    /// <summary>A record is begun, and then the connection is reset.</summary>
+    /// <summary>The connection is reset in the middle of a RecordIO record.</summary>
     MidRecord,
 }
 
@@ -172,7 +176,8 @@ public enum StreamSplit
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RecordDamage(RecordDamageKind Kind, double Place)
 {
-    /// <summary>Bytes that are sent before the damage; null to use the relative position.</summary>
+    /// <summary>The byte offset at which a RecordIO record is corrupted; null to use the relative
+    /// position.</summary>
     public int? Bytes { get; init; }
 }
 
@@ -195,7 +200,7 @@ public enum RecordDamageKind
     /// <summary>One bit of the body is flipped.</summary>
     BitFlip,
 
-    /// <summary>The record ends in its middle, and so does the connection.</summary>
+    /// <summary>The connection closes in the middle of the RecordIO record.</summary>
     Truncated,
 
     /// <summary>The message has an unknown field; that is allowed.</summary>

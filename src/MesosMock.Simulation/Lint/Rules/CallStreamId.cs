@@ -42,8 +42,8 @@ internal sealed class CallStreamId : FrameworkRule
         }
     }
 
-    /// <summary>A framework that answers an offer has read the stream that delivered the
-    /// offer.</summary>
+    /// <summary>Whether the framework provably knows a stream: if it answers an offer, it has read
+    /// the stream that delivered it.</summary>
     private bool KnowsOf(SeenStream stream, in SeenCall seen)
     {
         var offers = seen.Call.Accept?.OfferIds ?? seen.Call.Decline?.OfferIds ?? [];
@@ -51,7 +51,8 @@ internal sealed class CallStreamId : FrameworkRule
             || offers.Any(id => Framework.Offers.Find(id)?.Entry > stream.SubscribedEntry);
     }
 
-    /// <summary>A stream that ended with ERROR may belong to a replaced scheduler.</summary>
+    /// <summary>Whether a stream id is from this scheduler's earlier stream. One that ended with
+    /// ERROR does not count, since it may belong to a replaced scheduler.</summary>
     private bool IsOwnFormerStream(string id) =>
         Framework.Streams.Any(old => old.Id == id && old.Error is null);
 }

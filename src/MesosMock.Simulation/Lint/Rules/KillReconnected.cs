@@ -15,8 +15,8 @@ internal sealed class KillReconnected : FrameworkRule
     private bool _followsLoss;
     private Suspicion? _suspicion;
 
-    // The age of the youngest task that the framework killed without a reconnection; null before
-    // the first such kill.
+    // The age of the youngest task that the framework killed other than after a reconnection; null
+    // before the first such kill.
     private TimeSpan? _usualAge;
 
     public override LintRuleInfo Info => field ??= new()
@@ -69,13 +69,13 @@ internal sealed class KillReconnected : FrameworkRule
             var claim = new Claim(NoSubject, message, stream.SubscribedEntry, entry, seen.Entry);
             _suspicion = _followsLoss ? null : new Suspicion(relaunch.TaskId, age, claim);
 
-            // One reconnection raises at most one suspicion.
+            // Each reconnection makes the framework a suspect for killing its tasks at most once.
             _runningBefore = 0;
         }
     }
 
-    /// <summary>The killed tasks may have been the first to reach a time limit. Only a replacement
-    /// that is left to run much longer proves that there is no such limit.</summary>
+    /// <summary>Tasks killed after a reconnection may merely have reached the framework's own time
+    /// limit. Only a replacement that runs much longer disproves that.</summary>
     public override void OnTick(SeenStream stream)
     {
         if (_suspicion is not { } suspicion)
@@ -96,7 +96,8 @@ internal sealed class KillReconnected : FrameworkRule
         }
     }
 
-    /// <summary>A new master does not know the tasks of agents that are not back yet.</summary>
+    /// <summary>Counts the framework's running tasks, allowing for a new master that does not know
+    /// those of agents yet to re-register.</summary>
     private int CountRunning() => Simulator.Masters.IsAwaitingAgents
         ? Framework.Tasks.All.Count(task => task.State == TaskState.Running)
         : Framework.Record.TaskCounts.Tracked(TaskState.Running);
@@ -119,7 +120,8 @@ internal sealed class KillReconnected : FrameworkRule
         var hasJustReconnected = HasReconnected && Now - stream.SubscribedAt <= Window;
         if (!hasJustReconnected)
         {
-            // A duplicate, or a task that does not start, is killed at any age.
+            // Killing a duplicate or a task that does not start says nothing about the framework's
+            // time limit for tasks.
             var isYoungest = _usualAge is null || age <= _usualAge;
             if (isYoungest && IsHealthy(task))
             {
@@ -139,7 +141,8 @@ internal sealed class KillReconnected : FrameworkRule
     /// <summary>Whether the framework kills tasks of this age even without reconnecting.</summary>
     private bool IsUsualAge(TimeSpan age)
     {
-        // A framework checks its time limits only now and then, so the ages vary.
+        // Allow a tolerance: a framework checks its tasks' time limits only periodically, so their
+        // ages at the kill vary.
         var ageWithTolerance = (AgeTolerance * age) + WatchedFramework.InFlight;
         return _usualAge is { } usualAge && ageWithTolerance >= usualAge;
     }
@@ -178,8 +181,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     private bool HasUnreplacedLoss()
     {
-        // The framework may have learned of the loss only now, or had no time to react before its
-        // stream ended.
+        // Allow for recent task losses: the framework may have learned of one only now, or had no
+        // time to react before its stream ended.
         var recently = (Framework.Streams[^2].EndedAt ?? Now) - Repeats.Minute;
         var lastLaunch = Framework.Tasks.All.Max(task => task.LaunchedAt);
         return Framework.Tasks.All.Any(task => !task.IsLive && !task.IsKillAsked

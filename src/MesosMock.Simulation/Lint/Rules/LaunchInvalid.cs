@@ -35,7 +35,8 @@ internal sealed class LaunchInvalid : FrameworkRule
             return;
         }
 
-        // If an executor has exited since the offer, the launch now needs resources for it.
+        // An invalid launch is excused if its executor has exited since the offer, so that it
+        // unexpectedly needs the executor's resources.
         var executors = seen.Launches.Select(task => task.Executor)
             .Concat(accept.Operations.Select(operation => operation.LaunchGroup?.Executor))
             .OfType<ExecutorInfo>()

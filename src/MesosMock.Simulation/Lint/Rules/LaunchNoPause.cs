@@ -66,7 +66,8 @@ internal sealed class LaunchNoPause : FrameworkRule
             return;
         }
 
-        // At a higher speed, a long-lived task looks short-lived in real time.
+        // Scale by the simulation speed, at which a long-lived task would look short-lived in real
+        // time.
         var lifetime = (Now - launched) * Math.Max(1, Simulator.Clock.Speed);
         if (lifetime > LifetimeMax || task.Work is not { } work)
         {
@@ -80,7 +81,8 @@ internal sealed class LaunchNoPause : FrameworkRule
         var hasFailedBefore = _byName.Find(name).Failures.Count > 0;
         if (hasFailedBefore)
         {
-            // Recurring names belong to replicas, and each replica has its own pauses.
+            // Task names that recur belong to separate replicas, and each replica has its own
+            // backoff.
             _byNameStem.Set(nameStem, Chain.Empty);
         }
 
@@ -116,7 +118,8 @@ internal sealed class LaunchNoPause : FrameworkRule
             entry);
     }
 
-    /// <summary>Each launch of a chain follows the failure of the one before.</summary>
+    /// <summary>Adds a failure to a relaunch chain, in which each launch follows the failure of the
+    /// one before.</summary>
     private Chain Extend(RecentMap<Chain> chains, string key, in Failure failure, bool hasStem)
     {
         var before = chains.Find(key);
@@ -136,7 +139,8 @@ internal sealed class LaunchNoPause : FrameworkRule
         };
         if (chain.Failures.Count == 1)
         {
-            // A long pause, such as the wait for a late offer, excuses only its own minute.
+            // A long pause between relaunches, as for a late offer, counts as backoff only within
+            // its own one-minute window.
             chain = chain with { HasGrown = false };
         }
 
@@ -144,8 +148,8 @@ internal sealed class LaunchNoPause : FrameworkRule
         return chain;
     }
 
-    /// <summary>Scans all tasks, so it is called only once a whole loop of failed launches has been
-    /// seen.</summary>
+    /// <summary>Whether a task name identifies one piece of work. This scans all tasks, so it runs
+    /// only after a whole loop of failed launches.</summary>
     private bool NameIdentifiesWork(string name)
     {
         var census = new WorkCensus(
@@ -163,7 +167,8 @@ internal sealed class LaunchNoPause : FrameworkRule
 
         public bool IsLoop => Failures.Count == FailuresMin && !HasGrown;
 
-        /// <summary>Pauses also vary a little because of the wait for the next offer.</summary>
+        /// <summary>Adds a pause between relaunches to the chain. Pauses vary a little even without
+        /// backoff, because of the wait for the next offer.</summary>
         public Chain After(TimeSpan pause)
         {
             if (FirstPause is not { } firstPause)

@@ -32,11 +32,13 @@ internal sealed class LaunchSameId : FrameworkRule
             var id = info.TaskId.Value;
             if (former is { IsLaunchIntercepted: true, IsDisturbed: false })
             {
-                // This may be the retry of an ACCEPT that got no answer.
+                // Reusing the task id is no mistake here: this may be the retry of an ACCEPT that
+                // got no answer.
                 continue;
             }
 
-            // The id is removed, so that it is reported once even if the call has it twice.
+            // Remove the task id from the set, so that it is reported once even if the ACCEPT has
+            // it twice.
             if (idsInUse is not null && idsInUse.Remove(info.TaskId))
             {
                 Report(id, $"the task id {id} is in use", former?.LaunchEntry ?? 0, seen.Entry);
@@ -63,7 +65,8 @@ internal sealed class LaunchSameId : FrameworkRule
         }
     }
 
-    // The constant is Mesos's own text: the rule reads what the framework saw on the wire.
+    // Compares with Mesos's own status message, since the lint rule judges by what the framework
+    // saw on the wire.
     private bool IsDroppedForId(TaskId id) =>
         Framework.Record.Tasks.Find(id)?.LastReport?.Message == CommandExecutorExits.IdInUse;
 }

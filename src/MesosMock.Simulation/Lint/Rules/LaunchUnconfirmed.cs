@@ -9,7 +9,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     private readonly Dictionary<TaskId, (TimeSpan At, long Entry)> _unconfirmed = [];
     private TimeSpan _fullSpeedSince;
 
-    // The launches that were unconfirmed at the last implicit RECONCILE.
+    // The launched tasks that still had no status update at the last implicit RECONCILE.
     private TaskId[] _reconciled = [];
 
     public override LintRuleInfo Info => field ??= new()
@@ -31,7 +31,8 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     {
         if (seen is { UsesOffers: true, Reply.IsSuccess: true })
         {
-            // The framework may have missed these tasks among the answers, and replace them now.
+            // The framework may have noticed that these tasks were absent from the RECONCILE
+            // answers, and be replacing them now.
             ForgetReconciled();
             foreach (var task in seen.Launches)
             {
@@ -67,7 +68,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        // No update can be expected of a cluster that stands still.
+        // No status update can be expected while simulated time is paused or slowed.
         if (Simulator.Clock.IsPaused || Simulator.Clock.Speed < 1)
         {
             _fullSpeedSince = Now;

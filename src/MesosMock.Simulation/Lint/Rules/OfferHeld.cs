@@ -64,7 +64,7 @@ internal sealed class OfferHeld : FrameworkRule
                 continue;
             }
 
-            // The master keeps offers in the order of their age.
+            // The master keeps offers oldest first, so all later offers are within the limit, too.
             if (Framework.Since(seen.At) <= limit)
             {
                 break;

@@ -20,7 +20,8 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override Traffic Watches => Traffic.Reconcile;
 
-    /// <summary>A SUBSCRIBE with an id is not the first, so a RECONCILE must follow.</summary>
+    /// <summary>A SUBSCRIBE with a framework id is a resubscription, so a RECONCILE must
+    /// follow.</summary>
     public override void OnSubscribed(SeenStream stream) => _isOwed = stream.Attempt.Id is not null;
 
     public override void OnCall(in SeenCall seen)

@@ -20,7 +20,8 @@ internal sealed class ReconStorm : FrameworkRule
 
     public override Traffic Watches => Traffic.Reconcile;
 
-    /// <summary>Each subscription has to reconcile.</summary>
+    /// <summary>Resets the count of RECONCILE calls, since a framework has to reconcile after each
+    /// subscription.</summary>
     public override void OnSubscribed(SeenStream stream) => _calls.Clear();
 
     public override void OnCall(in SeenCall seen)
@@ -49,7 +50,7 @@ internal sealed class ReconStorm : FrameworkRule
 
     private void CountCall(string id, bool isAnswered, long entry)
     {
-        // A call that was not answered may be repeated, so the count starts anew.
+        // An unanswered RECONCILE may be repeated, so the count of repeats restarts.
         var earlier = isAnswered ? _calls.Find(id) : default;
         var calls = earlier.Increment(Now, entry, Repeats.Minute);
         var carriedOver = calls.ResetIfReached(CallsMin);

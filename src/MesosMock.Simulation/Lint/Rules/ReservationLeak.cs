@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class ReservationLeak : FrameworkRule
 {
-    // Fewer unused reservations may be waiting for a clean-up that is under way.
+    // The fewest unused reservations that count as a leak. Fewer may be waiting for a cleanup that
+    // is under way.
     private const int UnusedMin = 3;
 
     // This many of the newest reservations are remembered for each agent.
@@ -83,7 +84,8 @@ internal sealed class ReservationLeak : FrameworkRule
             }
         }
 
-        // Equal reservations merge, so taking from one of them excuses them all.
+        // Equal reservations merge, so once one is reused or unreserved, none of them counts as
+        // leaked.
         var reusedOrReleased = used.Subtract(reserved).Add(unreserved);
         if (_reservations.TryGetValue(agent, out var earlier))
         {
@@ -192,7 +194,8 @@ internal sealed class ReservationLeak : FrameworkRule
         }
     }
 
-    /// <summary>The reservations on one agent that could have been used instead.</summary>
+    /// <summary>An agent's unused reservations that the framework could have reused instead of
+    /// reserving again.</summary>
     private IEnumerable<Reservation> FindUnused(List<Reservation> made, Reservation next)
     {
         ResourceSet? idle = null;

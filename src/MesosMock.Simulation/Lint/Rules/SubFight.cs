@@ -51,16 +51,19 @@ internal sealed class SubFight : FrameworkRule
         }
     }
 
-    /// <summary>The undisturbed stream that got ERROR when the rival took over; or null.</summary>
+    /// <summary>The stream, untouched by faults, that got ERROR when another scheduler took over
+    /// the framework id; or null.</summary>
     private SeenStream? FindFailedOverStream(SeenStream current)
     {
         var earlier = Framework.Streams.SkipLast(1); // without the current stream
 
-        // The rival of framework.duel has no stream in the list.
+        // The rival scheduler that the fault framework.duel simulates is not in the framework's
+        // list of streams.
         var beforeRival = current.TakesOverInternalStream ? earlier : earlier.SkipLast(1);
         var stream = beforeRival.LastOrDefault();
 
-        // The constant is Mesos's own text: the rule reads what the framework saw on the wire.
+        // Compares with Mesos's own ERROR text, since the lint rule judges by what the framework
+        // saw on the wire.
         var isFailedOver = stream is { Error: SubscriptionRules.FailedOver, WasDisturbed: false };
         return isFailedOver ? stream : null;
     }

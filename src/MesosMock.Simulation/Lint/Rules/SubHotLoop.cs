@@ -9,11 +9,11 @@ internal sealed class SubHotLoop : AttemptRule
     // Failed SUBSCRIBEs fit into this time window if they are less than 1 s apart.
     private static readonly TimeSpan Window = Seconds(FailuresMin - 1);
 
-    // Failures are counted by the master's number, since asking each master in turn is one try.
+    // Failed SUBSCRIBEs are counted per master, since asking each master in turn is one attempt.
     private readonly Dictionary<int, Repeats> _failures = [];
     private string? _frameworkId;
 
-    // The first redirect since an attempt has reached the leader; null for none.
+    // When the first redirect came after the last SUBSCRIBE that reached the leader; null for none.
     private TimeSpan? _redirectedAt;
 
     public override LintRuleInfo Info => field ??= new()
@@ -33,7 +33,8 @@ internal sealed class SubHotLoop : AttemptRule
     {
         var hasSucceeded = attempt.Framework is not null;
 
-        // Many clients of one name may each fail once.
+        // Failed SUBSCRIBEs without an id may come from many clients that share a framework name,
+        // which is no retry loop.
         var isAnonymous = _frameworkId is null && Caller.IsShared;
         if (hasSucceeded || attempt.Id != _frameworkId || isAnonymous)
         {

@@ -2,7 +2,8 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class SubNewId : AttemptRule
 {
-    // A new master learns of the old id's tasks only when their agents register.
+    // Abandoned framework ids to check later: a new master learns of their tasks only when the
+    // agents re-register.
     private readonly List<(WatchedFramework Old, SeenStream Last, long Entry)> _abandoned = [];
 
     public override LintRuleInfo Info => field ??= new()

@@ -15,7 +15,8 @@ internal sealed class SubRefused : AttemptRule
 
     public override void OnAttempt(Attempt attempt)
     {
-        // The constant is Mesos's own text: the rule reads what the framework saw on the wire.
+        // Compares with Mesos's own ERROR text, since the lint rule judges by what the framework
+        // saw on the wire.
         if (attempt.Error is null or SubscriptionRules.Removed)
         {
             return;

@@ -56,7 +56,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        // The search goes through all tasks, and a copy may stay in staging for long.
+        // Throttle the search for duplicates: it scans all tasks, and a duplicate may stay in
+        // staging for long.
         if (Now - _searchedAt < SearchInterval)
         {
             return;
@@ -108,7 +109,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
     }
 
-    /// <summary>Without an agent id, KILL and RECONCILE call an unreachable task unknown.</summary>
+    /// <summary>Whether a state means that the task is missing. Without an agent id, KILL and
+    /// RECONCILE report an unreachable task as TASK_UNKNOWN.</summary>
     private static bool IsMissing(TaskState? state) =>
         state is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown;
 
@@ -121,7 +123,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
             .Where(HasTwoLiveTasks)
             .ToDictionary(tasks => tasks.Key, tasks => tasks.ToArray());
 
-    /// <summary>The only other live task with a key, if no two tasks ever shared the key.</summary>
+    /// <summary>Finds a task's replacement: the only other live task with the same work key, unless
+    /// tasks with that key have run in parallel before.</summary>
     private SeenTask? FindReplacement(
         SeenTask old, TaskReturn back, string? key, Dictionary<string, SeenTask[]> pairs)
     {

@@ -6,10 +6,12 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class VolumeAbandoned : FrameworkRule
 {
-    // This many volumes, and this many pieces of work, are remembered. Further ones are not judged.
+    // The lint rule tracks at most this many volumes, and as many pieces of work. It ignores
+    // further ones.
     private const int RememberedMax = 10_000;
 
-    // A framework that moves on purpose needs an offer before it can destroy the old volume.
+    // The time allowed to destroy an old volume: a framework that moves a task on purpose first
+    // needs an offer.
     private static readonly TimeSpan Limit = Seconds(15);
 
     private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
@@ -17,7 +19,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     // The last launch of each piece of work that is judged.
     private readonly Dictionary<string, Placement> _placements = [];
 
-    // Work whose replicas cannot be told apart has no placement, and is not judged.
+    // Work whose replica tasks cannot be told apart. It is not checked for abandoned volumes.
     private readonly HashSet<string> _ambiguousWork = [];
     private readonly List<Move> _moves = [];
 
@@ -84,7 +86,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        // The oldest move comes first.
+        // The tasks that moved away from their volumes are listed oldest first.
         while (_moves is [var move, ..] && Framework.Since(move.At) > Limit)
         {
             _moves.RemoveAt(0);
@@ -132,7 +134,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     private void OnOperation(OfferOperation operation, AgentId agent, bool isAccepted)
     {
-        // A DESTROY shows what the framework wants, even if it is refused or lost.
+        // A DESTROY shows that the framework gives the volume up on purpose, even if the call is
+        // refused or lost.
         foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Destroy?.Volumes ?? [])))
         {
             if (_volumes.Remove((agent, IdOf(key)), out var volume))
@@ -152,7 +155,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
         var work = WorkKey.OfLaunch(info.Name, info.TaskId);
         if (seen.IsIntercepted)
         {
-            // A fault may carry the launch out later, unseen.
+            // Forget where this work runs: a fault may carry out the intercepted launch later,
+            // unseen by the linter.
             _placements.Remove(work);
         }
 
@@ -212,7 +216,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
         var predecessor = Framework.Tasks.Find(previous.Task.Id);
         if (isSameCall || predecessor is null || predecessor.IsLive)
         {
-            // The new task may be a second replica.
+            // Stop checking this work, since the new task may be a second replica and not a
+            // replacement.
             _placements.Remove(work);
             _ambiguousWork.Add(work);
             return;
@@ -281,7 +286,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
     {
         if (!_volumes.TryGetValue((agent, IdOf(key)), out var volume))
         {
-            // The users of a volume that is not remembered are unknown, so it is never judged.
+            // A volume beyond the tracking limit is never reported as abandoned, since the tasks
+            // that used it are unknown.
             var fits = _volumes.Count < RememberedMax;
             volume = new(key) { IsEmpty = isEmpty, IsJudged = fits && !key.Details.IsShared };
             if (fits)
@@ -336,7 +342,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
         /// <summary>Whether the task was launched on empty volumes, or on none.</summary>
         public bool StartsWithoutData { get; init; }
 
-        /// <summary>Whether an earlier task of the work ran on these volumes.</summary>
+        /// <summary>Whether a predecessor of this task ran on the same persistent
+        /// volumes.</summary>
         public bool InheritsData { get; init; }
     }
 

@@ -47,7 +47,8 @@ internal abstract class Allocator(Simulator simulator)
         Simulator.Timers.Set(_cycle, due + TimeSpan.FromTicks(runs * interval.Ticks));
     }
 
-    /// <summary>A new leader has read its registry (src/master/master.cpp, _recover).</summary>
+    /// <summary>Tells the allocator that a new leader has recovered its registry
+    /// (src/master/master.cpp, _recover).</summary>
     public void OnElected()
     {
         SetFirstWeights();
@@ -81,14 +82,15 @@ internal abstract class Allocator(Simulator simulator)
 
     public abstract void Add(RoleSubscription subscription);
 
-    /// <summary>A framework loses a role; its offers are already removed.</summary>
+    /// <summary>Removes one role of a framework from the allocator; the role's offers are already
+    /// removed.</summary>
     public virtual void Remove(RoleSubscription subscription) =>
         subscription.Slots.ClearFilters();
 
-    /// <summary>A change to an agent may allow new offers of it.</summary>
+    /// <summary>Marks a changed agent for the next allocation run.</summary>
     public abstract void Reconsider(Agent agent);
 
-    /// <summary>A change may allow new offers of every agent.</summary>
+    /// <summary>Marks all agents for the next allocation run.</summary>
     public void ReconsiderAll()
     {
         foreach (var agent in Simulator.AgentTable.All)
@@ -97,10 +99,11 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>A change may allow new offers of one agent for one role.</summary>
+    /// <summary>Marks one agent for the next allocation run, for one role of a framework.</summary>
     public abstract void Reconsider(RoleSubscription subscription, Agent agent);
 
-    /// <summary>A change to a role may allow new offers of every agent.</summary>
+    /// <summary>Marks all agents for the next allocation run, for one role of a
+    /// framework.</summary>
     public abstract void Reconsider(RoleSubscription subscription);
 
     public void Reconsider(Framework framework)
@@ -111,12 +114,12 @@ internal abstract class Allocator(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// Allocates what changed. Ends with one OFFERS event per framework with new offers.
-    /// </summary>
+    /// <summary>Runs an allocation over the agents and roles that changed. Sends one OFFERS event
+    /// per framework with new offers.</summary>
     public abstract void Run();
 
-    /// <summary>Whether the exhaustible part of resources is neither offered nor used.</summary>
+    /// <summary>Whether the given resources are neither offered nor used, ignoring those that
+    /// cannot run out.</summary>
     public bool IsFree(Agent agent, ResourceSet resources) =>
         agent.Unallocated.Contains(Exhaustible(resources));
 
@@ -132,7 +135,7 @@ internal abstract class Allocator(Simulator simulator)
         return obtainable.Contains(Exhaustible(resources));
     }
 
-    /// <summary>Resources of an agent are used outside an offer.</summary>
+    /// <summary>Allocates an agent's resources to a framework directly, without an offer.</summary>
     public void Take(Framework framework, string role, Agent agent, ResourceSet resources)
     {
         agent.Unallocated = agent.Unallocated.Subtract(Exhaustible(resources));
@@ -185,7 +188,8 @@ internal abstract class Allocator(Simulator simulator)
         Reconsider(agent);
     }
 
-    /// <summary>Lost resources are back; an agent that is away has them on its return.</summary>
+    /// <summary>Gives an agent its temporarily lost resources back. An absent agent has them when
+    /// it re-registers.</summary>
     public virtual void Grow(Agent agent, ResourceSet found)
     {
         agent.Total = agent.Total.Add(found);
@@ -206,14 +210,15 @@ internal abstract class Allocator(Simulator simulator)
         OnOfferEnded(offer);
         if (!unused.IsEmpty)
         {
-            // An offer holds all its exhaustible resources only once it is claimed.
+            // An offer holds all its limited resources exclusively only once an ACCEPT has used one
+            // of them.
             var freed = offer.IsClaimed ? Exhaustible(unused) : HeldBack(unused);
             offer.Agent.Unallocated = offer.Agent.Unallocated.Add(freed);
             Refund(offer.Framework, offer.Role, unused);
             if (!freed.IsEmpty && !freed.Reserved.IsEmpty)
             {
-                // Even with infinite capacity, the other frameworks of a role wait for these
-                // resources.
+                // Even with infinite capacity reservations are exclusive, so the role's other
+                // frameworks may be waiting for them.
                 Reconsider(offer.Agent);
             }
 
@@ -242,8 +247,8 @@ internal abstract class Allocator(Simulator simulator)
     {
     }
 
-    /// <summary>All offer filters made since this method was last called expire together, role by
-    /// role.</summary>
+    /// <summary>Closes a batch of offer filters: those made since this method was last called
+    /// expire together, role by role.</summary>
     public void EndFilterBatch() => _newExpiries.Clear();
 
     /// <summary>Clears the filters of a role, as REVIVE and disconnection do.</summary>
@@ -257,15 +262,16 @@ internal abstract class Allocator(Simulator simulator)
     /// REVIVE.</summary>
     public abstract void RunFor(Framework framework);
 
-    /// <summary>The part of some resources that an agent has only once.</summary>
+    /// <summary>The part of the given resources that is limited on an agent, and so must be
+    /// accounted for.</summary>
     public abstract ResourceSet Owned(ResourceSet resources);
 
     /// <summary>The resources that no other framework is offered as long as an offer holds
     /// them.</summary>
     public virtual ResourceSet HeldBack(ResourceSet offered) => Exhaustible(offered);
 
-    /// <summary>Gives a function that decides as the next allocation run would, without making an
-    /// offer. It is valid until the cluster changes.</summary>
+    /// <summary>Returns a function that predicts the next allocation run's decisions without making
+    /// offers. It is valid until the cluster changes.</summary>
     public virtual Func<RoleSubscription, Agent, OfferDecision> StartDryRun() => Decide;
 
     /// <summary>The first cause that prevents an offer regardless of the free resources; null for
@@ -275,7 +281,8 @@ internal abstract class Allocator(Simulator simulator)
         ?? Eligibility.FindCause(subscription, agent, Simulator)
         ?? Eligibility.FindCause(subscription);
 
-    /// <summary>Applies all rules for an offer, except those of quotas.</summary>
+    /// <summary>Decides whether to offer an agent to a framework's role, by all criteria except
+    /// quota.</summary>
     protected OfferDecision Decide(RoleSubscription subscription, Agent agent)
     {
         if (FindCause(subscription, agent) is { } cause)
@@ -283,7 +290,8 @@ internal abstract class Allocator(Simulator simulator)
             return new(cause);
         }
 
-        // Only the allocator for infinite capacity sets this.
+        // Only the allocator for infinite capacity marks that a role already has an offer of an
+        // agent.
         if (subscription.Slots.HasOffer(agent))
         {
             return new(NoOfferCause.Unanswered);
@@ -294,8 +302,8 @@ internal abstract class Allocator(Simulator simulator)
         return Policy.Decide(subscription, agent, resources);
     }
 
-    /// <summary>The resources that a filter has to block if this part of an offer is not
-    /// used.</summary>
+    /// <summary>The resources that an offer filter must block when a framework leaves this part of
+    /// an offer unused.</summary>
     protected virtual ResourceSet Refused(Offer offer, ResourceSet unused) => unused;
 
     protected virtual void Charge(Framework framework, string role, ResourceSet resources)
@@ -317,7 +325,8 @@ internal abstract class Allocator(Simulator simulator)
         Batch.Add(Simulator.Offers.Add(subscription, agent, resources));
     }
 
-    /// <summary>Weights in the registry override those of the flag.</summary>
+    /// <summary>Sets the roles' initial weights. Those in the registry override those of
+    /// <c>--weights</c>.</summary>
     private void SetFirstWeights()
     {
         if (!Simulator.Roles.Weights.IsEmpty)

@@ -36,10 +36,12 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
     public void Refund(Framework framework, string role, ResourceQuantities quantities) =>
         ChangeAllocation(framework, role, quantities, sign: -1);
 
-    /// <summary>The number of roles in use, with their parents; tests look for leaks.</summary>
+    /// <summary>The number of roles in the DRF tree, including parent roles. Tests use it to detect
+    /// leaks.</summary>
     public int RoleCount => Count(_root);
 
-    /// <summary>A role with a higher weight may have proportionally more than others.</summary>
+    /// <summary>Sets a role's DRF weight; a higher weight entitles it to a proportionally larger
+    /// share.</summary>
     public void SetWeight(string role, double weight) => NodeToChange(role).Weight = weight;
 
     /// <summary>The DRF order at this moment, smallest share first; later changes do not affect the
@@ -74,7 +76,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         _capacity.Add(Counted(quantities), sign);
     }
 
-    /// <summary>A resource that is missing from the capacity counts towards no share.</summary>
+    /// <summary>Removes the resources that are excluded from fair sharing. What is missing from the
+    /// cluster's total counts towards no DRF share.</summary>
     private ResourceQuantities Counted(ResourceQuantities quantities) => excluded.Count == 0
         ? quantities
         : ResourceQuantities.Of(quantities.Items.Where(item => !excluded.Contains(item.Name)));
@@ -120,7 +123,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
         }
     }
 
-    /// <summary>Moves an entry in front of all earlier entries that it precedes.</summary>
+    /// <summary>One step of the insertion sort: moves an entry forward to its place in the DRF
+    /// order.</summary>
     /// <returns>The entry's new index.</returns>
     private static int MoveToSortedPlace<T>(List<T> entries, int index)
         where T : ShareEntry
@@ -275,7 +279,8 @@ internal sealed class DrfSorter(params IReadOnlyList<string> excluded)
             }
         }
 
-        /// <summary>The largest fraction of the whole, over all kinds of resources.</summary>
+        /// <summary>The dominant share: the largest fraction of the cluster's total over all kinds
+        /// of resources.</summary>
         public double ShareOf(Totals whole)
         {
             var share = 0.0;

@@ -89,7 +89,8 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     {
         if (Simulator.Roles.HasQuota)
         {
-            // With quotas, the resources held back on one agent depend on all other agents.
+            // With quotas, allocate over all agents and not only changed ones, since the headroom
+            // kept on one depends on all others.
             _changed.Clear();
             _changedIndexes.Clear();
             RunUnderQuota([.. Simulator.AgentTable.All]);
@@ -171,8 +172,9 @@ internal sealed class FiniteAllocator(Simulator simulator) : Allocator(simulator
     }
 
     /// <summary>
-    /// A master visits agents in random order. Here an agent's random sort key changes only with a
-    /// launch on it, so that the order does not depend on the number of REVIVE and DECLINE calls.
+    /// Shuffles the agents for an allocation run, as Mesos does. Here an agent's random sort key
+    /// changes only with a launch on it, so the order does not depend on the number of REVIVE and
+    /// DECLINE calls.
     /// </summary>
     private void Shuffle(Agent[] agents)
     {

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Master;
 
-/// <summary>The message for users of a feature that needs finite capacity.</summary>
+/// <summary>The error text for using a feature that needs finite capacity without it.</summary>
 internal static class FiniteCapacity
 {
     public const string Hint =

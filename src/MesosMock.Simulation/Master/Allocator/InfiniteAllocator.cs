@@ -70,7 +70,8 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
 
     public override ResourceSet FreeOf(Agent agent)
     {
-        // The result is cached, because offers that share a set object are encoded only once.
+        // An agent's free resources are cached, because offers that share one ResourceSet object
+        // are encoded only once.
         if (ReferenceEquals(agent.FreeCache.Unallocated, agent.Unallocated))
         {
             return agent.FreeCache.Resources;

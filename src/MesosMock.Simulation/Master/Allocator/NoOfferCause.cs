@@ -9,7 +9,8 @@ internal enum NoOfferCause
     Deactivated,
     Withheld,
 
-    /// <summary>With a quota, a new master waits for most agents.</summary>
+    /// <summary>No offers yet: a quota is set, so the new master waits for most agents to
+    /// re-register.</summary>
     AwaitingAgents,
     NotWhitelisted,
     LacksGpuResources,

@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// The allocator's data for one role of one framework on each agent: the filters, and whether the
-/// next run considers the agent. An agent without changes costs nothing.
-/// </summary>
+/// <summary>The allocator's per-agent state for one role of one framework: offer filters, and
+/// whether the next allocation run considers the agent. Unchanged agents cost nothing.</summary>
 internal sealed class AgentSlots
 {
     private readonly List<int> _candidates = [];
@@ -120,10 +118,8 @@ internal sealed class AgentSlots
     }
 }
 
-/// <summary>
-/// Ends the filters that one call made for one role. One timer for all of them, because a call may
-/// refuse ten thousand offers. It is set only while one of them is left.
-/// </summary>
+/// <summary>Expires the offer filters that one call made for one role. They share a timer, because
+/// a call may decline ten thousand offers. It is set only while one of them is left.</summary>
 internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue timers) : Timer
 {
     private readonly List<(Agent Agent, ResourceSet Refused)> _refused = [];
@@ -131,7 +127,8 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
 
     public Instant SetAt { get; init; }
 
-    /// <summary>How the offers ended whose resources are filtered.</summary>
+    /// <summary>How the offers that led to these offer filters ended, such as by a
+    /// DECLINE.</summary>
     public OfferOutcome Origin { get; init; }
 
     public void Add(Agent agent, ResourceSet refused)
@@ -141,7 +138,8 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
         subscription.Slots.AddFilter(agent, new OfferFilter(refused, this));
     }
 
-    /// <summary>One of this timer's filters was cleared early.</summary>
+    /// <summary>Notes that one of this timer's offer filters was cleared before it
+    /// expired.</summary>
     public void OnFilterCleared()
     {
         _activeFilters--;
@@ -163,7 +161,8 @@ internal sealed class FilterExpiry(RoleSubscription subscription, TimerQueue tim
     }
 }
 
-/// <summary>Resources of one agent that a framework refused for one role, temporarily.</summary>
+/// <summary>An offer filter: resources of one agent that a framework has temporarily refused for
+/// one role.</summary>
 /// <param name="Refused">The refused resources; more or other resources are not blocked.</param>
 /// <param name="Expiry">The timer that ends the filter.</param>
 internal sealed record OfferFilter(ResourceSet Refused, FilterExpiry Expiry)
@@ -253,7 +252,7 @@ internal static class Eligibility
         _ => null,
     };
 
-    /// <summary>Why an agent is hidden from a role; null if it is not.</summary>
+    /// <summary>Why an agent may not be offered to a framework's role; null if it may.</summary>
     public static NoOfferCause? FindCause(
         RoleSubscription subscription, Agent agent, Simulator simulator)
     {

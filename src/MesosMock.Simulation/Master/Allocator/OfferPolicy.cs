@@ -69,7 +69,8 @@ internal sealed class OfferPolicy(Simulator simulator)
         _ => null,
     };
 
-    /// <summary>The last rules for an offer: its minimum size, and the role's filters.</summary>
+    /// <summary>The final checks before making an offer: its minimum size, and the role's offer
+    /// filters.</summary>
     public OfferDecision Decide(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
         if (!IsAllocatable(subscription, resources))
@@ -111,10 +112,8 @@ internal sealed class OfferPolicy(Simulator simulator)
         return false;
     }
 
-    /// <summary>
-    /// With a quota, a new leader waits for most agents: on a part of the cluster it would give the
-    /// roles with a quota too much.
-    /// </summary>
+    /// <summary>With a quota set, a new leader makes no offers until most agents re-register.
+    /// Allocating from a partial cluster would give roles with quota too much.</summary>
     public void AwaitAgents()
     {
         var options = simulator.Options;

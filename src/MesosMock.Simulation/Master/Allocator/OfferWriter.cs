@@ -87,7 +87,7 @@ internal sealed class OfferBatch(Simulator simulator)
     private readonly Dictionary<Framework, List<WireOffer>> _offers = [];
     private readonly List<Framework> _order = [];
 
-    // Lists are reused, because those of thousands of offers are too large to discard.
+    // A pool of offer lists for reuse, since lists of thousands of offers are costly to reallocate.
     private readonly Stack<List<WireOffer>> _spare = [];
 
     public void Add(Offer offer)

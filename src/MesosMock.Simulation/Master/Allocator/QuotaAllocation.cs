@@ -41,7 +41,8 @@ internal sealed class QuotaAllocation
     public IReadOnlyList<(RoleSubscription Subscription, Agent Agent, ResourceSet Resources)>
         Grants => _grants;
 
-    /// <summary>First stage: guaranteed resources that roles do not have yet.</summary>
+    /// <summary>First stage of an allocation with quotas: grants roles their unmet
+    /// guarantees.</summary>
     public void Guarantee(IReadOnlyList<Agent> agents) => Visit(agents, GrantGuarantee);
 
     /// <summary>Second stage of an allocation with quotas: fair sharing of what the guarantees
@@ -185,7 +186,8 @@ internal sealed class QuotaAllocation
             : ResourceSet.Empty;
     }
 
-    /// <summary>The resources that guarantees do not need.</summary>
+    /// <summary>The part of the given resources that is not needed as headroom for quota
+    /// guarantees.</summary>
     private ResourceSet LeaveHeadroom(ResourceSet resources)
     {
         if (_requiredHeadroom.IsEmpty || resources.IsEmpty)
@@ -223,7 +225,8 @@ internal sealed class QuotaAllocation
     private ResourceQuantities Consumed(string role) =>
         _consumed.GetValueOrDefault(role, ResourceQuantities.None);
 
-    /// <summary>A role's reservations, used or not, and all else that is used or offered.</summary>
+    /// <summary>A role's consumed quota: its reservations, used or not, and all else that it uses
+    /// or is offered.</summary>
     private ResourceQuantities SumConsumption(string role)
     {
         var usage = new RoleUsage(_simulator, role);

@@ -5,19 +5,19 @@ namespace MesosMock.Simulation.Master;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AclAction
 {
-    /// <summary>To subscribe with a role.</summary>
+    /// <summary>The ACL action of subscribing a framework with a role.</summary>
     RegisterFrameworks,
 
-    /// <summary>To launch a task under a user.</summary>
+    /// <summary>The ACL action of launching a task as a given user.</summary>
     RunTasks,
 
-    /// <summary>To remove the framework of a principal, as an operator.</summary>
+    /// <summary>The ACL action of an operator tearing down a principal's framework.</summary>
     TeardownFrameworks,
 
-    /// <summary>To reserve for a role.</summary>
+    /// <summary>The ACL action of reserving resources for a role.</summary>
     ReserveResources,
 
-    /// <summary>To undo the reservation of a principal.</summary>
+    /// <summary>The ACL action of unreserving resources that a principal reserved.</summary>
     UnreserveResources,
 
     /// <summary>To create a volume for a role.</summary>
@@ -68,7 +68,8 @@ public enum AclAction
     /// <summary>To see the master's flags.</summary>
     ViewFlags,
 
-    /// <summary>To use one of a few endpoints.</summary>
+    /// <summary>The ACL action of accessing one of the few HTTP endpoints that are authorized by
+    /// path.</summary>
     GetEndpoints,
 
     /// <summary>To read the master's log.</summary>
@@ -101,9 +102,9 @@ public enum AclAction
     /// <summary>To schedule machines for maintenance.</summary>
     UpdateMaintenanceSchedules,
 
-    /// <summary>To take machines down.</summary>
+    /// <summary>The ACL action of starting maintenance, which takes machines down.</summary>
     StartMaintenances,
 
-    /// <summary>To bring machines up.</summary>
+    /// <summary>The ACL action of stopping maintenance, which brings machines up.</summary>
     StopMaintenances,
 }

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Master;
 /// <param name="Name">The value's key; empty outside an object.</param>
 internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
 {
-    /// <summary>The content of a string.</summary>
+    /// <summary>The value of a JSON string in an ACL file.</summary>
     public string Text { get; private init; } = "";
 
     /// <summary>The members of an object or the items of an array.</summary>
@@ -79,8 +79,8 @@ internal sealed record AclNode(JsonTokenType Kind, int Line, string Name)
             var lineIndex = (int)(error.LineNumber ?? 0);
             var offset = (int)(error.BytePositionInLine ?? 0);
 
-            // A file that does not begin as JSON may be any file, so the error shows none of its
-            // content.
+            // A file that does not begin as JSON may be an unrelated, private file, so the error
+            // quotes none of it.
             var beginsAsJson = top.Children is [{ Kind: JsonTokenType.StartObject }, ..];
             var cause = beginsAsJson || string.IsNullOrWhiteSpace(text)
                 ? Describe(text, lineIndex, offset)

@@ -3,9 +3,9 @@ using System.Text.Json;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>
-/// Reads ACLs as a master does (3rdparty/stout/include/stout/protobuf.hpp, parse;
-/// src/authorizer/local/authorizer.cpp, LocalAuthorizer::validate). What stops a master is a
-/// problem; what it silently ignores is a warning.
+/// Parses ACLs as a master does (3rdparty/stout/include/stout/protobuf.hpp, parse;
+/// src/authorizer/local/authorizer.cpp, LocalAuthorizer::validate). What keeps a master from
+/// starting is an error; what it silently ignores is a warning.
 /// </summary>
 internal sealed class AclReader
 {
@@ -51,7 +51,7 @@ internal sealed class AclReader
         Authorizer = Problems.Count == 0 ? new Authorizer(isPermissive, rules) : null;
     }
 
-    /// <summary>The authorizer that the text defines; null if there are problems.</summary>
+    /// <summary>The authorizer built from the parsed ACLs; null if they have errors.</summary>
     public Authorizer? Authorizer { get; }
 
     public List<AclRemark> Problems { get; } = [];
@@ -68,7 +68,8 @@ internal sealed class AclReader
         return node.Kind == JsonTokenType.StartObject;
     }
 
-    /// <summary>Reads the known members that are set. If a name repeats, the last wins.</summary>
+    /// <summary>Reads the known, non-null properties of a JSON object in an ACL file. If a name
+    /// repeats, the last wins.</summary>
     private Dictionary<string, AclNode> ReadMembers(AclNode node, string prefix, string[] known)
     {
         var members = new Dictionary<string, AclNode>();

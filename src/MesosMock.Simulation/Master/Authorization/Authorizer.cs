@@ -25,7 +25,7 @@ public sealed class Authorizer
         .SelectMany(rule => rule.Principals.Values)
         .FirstOrDefault(principal => Allows(principal, AclAction.RegisterAgents));
 
-    /// <summary>Whether a request is allowed that no ACL rule matches.</summary>
+    /// <summary>Whether a request is allowed when no ACL rule matches it.</summary>
     internal bool IsPermissive { get; }
 
     /// <summary>Reads the ACLs of a cluster.</summary>
@@ -53,7 +53,7 @@ public sealed class Authorizer
             nameof(options));
     }
 
-    /// <summary>Whether the ACLs may refuse an action to anybody at all.</summary>
+    /// <summary>Whether the ACLs could deny this action to at least one principal.</summary>
     /// <param name="action">The action.</param>
     public bool Restricts(AclAction action) => !IsPermissive || _rules.ContainsKey(action);
 
@@ -64,7 +64,7 @@ public sealed class Authorizer
     public bool Allows(string? principal, AclAction action, string? value = null) =>
         Find(principal, action, value)?.Allows ?? IsPermissive;
 
-    /// <summary>Decides a request, and explains a refusal for the log.</summary>
+    /// <summary>Authorizes a request by the ACLs, and explains a denial for the log.</summary>
     /// <param name="principal">The requesting principal; null for an anonymous request.</param>
     /// <param name="action">The requested action.</param>
     /// <param name="value">The role, user, principal or path; null for any.</param>
@@ -120,7 +120,8 @@ internal sealed record AclRule(AclEntity Principals, AclEntity Objects, int Line
 /// <param name="Prefixes">For each listed role <c>parent/%</c>, the prefix <c>parent/</c>.</param>
 internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] Prefixes)
 {
-    /// <summary>ANY and NONE match everything; a list never matches a request for any.</summary>
+    /// <summary>Whether an ACL entity matches a value. ANY and NONE match everything; a list of
+    /// values never matches a request for ANY.</summary>
     public bool Matches(string? value)
     {
         if (Type != AclEntityType.Some)

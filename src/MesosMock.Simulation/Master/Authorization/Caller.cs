@@ -41,7 +41,8 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return false;
     }
 
-    /// <summary>Authorizes an action for several values; the first refusal counts.</summary>
+    /// <summary>Whether the caller is authorized for an action on all given objects; stops at the
+    /// first denial.</summary>
     public bool MayAll(AclAction action, IEnumerable<string> values)
     {
         foreach (var value in values)
@@ -55,7 +56,8 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
         return true;
     }
 
-    // The methods below return the messages of src/master/authorization.cpp, or null.
+    // The methods below return a denial message from src/master/authorization.cpp, or null if
+    // authorized.
 
     /// <summary>Authorizes SUBSCRIBE and UPDATE_FRAMEWORK.</summary>
     public MasterRefusal? RefuseRegistration(FrameworkInfo info)

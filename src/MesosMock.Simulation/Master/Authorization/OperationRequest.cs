@@ -36,8 +36,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         _ => [],
     };
 
-    /// <summary>The authorization request in a master's words, with the resource as a master keeps
-    /// it.</summary>
+    /// <summary>Describes the authorization request as Mesos does in errors, with the resource in
+    /// the master's internal format.</summary>
     public string Describe(string? offerRole)
     {
         if (Value is null || Resource is null)
@@ -73,8 +73,9 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
     }
 
     /// <summary>
-    /// A change of reservations needs the rights to unreserve the removed ones and to reserve the
-    /// added ones. One resource stands for each side, since all of a side are reserved alike.
+    /// Changing a reservation needs the rights to unreserve the removed reservations and to reserve
+    /// the added ones. One source and one target resource suffice, since the others are reserved
+    /// alike.
     /// </summary>
     private static IEnumerable<OperationRequest> Move(Resource source, Resource target)
     {
@@ -89,8 +90,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         return unreserves.Concat(reserves);
     }
 
-    /// <summary>Authorization requests to undo reservations without a principal come
-    /// last.</summary>
+    /// <summary>The authorization requests of an UNRESERVE. Those for reservations that have no
+    /// principal come last.</summary>
     private static IEnumerable<OperationRequest> UnreserveInnermost(Repeated<Resource> resources)
     {
         var requests = resources
@@ -129,7 +130,8 @@ internal sealed record OperationRequest(AclAction Action, string? Value, Resourc
         _ => AclAction.DestroyRawDisks,
     };
 
-    /// <summary>Mesos names volumes and disks in the singular (authorizer.proto, Action).</summary>
+    /// <summary>Mesos's name for an ACL action, with volumes and disks in the singular
+    /// (authorizer.proto, Action).</summary>
     private static string NameOf(AclAction action)
     {
         var name = AclKey.Of(action).Name.ToUpperInvariant();

@@ -70,7 +70,7 @@ internal sealed class FrameworkMetrics
 
     public void CountOperation(OfferOperationType type) => _operations[(int)type]++;
 
-    /// <summary>A launched task ended; refused launches do not count.</summary>
+    /// <summary>Counts a launched task's terminal state; refused launches do not count.</summary>
     public void CountEnd(TaskState state) => _ends[(int)state]++;
 
     public void CountCall(CallType type) => _calls[(int)type]++;

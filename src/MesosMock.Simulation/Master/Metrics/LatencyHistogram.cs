@@ -3,7 +3,8 @@ namespace MesosMock.Simulation.Master;
 /// <summary>A histogram of durations that is cheap to update.</summary>
 internal sealed class LatencyHistogram
 {
-    /// <summary>The upper bounds of the buckets, in seconds; one more bucket follows.</summary>
+    /// <summary>The upper bounds of the histogram's buckets, in seconds; an overflow bucket
+    /// follows.</summary>
     public static readonly double[] Bounds =
         [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 

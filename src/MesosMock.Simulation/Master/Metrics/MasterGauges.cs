@@ -37,7 +37,8 @@ internal static class MasterGauges
             $"{Agents}_unreachable",
             agents.Count(agent => agent.Status == AgentStatus.Unreachable));
 
-        // A framework is active while it is connected; it is never deactivated on its own.
+        // A framework counts as active exactly while it is connected; the mock has no separate
+        // deactivation.
         var frameworks = simulator.FrameworkTable.Known.Count;
         var connected = simulator.FrameworkTable.Known.Count(framework => framework.IsConnected);
         yield return ("frameworks_connected", connected);

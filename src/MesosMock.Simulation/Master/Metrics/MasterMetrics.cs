@@ -25,16 +25,15 @@ internal sealed class MasterMetrics
     private readonly ResourceTotals _offered = new();
     private readonly RoleHoldings _roleHoldings = new();
 
-    // The last series of equal offers, which is not in the totals of the metrics yet.
+    // The latest run of offers with equal role and resources, not yet added to the metrics' totals.
     private (string Role, ResourceSet Resources, int Offers) _offerRun = ("", ResourceSet.Empty, 0);
 
     public long AllocationRuns { get; set; }
 
     public ResourceTotals Used { get; } = new();
 
-    /// <summary>
-    /// The resources in outstanding offers; with infinite capacity, as often as offered.
-    /// </summary>
+    /// <summary>The sum of the resources in outstanding offers. With infinite capacity, a resource
+    /// counts once for each offer that has it.</summary>
     public ResourceTotals Offered
     {
         get
@@ -53,14 +52,15 @@ internal sealed class MasterMetrics
         }
     }
 
-    /// <summary>A task or an executor starts (1) or stops (-1) using resources.</summary>
+    /// <summary>Updates the metrics when a task or an executor starts (1) or stops (-1) using
+    /// resources.</summary>
     public void Use(string role, ResourceSet resources, int sign)
     {
         Used.Add(resources, sign);
         RoleHoldings.Use(role, resources, sign);
     }
 
-    /// <summary>An offer is made (1) or ends (-1).</summary>
+    /// <summary>Updates the metrics when an offer is made (1) or ends (-1).</summary>
     public void Offer(string role, ResourceSet resources, int sign)
     {
         // Most offers come and go in series with equal resources. A series is added to the totals
@@ -81,10 +81,12 @@ internal sealed class MasterMetrics
 
     public IReadOnlyDictionary<TaskState, long> TaskEnds => _ends;
 
-    /// <summary>Calls of all frameworks, including forgotten ones.</summary>
+    /// <summary>The number of calls of a type from all frameworks, including those that the master
+    /// has forgotten.</summary>
     public long Calls(CallType type) => _calls[(int)type];
 
-    /// <summary>Events to all frameworks, including forgotten ones.</summary>
+    /// <summary>The number of events of a type sent to all frameworks, including those that the
+    /// master has forgotten.</summary>
     public long Events(EventType type) => _events[(int)type];
 
     public long Operations(OfferOperationType type, OperationState state) =>
@@ -128,7 +130,8 @@ internal sealed class MasterMetrics
             yield return (MetricNames.OfCounter(counter), this[counter]);
         }
 
-        // Every agent that is marked unreachable counts here, too; every operation status is valid.
+        // These metrics reuse other counters: every agent marked unreachable is also an unhealthy
+        // removal, and every operation status update is valid.
         var unhealthy = this[MasterCounter.AgentRemovalsReasonUnhealthy];
         yield return (MetricNames.OfMaster($"{Agent}_unreachable_scheduled"), unhealthy);
         yield return (MetricNames.OfMaster($"{Agent}_unreachable_completed"), unhealthy);
@@ -200,10 +203,8 @@ internal enum MasterCounter
     InvalidFrameworkToExecutorMessages,
 }
 
-/// <summary>
-/// Operations by type and state; all names exist from the start (src/master/metrics.cpp,
-/// Metrics::OperationStates).
-/// </summary>
+/// <summary>The metrics that count operations by type and state; all exist from the start
+/// (src/master/metrics.cpp, Metrics::OperationStates).</summary>
 internal static class OperationMetrics
 {
     private static readonly OfferOperationType[] Types =

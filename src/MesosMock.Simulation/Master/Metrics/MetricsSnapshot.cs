@@ -27,8 +27,8 @@ internal static class MetricsSnapshot
         ];
     }
 
-    /// <summary>A master that does not lead has counted nothing, and knows no agents or
-    /// frameworks.</summary>
+    /// <summary>The metrics of a non-leading master, which has counted nothing and knows no agents
+    /// or frameworks.</summary>
     public static IReadOnlyList<MetricGroup> OfFollower(Simulator simulator, Instant startedAt)
     {
         var uptime = MetricNames.OfMaster("uptime_secs");
@@ -47,7 +47,8 @@ internal static class MetricsSnapshot
         return groups;
     }
 
-    /// <summary>These metrics count only messages of the old driver, so they stay at 0.</summary>
+    /// <summary>The per-principal metrics count only messages of the old scheduler driver, so they
+    /// stay at 0.</summary>
     private static IEnumerable<(string Name, double Value)> Principals(Simulator simulator)
     {
         var principals = simulator.FrameworkTable.Known
@@ -68,7 +69,8 @@ internal static class MetricNames
     private const string Master = "master/";
     private const string ReservedOrUnsafe = "$&+,/:;=?@ \"<>#%{}|\\^~[]`";
 
-    // libprocess src/http.cpp, http::encode: all but reserved and unsafe characters.
+    // The characters that need no percent-encoding: all but reserved and unsafe ones (libprocess
+    // src/http.cpp, http::encode).
     private static readonly SearchValues<char> Plain =
         SearchValues.Create([.. AsciiFromSpace().Except(ReservedOrUnsafe)]);
 
@@ -83,10 +85,10 @@ internal static class MetricNames
     /// `master/tasks_finished`.</summary>
     public static string OfTasks(TaskState state) => $"{Master}tasks_{Snake(state)}";
 
-    /// <summary>A state by its full name: `task_running`.</summary>
+    /// <summary>A task state as metric names spell it: `task_running`.</summary>
     public static string OfState(TaskState state) => $"task_{Snake(state)}";
 
-    /// <summary>A state of an operation: `gone_by_operator`.</summary>
+    /// <summary>An operation state as metric names spell it: `gone_by_operator`.</summary>
     public static string OfOperationState(OperationState state) =>
         Snake(state).Replace("operation_", "", StringComparison.Ordinal);
 
@@ -100,7 +102,8 @@ internal static class MetricNames
     public static string PrefixOf(string name, FrameworkId id) =>
         $"{Master}frameworks/{Encode(name)}/{id.Value}/";
 
-    /// <summary>Percent-encodes as a master does: more than most encoders, but not DEL.</summary>
+    /// <summary>Percent-encodes as a master does, which escapes more characters than most encoders,
+    /// but not DEL.</summary>
     private static string Encode(string text)
     {
         if (!text.AsSpan().ContainsAnyExcept(Plain))
@@ -142,10 +145,8 @@ internal static class MetricNames
         where T : struct, Enum => EnumNames<T>.ShortName(value).ToLowerInvariant();
 }
 
-/// <summary>
-/// Metrics of every master for which the mock has no values. Readers skip a whole group if one of
-/// its names is missing, so all of them exist from the start.
-/// </summary>
+/// <summary>Master metrics for which the mock has only constants. Monitoring tools skip a whole
+/// group if one name is missing, so all exist from the start.</summary>
 internal static class ConstantMetrics
 {
     private const string Agent = WireNames.AgentInMetrics;

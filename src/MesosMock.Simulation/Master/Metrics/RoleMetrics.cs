@@ -55,7 +55,7 @@ internal sealed class RoleMetrics(Simulator simulator)
         }
     }
 
-    /// <summary>What a role consumes also counts for its parent roles.</summary>
+    /// <summary>Adds to the consumed quota of a role and of its parent roles.</summary>
     private void Consume(string role, string name, long amount)
     {
         for (var consumer = role; consumer.Length > 0; consumer = RoleNames.ParentOf(consumer))
@@ -117,7 +117,8 @@ internal sealed class RoleMetrics(Simulator simulator)
         }
     }
 
-    // RoleTree::updateQuotaConsumedMetric: for every role, whether or not it has a quota.
+    // Consumed quota is reported for every role, whether or not it has a quota
+    // (RoleTree::updateQuotaConsumedMetric).
     private IEnumerable<(string Name, double Value)> Consumption() =>
         from role in _consumed
         from sum in role.Value

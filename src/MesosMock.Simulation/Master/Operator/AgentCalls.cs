@@ -6,8 +6,8 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Operators' calls about agents (src/master/http.cpp).</summary>
 internal static class AgentCalls
 {
-    /// <summary>Longer grace periods of a drain are cut to this, which no simulation
-    /// reaches.</summary>
+    /// <summary>The longest grace period of an agent drain. Longer ones are capped to it; no
+    /// simulation runs that long.</summary>
     private const long SecondsMax = 1_000_000_000;
 
     /// <summary>DEACTIVATE_AGENT: no more offers; running tasks continue.</summary>
@@ -40,10 +40,8 @@ internal static class AgentCalls
         return CallReply.Done;
     }
 
-    /// <summary>
-    /// MARK_AGENT_GONE: a second call also succeeds. Transitions take no time here, so none can be
-    /// in progress.
-    /// </summary>
+    /// <summary>MARK_AGENT_GONE: a second call also succeeds. The mock changes an agent's state
+    /// instantly, so no other transition can be in progress.</summary>
     public static CallReply MarkGone(AgentId id, Simulator simulator)
     {
         if (!simulator.AgentTable.TryFind(id, out var agent)

@@ -51,7 +51,8 @@ internal static class MaintenanceCalls
         return CallReply.Done;
     }
 
-    /// <summary>Mesos authorizes per machine, so anybody may set an empty schedule.</summary>
+    /// <summary>Mesos authorizes per machine, so anybody may set an empty maintenance
+    /// schedule.</summary>
     public static CallReply Update(Schedule schedule, Caller caller, MaintenancePlan plan)
     {
         if (MaintenanceValidation.Validate(schedule, plan.DownMachines) is { } problem)
@@ -68,7 +69,7 @@ internal static class MaintenanceCalls
         return CallReply.Done;
     }
 
-    /// <summary>Each machine is checked and then authorized, one after the other.</summary>
+    /// <summary>Validates and then authorizes each machine of a maintenance call in turn.</summary>
     private static CallReply? Refuse(
         Repeated<MachineId> machines, Caller caller, MaintenancePlan plan, bool mustBeDown)
     {

@@ -12,13 +12,14 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class OperatorAnswers
 {
-    /// <summary>Whether a call requests state, and so is answered from a snapshot.</summary>
+    /// <summary>Whether an operator call requests cluster state, and so is answered from a
+    /// snapshot.</summary>
     /// <param name="asked">The call's type.</param>
     public static bool NeedsSnapshot(CallType? asked) => asked is CallType.GetState
         or CallType.GetAgents or CallType.GetFrameworks or CallType.GetExecutors
         or CallType.GetOperations or CallType.GetTasks or CallType.GetRoles or CallType.GetMaster;
 
-    /// <summary>Answers a call that requests state.</summary>
+    /// <summary>Answers an operator call that requests cluster state.</summary>
     /// <param name="asked">The call's type.</param>
     /// <param name="cluster">The snapshot to answer from.</param>
     /// <param name="format">How the answer is encoded; see <see cref="Tasks"/>.</param>
@@ -72,7 +73,7 @@ public static class OperatorAnswers
         };
     }
 
-    /// <summary>Tasks, executors, frameworks and agents together.</summary>
+    /// <summary>The answer to GET_STATE: tasks, executors, frameworks and agents.</summary>
     public static GetStateResponse State(ClusterView cluster, WireFormat format) => new()
     {
         GetTasks = Tasks(cluster, format),
@@ -132,8 +133,9 @@ public static class OperatorAnswers
     }
 
     /// <summary>
-    /// All tasks, by list. In protobuf, Mesos omits the tasks of completed frameworks, but for
-    /// those that the reader may not see (src/master/readonly_handler.cpp, an inverted filter).
+    /// The answer to GET_TASKS. In protobuf, Mesos lists only those tasks of completed frameworks
+    /// that the caller may not see (src/master/readonly_handler.cpp, an inverted authorization
+    /// filter).
     /// </summary>
     public static GetTasksResponse Tasks(ClusterView cluster, WireFormat format)
     {
@@ -155,7 +157,7 @@ public static class OperatorAnswers
         return new() { Roles = [.. cluster.Rights.Filter(cluster.Roles).Select(RoleMessage.Of)] };
     }
 
-    /// <summary>The master itself.</summary>
+    /// <summary>The answer to GET_MASTER.</summary>
     public static GetMasterResponse Master(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -185,7 +187,8 @@ public static class OperatorAnswers
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LargeAnswers
 {
-    /// <summary>The body of an answer; null for calls whose answers are small.</summary>
+    /// <summary>The body of a large operator API answer; null for calls whose answers are
+    /// small.</summary>
     /// <param name="asked">The call's type.</param>
     /// <param name="cluster">The snapshot to answer from.</param>
     /// <param name="format">How the answer is encoded.</param>
@@ -276,7 +279,7 @@ public abstract class AnswerPart
         internal Message(string name, params IReadOnlyList<AnswerPart> fields)
             : base(name) => Fields = fields;
 
-        /// <summary>The fields.</summary>
+        /// <summary>The fields of the protobuf message.</summary>
         public IReadOnlyList<AnswerPart> Fields { get; }
     }
 
@@ -286,7 +289,7 @@ public abstract class AnswerPart
         internal Number(string name, double value)
             : base(name) => Value = value;
 
-        /// <summary>The number.</summary>
+        /// <summary>The value of the numeric field.</summary>
         public double Value { get; }
     }
 
@@ -305,14 +308,15 @@ public abstract class AnswerPart
             _write = write;
         }
 
-        /// <summary>The sources from which the items are made; every enumeration gives equal
-        /// sources.</summary>
+        /// <summary>The objects from which the repeated field's items are made; every enumeration
+        /// gives equal objects.</summary>
         public IEnumerable<object> Sources { get; }
 
         /// <summary>Always null. Kept for programs that read it.</summary>
         public object? Form { get; }
 
-        /// <summary>Writes the items, one each. Kept for programs that use 0.1.0.</summary>
+        /// <summary>One writer for each item of the repeated field. Kept for programs that use
+        /// 0.1.0.</summary>
         public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers
         {
             get
@@ -324,7 +328,8 @@ public abstract class AnswerPart
             }
         }
 
-        /// <summary>Makes the item of a source and writes it. Any thread may call it.</summary>
+        /// <summary>Converts a source object to an item of the repeated field and serializes it.
+        /// Any thread may call it.</summary>
         public void Write(object source, WireFormat format, IBufferWriter<byte> output) =>
             _write(source, format, output);
 

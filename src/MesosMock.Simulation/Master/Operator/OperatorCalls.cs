@@ -26,8 +26,8 @@ internal static class OperatorCalls
         return MayBegin(call, caller) ? Dispatch(call, caller, simulator) : Authorizer.Forbidden;
     }
 
-    /// <summary>These calls are authorized before their object is looked up; the handlers of all
-    /// other calls authorize after their checks.</summary>
+    /// <summary>Authorizes the operator calls that are authorized before their target is looked up;
+    /// the handlers of all other calls authorize after validation.</summary>
     private static bool MayBegin(Call call, Caller caller) => call.Type switch
     {
         CallType.GetFlags => caller.May(AclAction.ViewFlags),

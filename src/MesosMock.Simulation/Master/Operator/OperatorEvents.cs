@@ -48,8 +48,8 @@ public static class OperatorEvents
     };
 
     /// <summary>
-    /// An agent was added to the list. If an operator deactivated it, Mesos does so only right
-    /// after this event (src/master/master.cpp, Master::__reregisterSlave), so it is active here.
+    /// The AGENT_ADDED event. It shows even a deactivated agent as active, since Mesos reapplies
+    /// the deactivation only after this event (src/master/master.cpp, Master::__reregisterSlave).
     /// </summary>
     internal static Event AgentAdded(Agent agent, string version) => new()
     {

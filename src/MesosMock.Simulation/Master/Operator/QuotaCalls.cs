@@ -120,9 +120,8 @@ internal static class SetQuotaHandler
             : $"Setting quota on nested role '{role}' is not supported yet";
     }
 
-    /// <summary>
-    /// Rescinds offers of at least one agent per framework of the role, until there is enough.
-    /// </summary>
+    /// <summary>Rescinds the offers of at least one agent per framework of the role, until they
+    /// cover the quota guarantee.</summary>
     private static void Rescind(string role, ResourceSet guarantee, Simulator simulator)
     {
         var frameworkCount = simulator.FrameworkTable.Known.Count(

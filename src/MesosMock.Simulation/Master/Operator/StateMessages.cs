@@ -41,7 +41,8 @@ internal static class StateItems
                 AgentId = executor.AgentId,
             });
 
-    /// <summary>Some tasks of each framework; see <see cref="OperatorAnswers.Tasks"/>.</summary>
+    /// <summary>One list of tasks in the answer to GET_TASKS, over all frameworks; see
+    /// <see cref="OperatorAnswers.Tasks"/>.</summary>
     public static IEnumerable<TaskRecord> Tasks(
         ClusterView cluster,
         WireFormat format,
@@ -181,9 +182,8 @@ internal static class FrameworkMessage
         UnregisteredTime = new TimeInfo(0),
     };
 
-    /// <summary>
-    /// A recovered framework has no times yet (src/master/readonly_handler.cpp, model).
-    /// </summary>
+    /// <summary>Omits a zero timestamp: a recovered framework has no registration times yet
+    /// (src/master/readonly_handler.cpp, model).</summary>
     private static TimeInfo? UnlessZero(Instant time) => time == default ? null : time.ToTimeInfo();
 }
 

@@ -37,14 +37,16 @@ internal static class AcceptHandler
 
         RecoverUnused(offers, grant, refusal, simulator);
 
-        // The agent's reports arrive after everything that the master reports itself.
+        // The agent's operation status updates arrive after all of the master's own updates for
+        // this ACCEPT.
         foreach (var operation in grant.Applied)
         {
             simulator.Operations.Finish(framework, grant.Agent, operation);
         }
     }
 
-    /// <summary>A master counts launches before it validates them.</summary>
+    /// <summary>Counts launches in the master's metrics, which Mesos does before it validates
+    /// them.</summary>
     private static void CountLaunches(Repeated<OfferOperation> operations, Simulator simulator)
     {
         foreach (var operation in operations)
@@ -136,10 +138,8 @@ internal static class AcceptHandler
         }
     }
 
-    /// <summary>
-    /// Unused resources are filtered for some time, except those that this call converted: these
-    /// are offered again at once.
-    /// </summary>
+    /// <summary>Returns the unused resources of an ACCEPT with a decline filter, except those that
+    /// its operations converted: these are offered again at once.</summary>
     private static void RecoverUnused(
         List<Offer> offers, OfferedResources grant, TimeSpan refusal, Simulator simulator)
     {
@@ -258,7 +258,7 @@ internal static class OfferList
                 + $"while framework {framework.Id.Value} is expected"
             : null;
 
-    // Mesos does not close these quotes either.
+    // The error text has unclosed quotes, as it has in Mesos.
     private static string? ValidateSingleRole(List<Offer> offers) =>
         offers.Find(offer => offer.Role != offers[0].Role) is { } other
             ? "Aggregated offers must be allocated to the same role. Offer "
@@ -302,7 +302,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     /// the call.</summary>
     public ResourceSet RemainingForTask => Remaining.NonShared.Add(_shared);
 
-    /// <summary>Unused results of the operations, without those that were undone again.</summary>
+    /// <summary>The unused resources that the ACCEPT's operations produced, except those that a
+    /// later operation converted back.</summary>
     public ResourceSet Converted => Unused.Subtract(_offered);
 
     /// <summary>
@@ -318,8 +319,10 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
 
     private ResourceSet Unused => Remaining.Add(_forLater);
 
-    /// <summary>Prints resources for a refusal. Differs from Mesos: after very much text they are
-    /// omitted, since they would use up the memory.</summary>
+    /// <summary>
+    /// Prints the available resources for an error message. Differs from Mesos: they are omitted
+    /// once one ACCEPT has produced too much error text, which would use up the memory.
+    /// </summary>
     public string PrintForRefusal(ResourceSet available)
     {
         var text = _printedLength < CallLimits.RepeatedTextMax
@@ -351,7 +354,8 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
         _forLater = _forLater.Add(converted);
     }
 
-    /// <summary>The master's part of an operation is done.</summary>
+    /// <summary>Records an offer operation that the master has applied and the agent has yet to
+    /// carry out.</summary>
     public void AddApplied(OfferOperation operation)
     {
         _applied.Add(operation);

@@ -11,7 +11,8 @@ internal sealed class LastLaunch
     private TaskInfo? _lastTask;
     private ResourcesView _lastResources = ResourcesView.Empty;
 
-    /// <summary>Records a valid task as the last launch.</summary>
+    /// <summary>Remembers a valid task as its framework's latest launch, so that the next task can
+    /// share its equal fields.</summary>
     /// <returns>An equal TaskInfo, and its resources.</returns>
     public (TaskInfo Info, ResourcesView Resources) Deduplicate(TaskInfo info, Agent agent)
     {

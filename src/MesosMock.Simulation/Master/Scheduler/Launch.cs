@@ -186,7 +186,8 @@ internal static class LaunchGroupOperation
         }
     }
 
-    /// <summary>A group travels in one message, so if one task is lost, all are.</summary>
+    /// <summary>Whether a task group's launch is dropped. It goes to the agent in one message, so
+    /// if one task is lost, all are.</summary>
     private static bool IsDropped(
         OfferOperationLaunchGroup launch,
         ILaunchFault[] faults,
@@ -322,9 +323,8 @@ internal static class TaskLauncher
         return executor;
     }
 
-    /// <summary>
-    /// The agent may still have a task with this id that the master lost and forgot long ago.
-    /// </summary>
+    /// <summary>Replaces an old task with the same id that the agent may still have, although the
+    /// master lost and forgot it.</summary>
     private static void ReplaceOnAgent(ClusterTask task, Simulator simulator)
     {
         var key = (task.Framework.Id, task.Id);
@@ -497,7 +497,7 @@ internal static class ResourceOperation
         }
     }
 
-    /// <summary>Offers of a destroyed volume must not be accepted.</summary>
+    /// <summary>Rescinds the offers that contain a destroyed volume.</summary>
     private static void RescindVolumes(ResourceSet volumes, Agent agent, Simulator simulator)
     {
         foreach (var offer in agent.Offers.ToArray())

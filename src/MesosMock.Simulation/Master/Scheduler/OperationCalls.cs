@@ -26,8 +26,8 @@ internal static class OperationCalls
         }
         else if (operation.StatusUuid != call.Uuid)
         {
-            // An invalid acknowledgement of an operation counts in the metric for those of tasks: a
-            // bug of Mesos that clients may know.
+            // An invalid operation acknowledgement increments the metric for invalid task
+            // acknowledgements: a bug of Mesos that clients may know.
             simulator.Metrics.Count(MasterCounter.InvalidStatusUpdateAcknowledgements);
             PendingStatuses.OnWrongAcknowledgement(operation.Resend);
             Warn(call, framework, "the status update is unknown", simulator);

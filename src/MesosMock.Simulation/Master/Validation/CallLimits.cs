@@ -12,7 +12,8 @@ internal static class CallLimits
 {
     public const string CutMark = "... (cut by the mock)";
 
-    /// <summary>The most characters of text that the refusals of one call may repeat.</summary>
+    /// <summary>The most characters that the error messages for one call may repeat, summed over
+    /// all refused tasks or operations.</summary>
     public const int RepeatedTextMax = 10_000_000;
 
     private const int CutLengthMin = 500;
@@ -66,7 +67,7 @@ internal static class CallLimits
         private long _groupTasks;
         private long _largestLaunch;
 
-        // Ranges, and items of sets.
+        // The number of ranges and set items in the call's resources.
         private long _values;
 
         public readonly string? Validate() =>

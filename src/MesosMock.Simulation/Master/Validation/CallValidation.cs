@@ -11,7 +11,7 @@ public static class CallValidation
 {
     private const int UuidLength = 16;
 
-    /// <summary>Checks one call.</summary>
+    /// <summary>Validates one scheduler call.</summary>
     /// <param name="call">The call as it was parsed.</param>
     /// <param name="principal">The authenticated principal, or null without authentication.
     /// </param>

@@ -4,7 +4,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Names the field in which a launch differs from the executor that runs.</summary>
+/// <summary>Names the field in which a launch's ExecutorInfo differs from that of the running
+/// executor.</summary>
 internal static class ExecutorDifference
 {
     // Both values of the executor's differing field must fit into one lint finding.
@@ -26,7 +27,8 @@ internal static class ExecutorDifference
 
     private static Difference Find(ExecutorInfo running, ExecutorInfo launched)
     {
-        // One field is changed at a time, which skips the fields that a master considers equal.
+        // Tries the new ExecutorInfo's fields on the running one singly, to skip differences that a
+        // master ignores.
         var command = running.Command ?? new();
         var other = launched.Command ?? new();
         ExecutorInfo[] variants =

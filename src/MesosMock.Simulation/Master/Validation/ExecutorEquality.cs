@@ -10,10 +10,8 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class ExecutorEquality
 {
-    /// <summary>
-    /// Compares everything but the shutdown grace period and the labels. The type must be absent in
-    /// both, or the same.
-    /// </summary>
+    /// <summary>Compares two ExecutorInfos except for the shutdown grace period and the labels. The
+    /// type must be absent in both, or the same.</summary>
     public static bool AreSame(ExecutorInfo left, ExecutorInfo right) =>
         left.Type == right.Type
         && left.ExecutorId == right.ExecutorId

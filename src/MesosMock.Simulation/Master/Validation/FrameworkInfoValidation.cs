@@ -52,7 +52,7 @@ internal static class FrameworkInfoValidation
             .Select(entry => entry.Key)
             .FirstOrDefault(role => !roles.Contains(role));
 
-        // The space is also missing in Mesos's message.
+        // The error text lacks a space, as it does in Mesos.
         return foreign is null
             ? null
             : $"Offer constraints specify `role_constraints` for a role '{foreign}'"

@@ -5,12 +5,11 @@ using MesosMock.Protocol.V1.Maintenance;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Schedules and lists of machines (src/master/maintenance.cpp, namespace validation).
-/// </summary>
+/// <summary>Validates maintenance schedules and lists of machines (src/master/maintenance.cpp,
+/// namespace validation).</summary>
 internal static class MaintenanceValidation
 {
-    /// <summary>Checks a schedule that is to replace the current one.</summary>
+    /// <summary>Validates a maintenance schedule that is to replace the current one.</summary>
     /// <param name="schedule">The schedule.</param>
     /// <param name="down">The machines that are down; the schedule must contain them.</param>
     public static string? Validate(Schedule schedule, IEnumerable<MachineId> down)
@@ -91,7 +90,8 @@ internal static class MaintenanceValidation
         return null;
     }
 
-    /// <summary>Four decimal numbers without leading zeros, as inet_pton reads them.</summary>
+    /// <summary>Whether the text is an IPv4 address as inet_pton reads it: four decimal numbers
+    /// without leading zeros.</summary>
     private static bool IsAddress(string text)
     {
         var parts = text.Split('.');

@@ -11,7 +11,8 @@ internal sealed record MasterRefusal(RefusalKind Kind, string Message)
     /// <summary>The id for <see cref="RefusalKind.TaskIdInUse"/>; null for other kinds.</summary>
     public TaskId? IdInUse { get; private init; }
 
-    /// <summary>The cause in one line, if the message is too long to show it; else null.</summary>
+    /// <summary>The cause of the refusal in one line, if the master's error message is too long to
+    /// show it; else null.</summary>
     public string? Summary { get; init; }
 
     /// <summary>Wraps an error that has no kind of its own; null if there is no error.</summary>

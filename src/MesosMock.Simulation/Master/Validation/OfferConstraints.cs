@@ -13,7 +13,8 @@ internal sealed class OfferConstraintsFilter
     private const int PatternsMax = 20_000;
     private const int PatternCharactersMax = 1_000_000;
 
-    // A role's groups are alternatives; all constraints of one group have to hold.
+    // An agent must satisfy one of a role's offer constraint groups, and all constraints in that
+    // group.
     private readonly Dictionary<string, AttributeConstraintMatcher[][]> groupsByRole = [];
 
     /// <param name="constraints">Valid constraints; null excludes nothing.</param>
@@ -39,7 +40,8 @@ internal sealed class OfferConstraintsFilter
         groupsByRole.TryGetValue(role, out var groups)
         && !Array.Exists(groups, group => MatchesAll(group, agent));
 
-    /// <summary>Of each group of a role, the first constraint that an agent fails.</summary>
+    /// <summary>For each of a role's offer constraint groups, the first constraint that the agent
+    /// fails.</summary>
     public IEnumerable<AttributeConstraintMatcher> FindUnmet(string role, AgentInfo agent) =>
         groupsByRole.GetValueOrDefault(role, [])
             .SelectMany(group => group.Where(constraint => !constraint.Matches(agent)).Take(1));
@@ -91,7 +93,7 @@ internal sealed class OfferConstraintsFilter
             group => ValidateGroup(role, group.AttributeConstraints, regexSizeMax));
     }
 
-    // The space that is missing in the first text is also missing in Mesos.
+    // The first error message lacks a space, as it does in Mesos.
     private static string? ValidateGroup(
         string role, Repeated<AttributeConstraint> group, int regexSizeMax)
     {
@@ -118,7 +120,8 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
     private readonly AttributeConstraintSelector selector = constraint.Selector;
     private readonly AttributeConstraintPredicate predicate = constraint.Predicate;
 
-    // Set exactly for the two predicates with a pattern.
+    // The compiled regex of a text_matches or text_not_matches predicate; null for other
+    // predicates.
     private readonly Re2Pattern? regex =
         PatternOf(constraint.Predicate) is { } pattern ? new(pattern) : null;
 
@@ -163,7 +166,8 @@ internal sealed class AttributeConstraintMatcher(AttributeConstraint constraint)
         });
     }
 
-    /// <summary>Such as <c>rack text_equals "r2"</c>, with the field names of the call.</summary>
+    /// <summary>Formats the offer constraint with the API's field names, such as <c>rack
+    /// text_equals "r2"</c>.</summary>
     public override string ToString()
     {
         var subject = selector.AttributeName

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// Operations other than launches, after their shape was found valid (src/master/validation.cpp,
-/// namespace <c>operation</c>).
-/// </summary>
+/// <summary>Validates well-formed offer operations other than launches (src/master/validation.cpp,
+/// namespace <c>operation</c>).</summary>
 internal static class OperationValidation
 {
     public static string? Validate(
@@ -106,7 +104,8 @@ internal static class OperationShapeValidation
             ? ResourceValidation.Validate(destroy.Volumes)
             : Missing("A DESTROY offer", "destroy"),
 
-        // Mesos ends these two texts without a dot, and the first without "offer".
+        // As in Mesos, these two error messages have no final period, and the first lacks the word
+        // "offer".
         OfferOperationType.GrowVolume => operation.GrowVolume is { } grow
             ? ResourceValidation.Validate(grow.Volume) ?? ResourceValidation.Validate(grow.Addition)
             : Missing("A GROW_VOLUME", "grow_volume", end: ""),
@@ -145,7 +144,7 @@ internal static class OperationShapeValidation
         ResourceValidation.Validate(reserve.Resources)
         ?? ResourceValidation.Validate(reserve.Source);
 
-    // Only operators may change reservations in one step.
+    // Only operators may set the source of a RESERVE, which replaces one reservation with another.
     private static string? ValidateSource(OfferOperationReserve? reserve) =>
         reserve is null or { Source.IsEmpty: true }
             ? null
@@ -163,7 +162,7 @@ internal sealed class NeededResources(ITaskValidationContext context)
 {
     private ResourceSet inOfferRole = ResourceSet.Empty;
 
-    // Resources for other roles, ordered by role.
+    // The needed resources that are allocated to roles other than the offer's, ordered by role.
     private readonly SortedDictionary<string, ResourceSet> inOtherRoles =
         new(StringComparer.Ordinal);
 
@@ -177,7 +176,8 @@ internal sealed class NeededResources(ITaskValidationContext context)
             return this;
         }
 
-        // A set that is not empty has a first resource, and all name the same role.
+        // The list is not empty and all its resources have the same allocation role, so the first
+        // one gives the role.
         var role = resources[0].AllocationInfo?.Role ?? context.Role;
         if (role == context.Role)
         {

@@ -13,7 +13,7 @@ public static class OperatorCallValidation
     private const string AgentMissing = "Expecting 'agent_id' to be present; only agent default"
         + " resources are supported right now";
 
-    /// <summary>Checks one call.</summary>
+    /// <summary>Validates one operator call.</summary>
     /// <param name="call">The call as it was parsed.</param>
     /// <returns>
     /// Mesos's error text without <see cref="Prefix"/>, or null if the call is valid.

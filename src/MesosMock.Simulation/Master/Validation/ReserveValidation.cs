@@ -59,7 +59,8 @@ internal static class ReserveValidation
             resources, resource => ValidateDynamic(resource) ?? ValidateNoVolume(resource));
     }
 
-    /// <summary>Reserved resources may change their reservations in one step.</summary>
+    /// <summary>Validates the source of a RESERVE, which replaces existing reservations in one
+    /// operation.</summary>
     private static string? ValidateSource(
         OfferOperationReserve reserve,
         IReadOnlyList<RequestedResource> target,
@@ -167,7 +168,8 @@ internal static class ReserveValidation
                 + $" the resource was allocated to role '{allocated}'";
         }
 
-        // Both roles are the same here, so Mesos's last check of the reserved one cannot fail.
+        // The allocation role equals the reservation role here, so Mesos's last check of the
+        // reservation role cannot fail.
         var roles = FrameworkInfoValidation.RolesOf(framework);
         return roles.Contains(allocated)
             ? null

@@ -107,7 +107,7 @@ internal static class ResourceRules
         return null;
     }
 
-    /// <summary>No name may be both revocable and non-revocable.</summary>
+    /// <summary>No resource name may occur as both revocable and non-revocable.</summary>
     public static string? ValidateRevocableMix(ResourceSet resources)
     {
         var revocable = resources.Revocable;
@@ -118,7 +118,8 @@ internal static class ResourceRules
 
         var mixedNames = NamesOf(revocable).Intersect(NamesOf(resources.NonRevocable));
 
-        // Mesos reports the mixed name that comes first in the alphabet.
+        // Of the resource names that are both revocable and non-revocable, Mesos reports the
+        // alphabetically first.
         var mixed = mixedNames.Order(StringComparer.Ordinal).FirstOrDefault();
         return mixed is null
             ? null

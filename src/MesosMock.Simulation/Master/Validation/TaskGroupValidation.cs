@@ -12,7 +12,8 @@ internal static class TaskGroupValidation
     private const long CpusMin = 10;
     private const long MemMin = 32;
 
-    /// <summary>Checks each task, then the executor, then all together.</summary>
+    /// <summary>Validates each task of a task group, then the executor, then all
+    /// together.</summary>
     /// <returns>
     /// The cause of every task's TASK_ERROR, or null if the group can be launched.
     /// </returns>
@@ -161,7 +162,8 @@ internal static class TaskGroupValidation
     {
         var needed = new NeededResources(context);
 
-        // Each addition copies the sum so far, so the tasks of a role are added at once.
+        // Each addition copies the resource sum so far, so the resources of a role's tasks are
+        // added in one batch.
         var tasksByRole = group.Tasks.Where(task => !task.Resources.IsEmpty)
             .GroupBy(task => task.Resources[0].AllocationInfo?.Role ?? context.Role);
         foreach (var tasks in tasksByRole)

@@ -207,7 +207,8 @@ internal static class VolumeResizeValidation
         return details.IsShared ? "Shrinking a shared persistent volume is not supported" : null;
     }
 
-    // The disk below the volume must be able to merge with the addition.
+    // The disk resource that the volume was created from must be able to merge with the addition of
+    // GROW_VOLUME.
     private static bool CanMerge(RequestedResource volume, RequestedResource addition)
     {
         var disk = volume.Key.With(volume.Key.Details.WithoutVolume());

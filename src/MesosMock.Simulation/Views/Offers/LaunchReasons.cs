@@ -7,7 +7,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     private const int FrameworksMax = 3;
     private const int ReasonsMax = 4;
 
-    // A framework that has only just subscribed is about to answer its first offers.
+    // The time that a newly subscribed framework gets to answer its first offers before that is
+    // reported.
     private static readonly TimeSpan FirstAnswerTime = TimeSpan.FromSeconds(2);
 
     /// <summary>The connected frameworks; the oldest comes first, which is the framework under
@@ -23,8 +24,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         return [.. launches.Connected.Take(FrameworksMax).SelectMany(launches.Explain)];
     }
 
-    /// <summary>The warnings about missing launches that a console shows without being asked. A
-    /// framework that holds offers comes after those that lack them.</summary>
+    /// <summary>The warnings about missing launches that a console shows without being asked.
+    /// Frameworks that lack offers are listed before those that hold some.</summary>
     public IEnumerable<OfferNote> FindWarnings() => Connected
         .Where(framework => IsLate(framework) || FindRefusal(framework) is not null)
         .OrderBy(framework => framework.Offers.Count > 0)

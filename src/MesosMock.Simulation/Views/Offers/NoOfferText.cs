@@ -107,7 +107,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
 
     private NoOfferWords OfFault()
     {
-        // Not null: the allocator has just found this rule.
+        // Not null: the allocator has just found the fault rule that withholds the offer.
         var rule = FaultInjector.FindWithholding(simulator.Faults.Offers, role, agent)!;
         var fault = rule.Definition.Id;
         return new(fault, $"fault {rule.Number} {fault} withholds {_id} from {_name}")
@@ -266,7 +266,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
 
     private NoOfferWords OfFilter(ResourceSet resources)
     {
-        // Not null: the allocator has just found a filter for these resources.
+        // Not null: the allocator has just found a decline filter for these resources.
         var filter = role.Slots.Filter(agent)!.FindLastExpiry(resources)!;
         var (verb, answer) = filter.Origin switch
         {
@@ -307,8 +307,8 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         };
     }
 
-    /// <summary>A framework may decline an offer because resources are missing, so this names the
-    /// missing ones, too.</summary>
+    /// <summary>Describes the resources of an offer and those that it lacks, which may be why a
+    /// framework declines it.</summary>
     private string DescribeContents(ResourceSet resources)
     {
         var lacks = FindUnavailable().Select(part => part.Words.Text).Take(ListedMax).ToList();

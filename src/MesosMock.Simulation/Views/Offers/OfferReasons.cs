@@ -53,7 +53,8 @@ internal sealed class OfferReasons(Simulator simulator)
             return new(cause);
         }
 
-        // With finite capacity, the role's own offer is why too little is left for another.
+        // With finite capacity, the role's outstanding offer is why the agent has too little left
+        // for another offer.
         var decision = DryRun(role, agent);
         var isUnanswered = !decision.IsOffer && HasOffer(role, agent);
         return isUnanswered ? new(NoOfferCause.Unanswered) : decision;
@@ -62,8 +63,8 @@ internal sealed class OfferReasons(Simulator simulator)
     public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
         new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
 
-    /// <summary>The reasons why a framework gets no offers, with those nearest to an offer
-    /// first.</summary>
+    /// <summary>The reasons why a framework gets no offers, starting with the agents that come
+    /// closest to being offered.</summary>
     public IReadOnlyList<OfferReason> Of(Framework framework, int pairsMax)
     {
         if (FindEmptySide(framework) is { } note)
@@ -95,8 +96,8 @@ internal sealed class OfferReasons(Simulator simulator)
         return reasons;
     }
 
-    /// <summary>All frameworks share the limit on examined role and agent pairs, since the master
-    /// is blocked meanwhile.</summary>
+    /// <summary>The reasons for missing offers of all frameworks. They share one limit on examined
+    /// role and agent pairs, since the master is blocked meanwhile.</summary>
     public OfferReason[] OfAllFrameworks(int pairsMax = PairsMax)
     {
         var frameworks = Frameworks.Take(FrameworksMax).ToArray();
@@ -157,7 +158,8 @@ internal sealed class OfferReasons(Simulator simulator)
     private static bool HasOffer(RoleSubscription role, Agent agent) =>
         agent.Offers.Count > 0 && agent.Offers.Any(offer => offer.Subscription == role);
 
-    /// <summary>The role that is nearest to an offer of an agent; null without roles.</summary>
+    /// <summary>The framework's role that comes closest to being offered an agent; null without
+    /// roles.</summary>
     private RoleSubscription? FindNearestRole(Framework framework, Agent agent) =>
         framework.Roles.Take(RolesMax).MaxBy(role => Decide(role, agent).Cause);
 
@@ -175,7 +177,8 @@ internal sealed class OfferReasons(Simulator simulator)
             : FindMaintenance() ?? new("the cluster has no agent", "\"agents add\" ends that");
     }
 
-    /// <summary>The master removes the agents of a machine that is down.</summary>
+    /// <summary>Explains missing offers by maintenance: the master removes the agents of a machine
+    /// that is down.</summary>
     private OfferNote? FindMaintenance()
     {
         var down = simulator.Maintenance.DownMachines.ToArray();
@@ -196,8 +199,8 @@ internal sealed class OfferReasons(Simulator simulator)
         .SelectMany(group => Split(role, group.Key, [.. group]))
         .Select(group => ReasonOf(role, group));
 
-    /// <summary>Free resources may be too small for different reasons, such as
-    /// reservations.</summary>
+    /// <summary>Splits a group of unoffered agents by explanation, since their free resources may
+    /// be too small for different reasons, such as reservations.</summary>
     private IEnumerable<Agent[]> Split(RoleSubscription role, NoOfferCause cause, Agent[] agents)
     {
         var mayDiffer = cause is NoOfferCause.TooLittleFree or NoOfferCause.AgentAway;

@@ -108,9 +108,11 @@ internal sealed record EndedOfferView(
     }
 }
 
-/// <summary>Lets a console ask for an <see cref="OfferDescription"/>.</summary>
+/// <summary>Lets a console ask what the allocator knows of an agent or framework
+/// (<see cref="OfferDescription"/>).</summary>
 internal interface IOfferDescriptions
 {
-    /// <summary>The id of the agent or framework that snapshots describe; null for none.</summary>
+    /// <summary>The id of the agent or framework whose allocator details are included in snapshots;
+    /// null for none.</summary>
     string? Described { get; set; }
 }

@@ -61,7 +61,8 @@ internal static class CompletionCommand
         return ExitCodes.Good;
     }
 
-    /// <summary>The completions for the end of a line; none where a file is expected.</summary>
+    /// <summary>The shell completions for the last word of a command line; none where a file name
+    /// is expected.</summary>
     private static IEnumerable<string> Complete(Command root, string line)
     {
         var words = line.TrimStart().Split(' ');

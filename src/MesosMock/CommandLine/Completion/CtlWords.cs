@@ -6,7 +6,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The completions for a <c>ctl</c> command line. Needs no running mock.</summary>
 internal static class CtlWords
 {
-    /// <summary>The nouns of actions, and the queries.</summary>
+    /// <summary>The completions for the first word after <c>ctl</c>: the nouns of actions, and the
+    /// queries.</summary>
     public static IEnumerable<string> First =>
         ActionCatalogue.Infos.Select(info => info.Name.Split(' ')[0])
             .Concat(CtlQuery.All.Select(query => query.Name));

@@ -2,10 +2,8 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>
-/// The arguments of <c>ctl</c>: its own options in any position, and the words of the line, which
-/// may contain other options.
-/// </summary>
+/// <summary>The arguments of <c>ctl</c>: its own options in any position, and the words of the
+/// action or query, which may have other options.</summary>
 internal sealed class CtlArguments
 {
     private readonly List<string> _words;
@@ -62,9 +60,8 @@ internal sealed class CtlArguments
         new Option<bool>("--json") { Description = "Print the response as JSON." },
     ];
 
-    /// <summary>
-    /// Takes options with their values, as in <c>--limit 10</c> or <c>--limit=10</c>, out of words.
-    /// </summary>
+    /// <summary>Extracts options with their values, as in <c>--limit 10</c> or <c>--limit=10</c>,
+    /// from a list of arguments.</summary>
     /// <param name="words">The words.</param>
     /// <param name="isOption">Whether a name is that of an option.</param>
     /// <param name="onOption">Receives each option with its value, or with null if the value is

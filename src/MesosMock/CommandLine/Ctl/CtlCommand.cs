@@ -50,7 +50,7 @@ internal static class CtlCommand
                 [Name, "--help"], context, cancellationToken);
         }
 
-        // A whole line may be one quoted word: ctl 'agents kill --help'.
+        // A whole action may be one quoted argument: ctl 'agents kill --help'.
         if (parsed.Words is [var line] && line.EndsWith(" --help", StringComparison.Ordinal))
         {
             return CtlHelp.Print([.. line.Split(' ').SkipLast(1)], context);
@@ -136,7 +136,7 @@ internal static class CtlCommand
 internal sealed record CtlQuery(
     string Name, string Help, IReadOnlyList<KeyValuePair<string, string>> Options)
 {
-    /// <summary>The query that waits and needs an expression.</summary>
+    /// <summary>The name of the ctl query that waits until an expression holds.</summary>
     public const string Wait = "wait";
 
     public const string Output = "output";

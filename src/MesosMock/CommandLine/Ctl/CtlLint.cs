@@ -35,8 +35,8 @@ internal static class CtlLint
         return findings.EnumerateArray().SelectMany(LinesOfFinding).Append(summary);
     }
 
-    /// <summary>Whether an answer has a finding of a severity or worse that is not ignored.
-    /// </summary>
+    /// <summary>Whether a lint response has a finding that is not ignored and has at least the
+    /// given severity.</summary>
     public static bool Fails(string answer, Severity least)
     {
         using var document = JsonDocument.Parse(answer);

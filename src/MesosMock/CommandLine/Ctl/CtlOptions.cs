@@ -28,7 +28,7 @@ internal sealed class CtlOptions
         }
     }
 
-    /// <summary>The error; null if there is none.</summary>
+    /// <summary>The error in the options of the ctl query; null if there is none.</summary>
     public string? Problem { get; private set; }
 
     /// <summary>The value of <c>--fail-on</c>, the one option that is not sent to the control API;

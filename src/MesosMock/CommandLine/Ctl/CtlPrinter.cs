@@ -9,10 +9,12 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     /// <summary>Maximum length of an unknown response that is printed.</summary>
     private const int ExcerptMax = 200;
 
-    /// <summary>Journal entries that the API sends if no limit is given.</summary>
+    /// <summary>The number of journal entries that the control API sends if no limit is
+    /// given.</summary>
     private const int EntriesShown = 1000;
 
-    /// <summary>The prefix of a refusal: the program's name, or file and line.</summary>
+    /// <summary>The prefix of ctl's error messages: the program's name, or the script's file name
+    /// and line number.</summary>
     public string Place { get; init; } = CommandLineProgram.Name;
 
     /// <returns>The exit code.</returns>
@@ -94,7 +96,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
         foreach (var clause in unverified.EnumerateArray())
         {
-            // Scripts read the number from standard output, so standard output stays a single line.
+            // This note goes to standard error, since scripts expect only one line, with the
+            // number, on standard output.
             Context.Error.WriteLine(SafeText.Of($"not verified: {clause}"));
         }
     }
@@ -109,7 +112,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         }
         catch (JsonException)
         {
-            // A proxy has answered, and its text was printed.
+            // The response came from a proxy instead of the mock, and its text has already been
+            // printed.
             return false;
         }
     }
@@ -140,11 +144,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         return PrintWith(answer, PrintParts);
     }
 
-    /// <summary>Names come from frameworks: nothing in them may act on the terminal, or begin a
-    /// line of its own.</summary>
+    /// <summary>Prints a line with control characters made harmless, since names from frameworks
+    /// may contain escape sequences or line breaks.</summary>
     private void WriteLine(string line) => Context.Output.WriteLine(SafeText.Of(line));
 
-    // An empty journal is an empty text. Entries start with their number.
+    // Whether a response is a journal: it is empty, or begins with an entry's sequence number.
     private static bool IsJournal(string text) =>
         text.Length == 0 || text.StartsWith("{\"seq\"", StringComparison.Ordinal);
 
@@ -266,7 +270,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             return;
         }
 
-        // Nested values are in the JSON output only.
+        // The table omits nested values; only the JSON output has them.
         var columns = rows[0].EnumerateObject()
             .Where(column => column.Value.ValueKind != JsonValueKind.Array
                 && column.Value.ValueKind != JsonValueKind.Object)

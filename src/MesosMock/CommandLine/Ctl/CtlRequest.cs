@@ -12,7 +12,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <summary>Why the ctl action or query cannot be sent; null if it can.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>The lowest severity of a finding that fails the request; null if no finding
+    /// <summary>The lowest severity of a lint finding that makes ctl fail; null if no finding
     /// does.</summary>
     public Severity? FailOn { get; private init; }
 
@@ -52,8 +52,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         return new(Actions, new JsonObject { ["action"] = ActionRequest.ToLine(words) });
     }
 
-    /// <summary>Reads a line of a file, and finds the errors that do not depend on the cluster's
-    /// state.</summary>
+    /// <summary>Parses a line of a ctl script, and finds the errors that do not depend on the
+    /// cluster's state.</summary>
     public static CtlRequest FromLine(string line)
     {
         var words = ActionLexer.Split(line);
@@ -74,7 +74,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
             return Refused(problem);
         }
 
-        // A single word is sent as it was written.
+        // Passes the script line as a single argument, so that it is sent as it was written.
         string[] wholeLineAsOneWord = [line];
         return FromWords(wholeLineAsOneWord);
     }
@@ -122,7 +122,8 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         return request;
     }
 
-    /// <summary>Users who know <c>fault list</c> also try lines such as "tasks list".</summary>
+    /// <summary>Whether the words are a query such as "tasks list", which users try by analogy with
+    /// <c>fault list</c>.</summary>
     private static bool IsList(IReadOnlyList<string> words) =>
         words is ["agents" or "frameworks" or "offers" or "tasks", "list", ..];
 

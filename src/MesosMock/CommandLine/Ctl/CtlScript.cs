@@ -17,7 +17,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     // The reported mistakes are limited: a file that is no ctl script has one in every line.
     private const int MistakesMax = 20;
 
-    // Lines that were copied from the manual or from a shell begin with this.
+    // The prefix of ctl script lines that were copied from the manual or from a shell.
     private const string Command = $"{CommandLineProgram.Name} {CtlCommand.Name} ";
 
     private JsonNode? _lastActionSequence;
@@ -195,7 +195,8 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             return Refuse($"{place}: {problem}");
         }
 
-        // An action's effects may be over before the next line begins to wait for them.
+        // A wait counts from the script's last action, whose effects may be over before the wait
+        // begins.
         if (request.IsWait && _lastActionSequence is not null)
         {
             request.Body?.TryAdd("after", _lastActionSequence.DeepClone());

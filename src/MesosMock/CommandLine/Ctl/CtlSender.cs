@@ -10,7 +10,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
-    // The control API has the same default.
+    // The default timeout of <c>ctl wait</c>, the same as in the control API.
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     private bool _hasSent;
@@ -47,7 +47,8 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         return true;
     }
 
-    /// <summary>Only the mock knows <c>[framework] timeout</c>.</summary>
+    /// <summary>Whether the wait's timeout is left to the mock, which alone knows the setting
+    /// <c>[framework] timeout</c>.</summary>
     private static bool LeavesTimeoutToMock(JsonObject body) =>
         body["timeout"] is null
         && WaitExpression.TryParse($"{body["expr"]}", out var expression, out _)
@@ -65,7 +66,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
             }
             catch (HttpRequestException error) when (IsConnectionRefused(error))
             {
-                // Nothing listens yet, so no mock has seen the request.
+                // Retrying is safe: nothing listens yet, so no mock has seen the request.
                 await Task.Delay(RetryInterval, time, cancellationToken);
             }
 

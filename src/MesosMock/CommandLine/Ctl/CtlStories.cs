@@ -13,7 +13,7 @@ internal static class CtlStories
 
     private static IEnumerable<string> LinesOfStory(JsonElement story)
     {
-        // An older mock sends no title.
+        // An older mock sends stories without a title.
         var title = story.TryGetProperty("title", out var own) ? own : story.GetProperty("effect");
         yield return $"#{story.GetProperty("seq")} {title}";
         foreach (var step in story.GetProperty("steps").EnumerateArray())

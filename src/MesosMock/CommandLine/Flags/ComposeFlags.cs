@@ -28,7 +28,8 @@ internal static partial class ComposeFlags
         return master?.Words ?? [];
     }
 
-    /// <summary>The service of the lowest rank is most likely the master.</summary>
+    /// <summary>Ranks a Compose service by how likely it is to be the Mesos master; lowest is most
+    /// likely.</summary>
     private static int RankAsMaster(Service service) => service switch
     {
         { IsOtherProgram: false, IsCalledMaster: true } => 1,
@@ -71,8 +72,8 @@ internal static partial class ComposeFlags
         }
     }
 
-    /// <summary>The library loads nested nodes by recursion, and an alias is read as often as it is
-    /// used. So depth and length are checked first.</summary>
+    /// <summary>Checks the depth and expanded length of YAML before loading it: the library loads
+    /// nested nodes by recursion, and an alias is read as often as it is used.</summary>
     private static void CheckSize(string text)
     {
         var parser = new Parser(new StringReader(text));
@@ -87,7 +88,7 @@ internal static partial class ComposeFlags
                 lengths.Remove(node.Anchor);
             }
 
-            // An alias within its own node, or before it, may stand for any length.
+            // A YAML alias inside or before its anchor's node may expand to any length.
             length += parser.Current switch
             {
                 AnchorAlias alias => lengths.TryGetValue(alias.Value, out var known)
@@ -131,7 +132,8 @@ internal static partial class ComposeFlags
             return [];
         }
 
-        // The list is reversed: in YAML its first mapping wins, but here the last pair does.
+        // Reverses the merged mappings: in a YAML merge the first one wins, but in this reader the
+        // last pair does.
         return merged is YamlSequenceNode list ? list.Children.Reverse() : [merged];
     }
 

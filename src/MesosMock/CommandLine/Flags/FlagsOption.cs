@@ -7,7 +7,8 @@ internal sealed class FlagsOption
 {
     public const string Name = "--flags-from";
 
-    // The flags may be part of a large cluster's /state. A pipe has no length to check first.
+    // The size limit of a file of master flags, which may be a large cluster's whole /state. A pipe
+    // has no length to check first.
     private const int FileBytesMax = 512 * 1024 * 1024;
     private const int PipeBytesMax = 64 * 1024 * 1024;
 
@@ -24,7 +25,8 @@ internal sealed class FlagsOption
 
     public void AddTo(Command command) => command.Add(_file);
 
-    /// <summary>Loads a configuration with the flags of the file that the option names.</summary>
+    /// <summary>Loads a configuration together with the real master's flags from the file that the
+    /// option names.</summary>
     /// <param name="result">The parsed command line.</param>
     /// <param name="load">Loads the configuration with the given values for keys.</param>
     public LoadedConfiguration Load(
@@ -61,8 +63,8 @@ internal sealed class FlagsOption
             return loaded;
         }
 
-        // A list of ports says how many masters there are, and the file takes precedence over the
-        // quorum.
+        // A list of ports in the configuration file sets the number of masters, and overrides the
+        // imported quorum flag.
         var keysWithoutQuorum = keys.Where(key => key.Key != ImportedFlags.CountKey).ToArray();
         return load(keysWithoutQuorum);
     }
@@ -98,7 +100,7 @@ internal sealed class FlagsOption
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The user has to choose another path.
+            // An unreadable path is reported as the user's error, not as an internal one.
             return $"{path} {InputFile.DescribeError(path, error)}";
         }
     }

@@ -22,7 +22,8 @@ internal static partial class FlagsText
     private const string VariablePattern =
         @"(MESOS_|(?<tls>LIBPROCESS_SSL_))(?<name>[A-Z0-9_]{1,100})\b";
 
-    // Other programs have flags, too, so a name must be one of these words or have an underscore.
+    // To skip the flags of other programs, a name counts as a Mesos flag only if it is one of these
+    // words or has an underscore.
     private const string FlagNamePattern =
         "quorum|cluster|roles|weights|whitelist|domain|acls|credentials|authenticate"
         + "|[a-z]+_[a-z0-9_]{1,100}";
@@ -55,7 +56,8 @@ internal static partial class FlagsText
         var words = ComposeFlags.IsComposeFile(text) ? ComposeFlags.Read(text) : [];
         if (words.Count == 0)
         {
-            // This also reads other YAML and parts of Compose files, whose flags are list items.
+            // The parser for shell lines also reads other YAML and fragments of Compose files,
+            // whose flags are list items.
             words = new ShellFlags(text).Read();
         }
 

@@ -39,7 +39,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private const string VariableName = @"(?<name>(MESOS|LIBPROCESS_SSL|SSL)_(?>\w+))";
     private const string BlanksAfterEnvName = @"(?<=ENV[ \t]+\w+)[ \t]+";
 
-    // All other options of docker run take a value.
+    // The options of docker run that take no value; all others take one.
     private static readonly string[] DockerSwitches =
     [
         "--detach", "--init", "--interactive", "--no-healthcheck", "--oom-kill-disable",
@@ -48,7 +48,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private readonly List<SavedWord> _words = [];
 
-    // The words of containers that run agents or frameworks. They are used if _words stays empty.
+    // The flags and variables of containers that run agents or frameworks. They are used if no
+    // others are found.
     private readonly List<SavedWord> _otherProgramWords = [];
 
     // Where the words of the current docker run begin; null outside of one.
@@ -60,8 +61,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     // A quote around a whole command, as in sh -c "…"; null for none.
     private char? _outerQuote;
 
-    // The last end position that each pattern found. A quote may cut off many values before that
-    // same position.
+    // Caches the end position that each regex last found, since many values that end early at a
+    // quote would search for that same position.
     private readonly Dictionary<Regex, int> _nextEnds = [];
 
     private enum Place
@@ -176,7 +177,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
     }
 
-    /// <summary>Sets the words of a container aside if it runs an agent or a framework.</summary>
+    /// <summary>Ends a shell command, and sets its flags aside if its container runs an agent or a
+    /// framework instead of a master.</summary>
     private void EndCommand()
     {
         if (_containerStart is not { } start)
@@ -238,7 +240,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         _place = run.Success ? Place.DockerOptions : Place.Other;
     }
 
-    /// <summary>Reads the value that follows a name.</summary>
+    /// <summary>Reads the value that follows the name of a flag or variable.</summary>
     private void ReadValue(Match start, string name)
     {
         _position += start.Length;
@@ -341,7 +343,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
         try
         {
-            // Encoding all the rest for each value would take quadratic time.
+            // Encodes only part of the remaining text: encoding all of it for each JSON value would
+            // take quadratic time.
             var rest = text.Length - _position;
             for (var length = 1; ; length = Math.Min(rest, 2 * length))
             {
@@ -355,7 +358,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
         catch (JsonException)
         {
-            // The code that reads the flag reports the error.
+            // Invalid JSON is reported later, by the code that interprets the flag.
             return null;
         }
     }

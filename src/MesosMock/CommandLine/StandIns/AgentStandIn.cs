@@ -11,7 +11,8 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
-    // A master that hangs must not keep an agent from its shutdown.
+    // How long the agent stand-in waits for the master at shutdown, so that a hung master cannot
+    // block its exit.
     private static readonly TimeSpan LastAnswerTime = TimeSpan.FromSeconds(5);
 
     // SIGUSR1, which .NET has no name for. macOS and the BSDs have another number.
@@ -120,11 +121,13 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
         {
             if (error is AccessException)
             {
-                // The master's configuration file may turn TLS on without the test suite knowing.
+                // Alternates between TLS and plain HTTP: the master's configuration file may turn
+                // TLS on without the test suite knowing.
                 flags.TriesTls = !flags.TriesTls;
             }
 
-            // Test suites start the master and the agent at the same time.
+            // Retries until the master listens, since test suites start the master and the agent at
+            // the same time.
             Log($"Waiting for the master at {master.Authority}: {error.Message}");
             return null;
         }

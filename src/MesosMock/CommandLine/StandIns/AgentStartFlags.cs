@@ -10,7 +10,7 @@ internal sealed class AgentStartFlags
     private const long MegabytesPerGigabyte = 1024;
     private const string Tls = "LIBPROCESS_SSL_";
 
-    // The agent's own process uses these flags.
+    // The flags that the agent stand-in uses itself instead of sending them to the master.
     private static readonly string[] LocalNames =
         ["master", "work_dir", $"{Tls}ENABLED", $"{Tls}CERT_FILE", $"{Tls}KEY_FILE"];
 
@@ -44,7 +44,7 @@ internal sealed class AgentStartFlags
         }
     }
 
-    /// <summary>The user's mistakes, one line each.</summary>
+    /// <summary>The errors in the agent stand-in's flags, one line each.</summary>
     public List<string> Problems { get; } = [];
 
     /// <summary>The flags that describe the agent, with the content of the files they name.
@@ -55,7 +55,8 @@ internal sealed class AgentStartFlags
     /// agent.</summary>
     public string? WorkDirectory { get; }
 
-    /// <summary>Whether the next attempt uses TLS although no variable asks for it.</summary>
+    /// <summary>Whether the next attempt to reach the master uses TLS although no environment
+    /// variable asks for it.</summary>
     public bool TriesTls { get; set; }
 
     /// <summary>Like a real agent by default, the stand-in does not verify the master's
@@ -120,7 +121,8 @@ internal sealed class AgentStartFlags
         }
     }
 
-    /// <summary>src/slave/containerizer/containerizer.cpp, Containerizer::resources.</summary>
+    /// <summary>Adds detected amounts for the resources that the agent's flag omits
+    /// (src/slave/containerizer/containerizer.cpp, Containerizer::resources).</summary>
     private string WithDetected(string resources)
     {
         var folder = Directory.CreateDirectory(WorkDirectory ?? Path.GetTempPath());

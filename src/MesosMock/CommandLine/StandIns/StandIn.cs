@@ -3,7 +3,8 @@ using MesosMock.Simulation;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>A start of this program in place of a Mesos program.</summary>
+/// <summary>An invocation of mesosmock as a stand-in for a Mesos program such as
+/// <c>mesos-master</c>.</summary>
 /// <param name="Name">The name of the Mesos program.</param>
 /// <param name="Own">The options that <c>mesosmock stand-ins</c> was given.</param>
 /// <param name="Arguments">The arguments for the Mesos program, which are never read as our
@@ -57,8 +58,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
         var stray = Array.FindIndex(Arguments, word => word.Length > 0 && !IsFlag(word));
         if (stray >= 0)
         {
-            // Mesos skips such an argument, too. The message does not quote it, since it may be a
-            // secret.
+            // Mesos also ignores an argument that is not a flag. The warning does not quote it,
+            // since it may be a secret.
             context.Error.WriteLine(
                 $"{Name}: argument {stray + 1} has no effect; a flag is written as --NAME=VALUE");
         }
@@ -88,7 +89,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
 
     private static bool IsFlag(string word) => word.TrimStart() is ['-', '-', _, ..];
 
-    /// <summary>.NET gives the path of the program itself, and not that of a link to it.</summary>
+    /// <summary>Reads the name by which the program was invoked. .NET gives only the executable's
+    /// path, not that of a symbolic link to it.</summary>
     private static string ReadProgramName()
     {
         const string CommandLine = "/proc/self/cmdline";
@@ -106,7 +108,8 @@ internal sealed record StandIn(string Name, string[] Own, string[] Arguments)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // Only Linux has /proc/self/comm, and pkill -f works without it.
+            // A failure to rename the process is ignored: only Linux has /proc/self/comm, and pkill
+            // -f works without it.
         }
     }
 }

@@ -105,7 +105,8 @@ internal sealed class StandInsCommand
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
             ReadAgentFlags = AgentFlagsReader.Read,
 
-            // Agents and frameworks keep ids of an earlier master, which may have had this seed.
+            // Randomizes the master id: agents and frameworks keep ids from an earlier master,
+            // which may have had the same seed.
             Cluster = settings.Cluster with { MasterIdOffset = (ulong)Random.Shared.NextInt64() },
         };
         var problems = _realTasks.FindProblems(line, server).ToList();
@@ -153,7 +154,8 @@ internal sealed class StandInsCommand
         return ExitCodes.Good;
     }
 
-    /// <summary>The options with full paths, since a suite may start the master anywhere.</summary>
+    /// <summary>The options for the master's stand-in script, with absolute paths, since a test
+    /// suite may start it in any folder.</summary>
     private List<string> OptionsOfMaster(ParseResult line)
     {
         var words = _realTasks.ScriptArguments(line);
@@ -190,11 +192,13 @@ internal sealed class StandInsCommand
             var path = Path.Combine(folder, name);
             if (IsForeign(path))
             {
-                // A "mesos" of the user or of Mesos finds the other scripts, too.
+                // Keeps an existing "mesos" program of the user or of Mesos, since it also finds
+                // the stand-in scripts.
                 continue;
             }
 
-            // A variable for tasks may be a secret.
+            // The script is made private if it sets an environment variable for tasks, which may be
+            // a secret.
             var isPrivate = options.Contains(RealTaskFlags.EnvironmentName);
             File.Delete(path);
             using var file = new FileStream(path, new FileStreamOptions
@@ -207,7 +211,8 @@ internal sealed class StandInsCommand
         }
     }
 
-    /// <summary>The folder for the stand-in scripts may hold Mesos's real programs.</summary>
+    /// <summary>Whether an existing file is not one of our stand-in scripts; their folder may hold
+    /// Mesos's real programs.</summary>
     private static bool IsForeign(string path)
     {
         if (!Path.Exists(path))

@@ -34,7 +34,7 @@ public sealed class FaultCatalogueTests
     {
         var fault = RuleOf(id) with { Probability = 0.5, Mode = "50%" };
 
-        // The story is short, so the fault does not fire with every seed.
+        // Tries several seeds: the test run is short, so the fault does not fire with every one.
         for (var seed = 1u; seed <= 20; seed++)
         {
             var story = Play(id, fault, seed);

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>The page of faults says what the catalogue says.</summary>
+/// <summary>docs/FAULTS.md matches the catalogue of faults.</summary>
 public sealed class FaultPageTests
 {
     [Fact]

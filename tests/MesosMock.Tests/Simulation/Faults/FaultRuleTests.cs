@@ -264,7 +264,8 @@ public sealed class FaultRuleTests
         return (cluster, cluster.Subscribe());
     }
 
-    /// <summary>How many ghosts each of a number of reconciliations reveals.</summary>
+    /// <summary>Reconciles several times, and returns how many ghost tasks, which the fault
+    /// invents, each answer reports.</summary>
     private static int[] Reconcile(TestFramework framework, int times) =>
         [
             .. Enumerable.Range(0, times).Select(_ =>

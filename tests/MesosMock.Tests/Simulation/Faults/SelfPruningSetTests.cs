@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>A fault's record of its tasks costs little, however many tasks there are.</summary>
+/// <summary>The set in which a fault tracks its tasks stays cheap, however many tasks there
+/// are.</summary>
 public sealed class SelfPruningSetTests
 {
     [Fact]

@@ -9,11 +9,11 @@ namespace MesosMock.Simulation.Master;
 /// them.</param>
 internal sealed record Re2Node(long Size, Func<Re2State, Re2State> Compile)
 {
-    /// <summary>How often nested repetition counts of a regular expression repeat the node's most
-    /// repeated part.</summary>
+    /// <summary>The largest product of nested repetition counts within this node of a regular
+    /// expression.</summary>
     public long Copies { get; private init; } = 1;
 
-    /// <summary>How deeply the node's parts are nested.</summary>
+    /// <summary>The nesting depth of this node of a regular expression.</summary>
     public int Depth { get; private init; }
 
     public static Re2Node OfCharacter(Predicate<Rune> accepts) =>
@@ -58,7 +58,8 @@ internal sealed record Re2Node(long Size, Func<Re2State, Re2State> Compile)
     {
         if (max is null)
         {
-            // The loop is also the last required copy, or nested loops would double in size.
+            // The regex loop also serves as the last required repetition, or the automaton would
+            // double in size with each nested loop.
             var loop = new Re2State { Next = next };
             loop.Alternative = Compile(loop);
             return min == 0
@@ -82,7 +83,8 @@ internal sealed class Re2State
     /// <summary>The characters that lead to the next state; null if the state reads none.</summary>
     public Predicate<Rune>? Accepts { get; init; }
 
-    /// <summary>The condition of an anchor on a text and a position; null for none.</summary>
+    /// <summary>Tests a regex anchor at a position in the text; null if the state has no
+    /// anchor.</summary>
     public Func<string, int, bool>? Holds { get; init; }
 
     /// <summary>The automaton's next state; null in the final state.</summary>
@@ -90,6 +92,7 @@ internal sealed class Re2State
 
     public Re2State? Alternative { get; set; }
 
-    /// <summary>The step of a match that visited the state last.</summary>
+    /// <summary>The number of the regex matching step that last visited this automaton
+    /// state.</summary>
     public long LastStep { get; set; }
 }

@@ -279,8 +279,8 @@ internal sealed partial class Re2Parser(string pattern)
             members.Exists(includes => includes(character)) != isNegated;
     }
 
-    /// <summary>A character class counts as one RE2 instruction, so matching a long one must not
-    /// cost more.</summary>
+    /// <summary>Caches the results of a character class: it counts as one RE2 instruction, so a
+    /// long class must not be slower to match.</summary>
     private static Predicate<Rune> Remember(Predicate<Rune> accepts)
     {
         Dictionary<Rune, bool> answers = [];
@@ -441,7 +441,7 @@ internal sealed partial class Re2Parser(string pattern)
     private FormatException ErrorFrom(int start, string kind) =>
         new($"{kind}: {pattern[start.._position]}");
 
-    // Braces with anything else in them are plain characters.
+    // Braces that hold no valid repetition count are literal characters.
     [GeneratedRegex(@"\G([*+?]|\{(?<min>0|[1-9][0-9]{0,8})(,(?<max>0|[1-9][0-9]{0,8})?)?\})\??")]
     private static partial Regex Repetition();
 

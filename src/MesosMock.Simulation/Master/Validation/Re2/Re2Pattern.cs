@@ -61,8 +61,8 @@ internal sealed class Re2Pattern(string pattern)
         return _reading.Exists(state => state.Next is null);
     }
 
-    /// <summary>Moves from the entered states to those that read a character, or end the match.
-    /// </summary>
+    /// <summary>Follows the automaton's epsilon transitions to the states that read a character or
+    /// end the match.</summary>
     private void FollowEmptySteps(string text, int position)
     {
         _step++;
