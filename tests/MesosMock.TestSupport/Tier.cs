@@ -8,7 +8,7 @@ internal static class Tier
     /// <summary>Every bug and design of the test framework against every check.</summary>
     public const string Verdicts = "verdicts";
 
-    /// <summary>Long runs of random keys and clusters.</summary>
+    /// <summary>Long runs, and tests of many seeds or generated inputs.</summary>
     public const string Fuzz = "fuzz";
 
     /// <summary>Tests that start the program many times, which is quick only if it is native.

@@ -77,6 +77,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]

@@ -8,6 +8,7 @@ public sealed class TypedTextTests
     private const int Rounds = 5;
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [InlineData("tasks message", "all")]
     [InlineData("tasks force", "all FAILED --message")]
     [InlineData("tasks disconnect", "all --error")]
@@ -27,6 +28,7 @@ public sealed class TypedTextTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [InlineData("tasks message", "4 x M", "text")]
     [InlineData("tasks force", "4 f F", "message")]
     [InlineData("tasks disconnect", "4 x X", "error text")]

@@ -46,6 +46,7 @@ public sealed class CauseTests
     public static TheoryData<Bug> Bugs => [.. Shown.Keys];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Bugs))]
     public async Task One_bug_is_one_cause_whose_evidence_ends_at_the_mistake(Bug bug)
     {

@@ -20,6 +20,7 @@ public sealed class EarlyCheckTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(nameof(Bug.IgnoresFailed))]
     [InlineData(nameof(Bug.KeepsReplacedTasks))]
     [InlineData(nameof(Bug.HasNoFailoverTimeout))]
@@ -68,6 +69,7 @@ public sealed class EarlyCheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Stated_health_cuts_no_failure_short()
     {
         var plan = SimulatedGrade.Plain() with { Profile = Profile.Standard, Jobs = 50 };

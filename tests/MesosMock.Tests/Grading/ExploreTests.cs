@@ -21,6 +21,7 @@ public sealed class ExploreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Failures_with_one_cause_are_one_finding_with_a_short_file_that_repeats()
     {
         var traits = new FrameworkTraits(Bug.CrashesAtEndOfUnknownTask);

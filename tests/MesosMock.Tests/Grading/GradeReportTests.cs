@@ -104,6 +104,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_page_stays_below_55_kilobytes_a_check_whatever_happened()
     {
         var grade = await Mixed.Value;

@@ -117,6 +117,7 @@ public sealed class ProtocolCoverageTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Names))]
     public async Task Its_check_tells_handling_from_ignoring_and_crashing(string name)
     {

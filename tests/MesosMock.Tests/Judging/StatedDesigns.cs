@@ -85,6 +85,7 @@ public sealed partial class AgreementTests
     public static TheoryData<string> DesignNames => [.. Designs.Keys];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
     public async Task With_a_statement_or_a_probe_every_verdict_is_true(
         string name, Bug bug, string failure, int lasts)
@@ -97,6 +98,7 @@ public sealed partial class AgreementTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
     public async Task With_neither_no_wrong_verdict_is_given_as_certain(
         string name, Bug bug, string failure, int lasts)

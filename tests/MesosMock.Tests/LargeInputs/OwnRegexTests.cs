@@ -21,6 +21,7 @@ public sealed class OwnRegexTests
         .SelectMany(file => file.Lines);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Every_regular_expression_is_generated_so_that_these_tests_find_it()
     {
         var builtAtRunTime = new Regex(@"new Regex\(|\bRegex\.[A-Z]\w+\(|\bRegex\?? \w+ =>? new");
@@ -51,6 +52,7 @@ public sealed class OwnRegexTests
         Assert.NotNull(FindCostlyText(pattern, RegexOptions.None));
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_counting_matcher_agrees_with_the_real_one() => Assert.All(FindAll(), own =>
     {
         var random = new Random(1);

@@ -44,6 +44,7 @@ public partial class LintRuleTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Rules))]
     public void A_cluster_does_the_same_without_a_linter(string rule) =>
         Assert.All(StoriesOf(rule), story =>

@@ -199,6 +199,7 @@ public class LinterTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Ended_tasks_and_offers_are_forgotten_and_then_prove_nothing()
     {
         const int Many = 25_000;

@@ -11,6 +11,7 @@ public sealed class RandomOfferReasonTests
     private const int Steps = 50;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_allocator_makes_no_offer_where_a_reason_is_given_and_one_where_none_is()
     {
         HashSet<NoOfferCause> seen = [];
@@ -29,6 +30,7 @@ public sealed class RandomOfferReasonTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Asking_for_reasons_changes_no_event()
     {
         for (var seed = 1; seed <= 20; seed++)

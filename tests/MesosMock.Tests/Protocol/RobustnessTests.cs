@@ -10,6 +10,7 @@ public sealed class RobustnessTests
     private const int Rounds = 300;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Random_bytes_never_make_the_readers_throw()
     {
         var random = new Random(Seed);
@@ -23,6 +24,7 @@ public sealed class RobustnessTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Damaged_messages_never_make_the_readers_throw()
     {
         var random = new Random(Seed);

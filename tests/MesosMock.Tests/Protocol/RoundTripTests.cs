@@ -24,6 +24,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_strict_and_the_lenient_reader_agree()
     {
         ForEachRandomMessage(MessagesPerType, (type, message) =>
@@ -42,6 +43,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Every_truncation_of_a_message_is_answered()
     {
         // Each message is read sixty times in each format.

@@ -322,6 +322,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Framework_with_an_executor_for_each_task_runs_for_days_on_small_agents()
     {
         var cluster = new TestCluster(TestCluster.Options(

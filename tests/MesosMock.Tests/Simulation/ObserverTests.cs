@@ -7,6 +7,7 @@ public sealed class ObserverTests
     public static TheoryData<int> Seeds => [1, 2, 3, 4];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Seeds))]
     public void A_random_run_has_the_same_digest_with_and_without_observers(int seed)
     {

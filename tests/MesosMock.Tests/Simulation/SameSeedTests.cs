@@ -18,6 +18,7 @@ public sealed partial class SameSeedTests
         .Where(info => info is { Targets: not null, IsQuestion: false }).Select(info => info.Name)];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Faults))]
     public void A_fault_has_the_same_victims(string id)
     {
@@ -30,6 +31,7 @@ public sealed partial class SameSeedTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Actions))]
     public void An_action_has_the_same_victims(string name)
     {

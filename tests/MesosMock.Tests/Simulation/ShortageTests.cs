@@ -108,6 +108,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void All_resources_are_back_after_any_mix_with_other_failures()
     {
         string[] lines =

@@ -13,6 +13,7 @@ public sealed class ExportedBugTests
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
     /// <param name="seen">What the end of a story says.</param>
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@95", "error HB-IGNORED")]
     [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@83", "warning HB-IGNORED")]
     [InlineData(Bug.NeverReconciles, "master failover@135", "warning RECON-MISSING")]
@@ -68,6 +69,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_framework_survives_all_trials_and_their_export()
     {
         var run = new HandRun();

@@ -43,6 +43,7 @@ public sealed class ServiceRatioTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData($"{Set}@30")]
     [InlineData($"{Set}@200")]
     [InlineData($"{Set} --for 1m@90")]

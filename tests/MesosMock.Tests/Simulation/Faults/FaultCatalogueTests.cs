@@ -29,6 +29,7 @@ public sealed class FaultCatalogueTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Ids))]
     public void The_same_seed_brings_the_same_story(string id)
     {
