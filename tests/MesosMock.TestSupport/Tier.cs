@@ -10,7 +10,7 @@ internal static class Tier
     /// of <c>grade</c>.</summary>
     public const string Verdicts = "verdicts";
 
-    /// <summary>The tier of long tests with random key presses and random clusters.</summary>
+    /// <summary>Long runs, and tests of many seeds or generated inputs.</summary>
     public const string Fuzz = "fuzz";
 
     /// <summary>Tests that start the program many times, which is quick only if it is native.

@@ -21,6 +21,7 @@ public sealed class EarlyCheckTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(nameof(Bug.IgnoresFailed))]
     [InlineData(nameof(Bug.KeepsReplacedTasks))]
     [InlineData(nameof(Bug.HasNoFailoverTimeout))]
@@ -70,6 +71,7 @@ public sealed class EarlyCheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Configured_health_criteria_shorten_no_grading_check_and_change_no_verdict()
     {
         var plan = SimulatedGrade.Plain() with { Profile = Profile.Standard, Jobs = 50 };

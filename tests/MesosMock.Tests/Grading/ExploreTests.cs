@@ -21,6 +21,7 @@ public sealed class ExploreTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Explore_gives_one_finding_and_a_short_scenario_for_failures_with_one_cause()
     {
         var traits = new FrameworkTraits(Bug.CrashesAtEndOfUnknownTask);

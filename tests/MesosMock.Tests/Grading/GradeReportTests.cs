@@ -106,6 +106,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_HTML_grade_report_always_stays_below_55_kilobytes_per_check()
     {
         var grade = await Mixed.Value;

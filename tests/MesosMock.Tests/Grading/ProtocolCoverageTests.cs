@@ -118,6 +118,7 @@ public sealed class ProtocolCoverageTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Names))]
     public async Task Grade_tells_handling_ignoring_and_crashing_apart_for_each_protocol_message(
         string name)

@@ -87,6 +87,7 @@ public sealed partial class AgreementTests
     public static TheoryData<string> DesignNames => [.. Designs.Keys];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
     public async Task With_stated_health_or_a_probe_every_verdict_is_correct(
         string name, Bug bug, string failure, int lasts)
@@ -99,6 +100,7 @@ public sealed partial class AgreementTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
     public async Task Without_stated_health_or_a_probe_no_wrong_verdict_is_called_certain(
         string name, Bug bug, string failure, int lasts)

@@ -22,6 +22,7 @@ public sealed class OwnRegexTests
         .SelectMany(file => file.Lines);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Every_regex_in_the_product_is_source_generated_so_that_tests_can_find_it()
     {
         var builtAtRunTime = new Regex(@"new Regex\(|\bRegex\.[A-Z]\w+\(|\bRegex\?? \w+ =>? new");
@@ -52,8 +53,13 @@ public sealed class OwnRegexTests
         Assert.NotNull(FindCostlyText(pattern, RegexOptions.None));
 
     [Fact]
-    public void The_regex_matcher_that_counts_steps_agrees_with_the_real_regex_engine() =>
-        Assert.All(FindAll(), own =>
+    [Trait(Tier.Name, Tier.Fuzz)]
+    public void The_counting_matcher_agrees_with_the_real_one() => Assert.All(FindAll(), own =>
+    {
+        var random = new Random(1);
+        var counting = new CountingRegex(own.Pattern, own.Options, random);
+        var real = new Regex(own.Pattern, own.Options);
+        for (var i = 0; i < 20; i++)
         {
             var random = new Random(1);
             var counting = new CountingRegex(own.Pattern, own.Options, random);

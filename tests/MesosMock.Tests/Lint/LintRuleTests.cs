@@ -44,6 +44,7 @@ public partial class LintRuleTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Rules))]
     public void The_linter_changes_neither_the_output_nor_the_journal_of_a_cluster(string rule) =>
         Assert.All(StoriesOf(rule), story =>

@@ -201,6 +201,7 @@ public class LinterTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_linter_forgets_old_ended_tasks_and_offers_and_bases_no_finding_on_them()
     {
         const int Many = 25_000;

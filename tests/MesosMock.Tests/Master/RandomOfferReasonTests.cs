@@ -11,6 +11,7 @@ public sealed class RandomOfferReasonTests
     private const int Steps = 50;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_allocator_makes_an_offer_exactly_when_no_reason_against_it_is_reported()
     {
         HashSet<NoOfferCause> seen = [];
@@ -29,6 +30,7 @@ public sealed class RandomOfferReasonTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Asking_why_a_framework_gets_no_offers_changes_no_scheduler_event()
     {
         for (var seed = 1; seed <= 20; seed++)

@@ -24,6 +24,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void The_strict_and_the_lenient_JSON_reader_agree_on_random_messages()
     {
         ForEachRandomMessage(MessagesPerType, (type, message) =>
@@ -42,6 +43,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void Parsing_a_truncated_protocol_message_gives_a_value_or_an_error()
     {
         // Uses fewer random messages, since each is parsed at sixty truncated lengths in each

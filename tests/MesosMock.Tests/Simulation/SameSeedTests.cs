@@ -16,6 +16,7 @@ public sealed partial class SameSeedTests
         .Where(info => info is { Targets: not null, IsQuestion: false }).Select(info => info.Name)];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Faults))]
     public void With_the_same_seed_a_fault_hits_the_same_targets(string id)
     {
@@ -29,6 +30,7 @@ public sealed partial class SameSeedTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Actions))]
     public void With_the_same_seed_an_action_hits_the_same_targets(string name)
     {

@@ -111,6 +111,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fuzz)]
     public void All_resources_return_after_any_mix_of_shortages_and_other_failures()
     {
         string[] lines =

@@ -14,6 +14,7 @@ public sealed class ExportedBugTests
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
     /// <param name="seen">What the end of a story says.</param>
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@95", "error HB-IGNORED")]
     [InlineData(Bug.IgnoresHeartbeats, "frameworks silence all@83", "warning HB-IGNORED")]
     [InlineData(Bug.NeverReconciles, "master failover@135", "warning RECON-MISSING")]
@@ -71,6 +72,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_framework_passes_all_injected_failures_and_their_scenario_export()
     {
         var run = new HandRun();

@@ -29,6 +29,7 @@ public sealed class FaultCatalogueTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Ids))]
     public void A_fault_has_the_same_effects_with_the_same_seed(string id)
     {
