@@ -17,7 +17,7 @@ internal sealed class Backoff(TimeSpan first, TimeSpan longest)
     public void Reset() => _failures = 0;
 }
 
-/// <summary>Tasks with something to retry, each with its own backoff.</summary>
+/// <summary>Tasks for which a call must be retried, each with its own backoff.</summary>
 internal sealed class RetryList(TimeSpan first, TimeSpan longest)
 {
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);

@@ -6,7 +6,7 @@ public sealed record DemoOptions
     /// <summary>Default name of the framework.</summary>
     public const string NameDefault = "demo";
 
-    /// <summary>Default services.</summary>
+    /// <summary>The services that the demo framework runs by default.</summary>
     public static IReadOnlyList<string> ServicesDefault { get; } =
         ["web-1", "web-2", "web-3", "api", "db"];
 

@@ -17,7 +17,7 @@ internal sealed class EventLoop(TimeProvider time, double pace)
     private readonly Channel<Action> _actions = Channel.CreateUnbounded<Action>();
     private readonly long _start = time.GetTimestamp();
 
-    /// <summary>Real time.</summary>
+    /// <summary>The event loop's source of real time.</summary>
     public TimeProvider Time => time;
 
     /// <summary>Time since the start on the event loop's clock, which may run faster than real

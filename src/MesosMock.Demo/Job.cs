@@ -15,7 +15,7 @@ internal sealed class Job(string name, bool isService)
 
     public bool IsService => isService;
 
-    /// <summary>A shell command; only a mock with <c>--run-tasks</c> runs it.</summary>
+    /// <summary>The job's shell command; only a mock with <c>--run-tasks</c> runs it.</summary>
     public string Command => isService
         ? $"while echo {name} is serving; do sleep 5; done"
         : $"echo {name} is working; sleep 5";

@@ -13,7 +13,7 @@ internal sealed class Subscription : IDisposable
     private static readonly TimeSpan TakeoverPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(10);
 
-    // The default of Mesos.
+    // The default heartbeat interval of Mesos.
     private static readonly TimeSpan HeartbeatIntervalDefault = TimeSpan.FromSeconds(15);
 
     private readonly DemoOptions _options;
@@ -243,7 +243,8 @@ internal sealed class Subscription : IDisposable
         _log($"disconnected: {reason}");
     }
 
-    /// <summary>Waits while another scheduler uses our ID, instead of taking it back.</summary>
+    /// <summary>Waits while another scheduler uses our framework ID, instead of subscribing and
+    /// disconnecting it.</summary>
     private async Task AskForOthersAsync()
     {
         _isAsking = true;

@@ -33,8 +33,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     /// <summary>Number of known tasks on an agent.</summary>
     public int CountOn(string agentId) => _tasks.Values.Count(task => task.AgentId == agentId);
 
-    /// <summary>Takes over from an earlier process. Its tasks count as just launched until they are
-    /// reconciled.</summary>
+    /// <summary>Restores the state that an earlier process saved. Its tasks count as just launched
+    /// until they are reconciled.</summary>
     public void Restore(SavedFramework saved, TimeSpan now)
     {
         FrameworkId = saved.FrameworkId;
@@ -116,7 +116,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         return task;
     }
 
-    /// <summary>Handles the new state of an update, and acknowledges it.</summary>
+    /// <summary>Applies the task state in a status update, and acknowledges the update.</summary>
     public void OnUpdate(JsonElement status, Outbox outbox, TimeSpan now)
     {
         if (status.Text("task_id", "value") is not { } taskId)
@@ -175,7 +175,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         }
     }
 
-    /// <summary>Moves tasks away from an agent that goes into maintenance.</summary>
+    /// <summary>Kills the tasks on an agent that goes into maintenance, so that they are relaunched
+    /// elsewhere.</summary>
     public void KillAllOn(string agentId, TimeSpan now)
     {
         foreach (var task in _tasks.Values.Where(task => task.AgentId == agentId))
@@ -343,7 +344,8 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
         Replace(task, reason is null ? state : $"{state} ({reason})");
     }
 
-    /// <summary>Frees the job of a lost task, so that the next suitable offer runs it.</summary>
+    /// <summary>Detaches a lost task from its job, so that the job is relaunched on the next
+    /// suitable offer.</summary>
     private void Replace(TrackedTask task, string state)
     {
         if (task.Job.Current == task && options.Bug != DemoBug.NoRelaunch)

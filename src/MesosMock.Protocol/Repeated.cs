@@ -107,7 +107,8 @@ internal struct RepeatedBuilder<T>
     /// <summary>The items so far, without a copy.</summary>
     public readonly Span<T> AsSpan() => new(items, 0, count);
 
-    /// <summary>Hands the items over; the builder must not be used again.</summary>
+    /// <summary>Returns the collected items without a copy; the builder must not be used
+    /// again.</summary>
     public readonly Repeated<T> Build() => new(items, count);
 }
 
@@ -151,7 +152,7 @@ internal struct MapBuilder<T>
         entries.Add(entry);
     }
 
-    /// <summary>Hands the entries over; the builder must not be used again.</summary>
+    /// <summary>Returns the collected map entries; the builder must not be used again.</summary>
     public readonly Repeated<T> Build() => isUnordered ? Order() : entries.Build();
 
     private readonly Repeated<T> Order()

@@ -143,7 +143,7 @@ public sealed class MasterServer : IAsyncDisposable
         var agents = services.Loop.Agents;
         var web = opened.Add(new WebServers(services, loggers));
 
-        // The first turn opens the sockets of the agents.
+        // The cluster loop's first turn opens the agents' sockets.
         loop.Tick();
         if (agents?.Problem is { } problem)
         {
@@ -191,8 +191,7 @@ public sealed class MasterServer : IAsyncDisposable
     /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
     public void Watch(Action<Cluster> afterTurn) => _services.Waits.Observer = afterTurn;
 
-    /// <summary>Makes the loop take a turn, in which the cluster runs the work that is
-    /// due.</summary>
+    /// <summary>Runs one turn of the cluster loop, which does the work that is due.</summary>
     public void Tick() => _services.Loop.Tick();
 
     /// <summary>Reads the cluster's state in a separate turn of the loop.</summary>

@@ -201,7 +201,7 @@ internal sealed class Breakpoints(Simulator simulator)
         }
         else if (isFirst)
         {
-            // A step of simulated time ends at the next call or event.
+            // When the user steps the cluster, it stops again at the next call or event.
             Stop();
         }
 
@@ -241,7 +241,7 @@ internal sealed class Breakpoint(
 
     public string Text => text;
 
-    /// <summary>Whether the expression was true when it was last evaluated.</summary>
+    /// <summary>Whether the breakpoint's expression was true when it was last evaluated.</summary>
     public bool IsMet { get; private set; }
 
     /// <summary>The status updates that were dropped at this breakpoint, along with their
@@ -286,7 +286,8 @@ internal sealed class Breakpoint(
         return isCounted && TryHit();
     }
 
-    /// <summary>Whether the expression has become true since it was last evaluated.</summary>
+    /// <summary>Whether the breakpoint's expression has become true since it was last
+    /// evaluated.</summary>
     public bool TryHit()
     {
         var wasMet = IsMet;

@@ -32,13 +32,14 @@ public sealed class Cluster
     /// <summary>The id of the leading master, derived from the seed.</summary>
     public string MasterId => _simulator.Ids.MasterId;
 
-    /// <summary>The masters; a new object after each change, and cheap to read.</summary>
+    /// <summary>A snapshot of the masters; a new object after each change, and cheap to
+    /// read.</summary>
     public MasterView Master => _simulator.Master;
 
     /// <summary>How faults affect the masters' HTTP; a new object after each change.</summary>
     public HttpFaults HttpFaults => _simulator.Masters.HttpFaults;
 
-    /// <summary>Totals since the start; cheap to read.</summary>
+    /// <summary>The cluster's totals since the start; cheap to read.</summary>
     public ClusterSummary Summary => new(
         _simulator.Options.Seed,
         _simulator.Started,
@@ -151,7 +152,8 @@ public sealed class Cluster
         return reply;
     }
 
-    /// <summary>Moves all effects since the last call to the end of a list, in order.</summary>
+    /// <summary>Appends the simulator's pending effects to a list, in order, and clears
+    /// them.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
     /// <summary>A cluster snapshot that also has the ended offers, and the reasons why frameworks

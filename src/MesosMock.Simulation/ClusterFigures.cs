@@ -13,10 +13,10 @@ public sealed record ClusterFigures
     /// <summary>Simulated seconds per real second; 0 while time is paused.</summary>
     public required double Speed { get; init; }
 
-    /// <summary>Scheduler calls since the start, by type.</summary>
+    /// <summary>The number of scheduler calls since the start, by type.</summary>
     public required IReadOnlyList<KeyValuePair<CallType, long>> Calls { get; init; }
 
-    /// <summary>Events sent to schedulers since the start, by type.</summary>
+    /// <summary>The number of events sent to schedulers since the start, by type.</summary>
     public required IReadOnlyList<KeyValuePair<EventType, long>> Events { get; init; }
 
     /// <summary>
@@ -24,28 +24,30 @@ public sealed record ClusterFigures
     /// </summary>
     public required LatencyFigures AcknowledgementLatency { get; init; }
 
-    /// <summary>Active and unreachable tasks, by state.</summary>
+    /// <summary>The number of active and unreachable tasks, by state.</summary>
     public required IReadOnlyList<KeyValuePair<TaskState, long>> Tasks { get; init; }
 
-    /// <summary>Tasks that ended since the start, by terminal state.</summary>
+    /// <summary>The number of tasks that ended since the start, by terminal state.</summary>
     public required IReadOnlyList<KeyValuePair<TaskState, long>> TaskEnds { get; init; }
 
-    /// <summary>Tasks launched since the start.</summary>
+    /// <summary>The number of tasks launched since the start.</summary>
     public required long TasksLaunched { get; init; }
 
-    /// <summary>Agents by their state in the master, in lower case.</summary>
+    /// <summary>The number of agents by their state in the master; state names are in lower
+    /// case.</summary>
     public required IReadOnlyList<KeyValuePair<string, long>> Agents { get; init; }
 
-    /// <summary>Frameworks with an open stream.</summary>
+    /// <summary>The number of frameworks with an open event stream.</summary>
     public required long FrameworksConnected { get; init; }
 
-    /// <summary>Frameworks that the master knows and that have no open stream.</summary>
+    /// <summary>The number of frameworks that the master knows and that have no open event
+    /// stream.</summary>
     public required long FrameworksDisconnected { get; init; }
 
-    /// <summary>Frameworks that ever subscribed.</summary>
+    /// <summary>The number of frameworks that ever subscribed.</summary>
     public required long FrameworksSeen { get; init; }
 
-    /// <summary>Outstanding offers.</summary>
+    /// <summary>The number of outstanding offers.</summary>
     public required long Offers { get; init; }
 
     /// <summary>How often faults fired; dry runs do not count.</summary>

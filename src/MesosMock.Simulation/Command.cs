@@ -214,8 +214,8 @@ public abstract record Command
     internal sealed record StartAgent(
         AgentEndPoint Listener, StandInSettings Settings, SavedAgentState Saved) : Command;
 
-    /// <summary>Something has happened to the process of a stand-in for
-    /// <c>mesos-agent</c>.</summary>
+    /// <summary>The process of a stand-in for <c>mesos-agent</c> has exited, shut down, paused or
+    /// resumed.</summary>
     internal sealed record SignalAgent(AgentEndPoint Listener, AgentSignal Signal) : Command;
 
     /// <summary>A test skips idle waiting by making agents' outage timers fire earlier; see

@@ -25,9 +25,8 @@ public abstract record Effect
         internal FaultName? Rule { get; init; }
     }
 
-    /// <summary>
-    /// Breaks a stream off. The simulator already treats its framework as disconnected.
-    /// </summary>
+    /// <summary>Aborts an event stream's connection. The simulator already treats the stream's
+    /// framework as disconnected.</summary>
     public sealed record Cut(string StreamId, StreamCut How) : Effect;
 
     /// <summary>Whether the server must ask the simulator for faults (<see cref="Command.Knock"/>)
@@ -38,7 +37,8 @@ public abstract record Effect
     /// before it answers a read-only request.</summary>
     public sealed record AskBeforeRead(bool IsWanted) : Effect;
 
-    /// <summary>Something happened to a fault rule.</summary>
+    /// <summary>Reports an event in a fault rule's life, such as being armed, firing or
+    /// healing.</summary>
     /// <param name="Rule">The number of the rule.</param>
     /// <param name="FaultId">The id of the rule's fault.</param>
     /// <param name="Moment">What happened.</param>
@@ -106,8 +106,8 @@ public abstract record Effect
     /// <summary>Runs a check of a task once; <see cref="Command.CheckDone"/> follows.</summary>
     internal sealed record RunCheck(long Check, CheckTarget Target) : OfProcesses;
 
-    /// <summary>Puts a symbolic link into a sandbox, and makes its target if it is missing.
-    /// </summary>
+    /// <summary>Creates a symbolic link in a sandbox, and the link's target directory if that is
+    /// missing.</summary>
     internal sealed record LinkDirectory(string Path, string Target) : OfProcesses;
 
     /// <summary>Deletes the data of a persistent volume.</summary>

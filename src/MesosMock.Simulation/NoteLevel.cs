@@ -7,6 +7,7 @@ public enum NoteLevel
     /// <summary>The log level of normal but noteworthy events.</summary>
     Information,
 
-    /// <summary>A call was dropped without an answer, or a client behaved oddly.</summary>
+    /// <summary>The log level for a call that was dropped without an answer, or a client that
+    /// behaved oddly.</summary>
     Warning,
 }

@@ -7,6 +7,7 @@ public enum Reading
     /// <summary>A master's metrics: <see cref="ReplyContent.Metrics"/>.</summary>
     Metrics,
 
-    /// <summary>The mock's own figures: <see cref="ReplyContent.Figures"/>.</summary>
+    /// <summary>A request for the mock's own monitoring metrics:
+    /// <see cref="ReplyContent.Figures"/>.</summary>
     Figures,
 }

@@ -66,7 +66,7 @@ internal sealed class Simulator
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
     public ClusterOptions Options { get; set; }
 
-    /// <summary>Decides by the ACLs; null without any.</summary>
+    /// <summary>The authorizer that applies the ACLs; null without ACLs.</summary>
     public Authorizer? Authorizer { get; }
 
     public MasterView Master { get; set; }
@@ -183,9 +183,8 @@ internal sealed class Simulator
 
     public Observers Observers { get; }
 
-    /// <summary>
-    /// Is called with each event that a fault keeps from a framework; may be null.
-    /// </summary>
+    /// <summary>A callback for each event that a fault keeps from a framework; may be
+    /// null.</summary>
     public Action<Framework, Event, Interference>? Intercepted { get; set; }
 
     /// <summary>Has the host carry out an effect on a file or on the framework's process, and

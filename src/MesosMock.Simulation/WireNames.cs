@@ -29,7 +29,7 @@ internal static class WireNames
     /// <summary>The beginning of the names of an agent's metrics.</summary>
     public const string AgentMetrics = "slave/";
 
-    /// <summary>Where <c>/files</c> of an agent show its log.</summary>
+    /// <summary>The path of an agent's log in its <c>/files</c> endpoints.</summary>
     public const string AgentLog = "/slave/log";
 
     public static ReadOnlySpan<byte> AgentId => "slave_id"u8;

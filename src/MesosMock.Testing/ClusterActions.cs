@@ -1,6 +1,6 @@
 namespace MesosMock.Testing;
 
-/// <summary>Fault rules: what breaks, when, and how often.</summary>
+/// <summary>Adds and controls fault rules, which say what breaks, when, and how often.</summary>
 public sealed class FaultActions
 {
     // Separates a fault's own parameter from a parameter of the rule with the same name.
@@ -126,7 +126,7 @@ public sealed record FaultRule(string Fault)
         new Dictionary<string, string>();
 }
 
-/// <summary>Ratios: how often tasks and agents fail by themselves.</summary>
+/// <summary>Changes the ratios that say how often tasks and agents fail by themselves.</summary>
 public sealed class RatioActions
 {
     private readonly ControlClient _control;
@@ -169,7 +169,8 @@ public sealed class RatioActions
         return _control.ActAsync("ratio set", parameters, cancellationToken);
     }
 
-    /// <summary>Changes a ratio of tasks, and applies it to services that already run.</summary>
+    /// <summary>Changes a task failure ratio, and also applies it to long-running tasks that have
+    /// already started.</summary>
     /// <param name="key">The ratio, such as <c>task_failed</c>.</param>
     /// <param name="value">The share of the running services that ends each time, 0 to 1.</param>
     /// <param name="every">Simulated time between two rounds; the first is at once.</param>
@@ -218,7 +219,7 @@ public sealed class RecordActions
         _control.ActAsync("record stop", cancellationToken);
 }
 
-/// <summary>Simulated time. Everything follows it except heartbeats and HTTP.</summary>
+/// <summary>Controls simulated time, which drives everything except heartbeats and HTTP.</summary>
 public sealed class TimeActions
 {
     private readonly ControlClient _control;

@@ -65,7 +65,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
         throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Waits and checks that an expression does not hold.</summary>
+    /// <summary>Waits, and checks that a wait expression stays false.</summary>
     /// <exception cref="ExpectationException">The expression held, or the journal is
     /// incomplete.</exception>
     public async Task NeverHoldsAsync(

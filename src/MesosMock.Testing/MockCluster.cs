@@ -68,19 +68,19 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Client for the whole control API.</summary>
     public ControlClient Control { get; }
 
-    /// <summary>Fault rules.</summary>
+    /// <summary>The actions that add and control fault rules.</summary>
     public FaultActions Faults { get; }
 
-    /// <summary>Ratios: how often tasks and agents fail by themselves.</summary>
+    /// <summary>The actions that change how often tasks and agents fail by themselves.</summary>
     public RatioActions Ratios { get; }
 
-    /// <summary>Simulated time.</summary>
+    /// <summary>The actions that control simulated time.</summary>
     public TimeActions Time { get; }
 
     /// <summary>Records the journal to a file on demand.</summary>
     public RecordActions Record { get; }
 
-    /// <summary>Events and calls that a fault holds.</summary>
+    /// <summary>The actions on events and calls that a fault holds in transit.</summary>
     public MessageActions Messages { get; }
 
     internal Expectations Expectations { get; }
@@ -402,7 +402,7 @@ public sealed class MockCluster : IAsyncDisposable
         CancellationToken cancellationToken = default) =>
         Expectations.HoldsAsync(expression, within, after, cancellationToken);
 
-    /// <summary>Expects calls from a scheduler.</summary>
+    /// <summary>Waits for matching calls from a scheduler, and fails if they do not come.</summary>
     /// <param name="type">For example <c>ACKNOWLEDGE</c>.</param>
     /// <param name="task">Pattern for the task ID; null for any.</param>
     /// <param name="agent">Pattern for the agent ID; null for any.</param>
@@ -428,7 +428,8 @@ public sealed class MockCluster : IAsyncDisposable
             $"call({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
-    /// <summary>Expects events for a scheduler or an operator.</summary>
+    /// <summary>Waits for matching events to a scheduler or an operator, and fails if they do not
+    /// come.</summary>
     /// <param name="type">For example <c>UPDATE</c>.</param>
     /// <param name="task">Pattern for the task ID; null for any.</param>
     /// <param name="state">State of the task; null for any.</param>

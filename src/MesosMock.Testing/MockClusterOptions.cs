@@ -89,7 +89,8 @@ public sealed record MockClusterOptions
     public IReadOnlyDictionary<string, string> TaskEnvironment { get; init; } =
         ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>Changes other settings: delays, ratios, groups of agents, ACLs.</summary>
+    /// <summary>A callback that changes further cluster settings: delays, ratios, groups of agents,
+    /// ACLs.</summary>
     /// <value>Gets the defaults with seed and agents set. Default null: no change.</value>
     public Func<ClusterOptions, ClusterOptions>? Configure { get; init; }
 

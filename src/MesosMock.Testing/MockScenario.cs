@@ -173,7 +173,8 @@ public sealed record MockScenarioOptions
     public IReadOnlyDictionary<string, string> Variables { get; init; } =
         ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>Replaces the file's seed. <c>MESOSMOCK_SEED</c> replaces both.</summary>
+    /// <summary>A seed that overrides the scenario file's. <c>MESOSMOCK_SEED</c> overrides
+    /// both.</summary>
     /// <value>0 to 9223372036854775807. Default null: the file's seed, or 1.</value>
     public ulong? Seed { get; init; }
 

@@ -25,7 +25,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
     private volatile ChildProcess? _child;
     private string? _finalStatus;
 
-    /// <summary>Starts a program.</summary>
+    /// <summary>Starts a framework's program as a child process.</summary>
     internal RunningFramework(ProcessStartInfo start, FrameworkSettings settings)
     {
         Name = Path.GetFileName(start.FileName);

@@ -205,12 +205,13 @@ public sealed class AgentSelection : Selection<AgentSelection>
         CancellationToken cancellationToken = default) =>
         ArmAsync("agents black-hole", lasting, max, parameters, cancellationToken);
 
-    /// <summary>Stops offers of the agent; outstanding offers stay.</summary>
+    /// <summary>Stops offering the agent's resources; outstanding offers stay.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> WithholdOffersAsync(CancellationToken cancellationToken = default) =>
         ActAsync("offers withhold", [], cancellationToken);
 
-    /// <summary>Resumes offers of the agent after <see cref="WithholdOffersAsync"/>.</summary>
+    /// <summary>Offers the agent's resources again after
+    /// <see cref="WithholdOffersAsync"/>.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ReleaseOffersAsync(CancellationToken cancellationToken = default) =>
         ActAsync("offers release", [], cancellationToken);
@@ -321,10 +322,8 @@ public sealed class FrameworkSelection : Selection<FrameworkSelection>
         CancellationToken cancellationToken = default) =>
         ArmAsync("frameworks silence", lasting, max, parameters, cancellationToken);
 
-    /// <summary>
-    /// Holds events for the framework and its calls, until <see cref="MockCluster.Messages"/> sends
-    /// them on.
-    /// </summary>
+    /// <summary>Holds back the framework's events and calls, until
+    /// <see cref="MockCluster.Messages"/> forwards them.</summary>
     /// <param name="type">Types to hold, such as <c>UPDATE,KILL</c>; null for all.</param>
     /// <param name="task">Only about these tasks, such as <c>web-*</c>; null for any.</param>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>

@@ -130,7 +130,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
         TimeSpan timeout, CancellationToken cancellationToken = default) =>
         ActAsync("tasks stick", new() { { "timeout", timeout } }, cancellationToken);
 
-    /// <summary>Loses the next launch, KILL or update on the network.</summary>
+    /// <summary>Drops the next launch, KILL or update, as if the network had lost it.</summary>
     /// <param name="next"><c>launch</c>, <c>kill</c> or <c>update</c>; null for a launch.</param>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for one.</param>
@@ -153,7 +153,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
             },
             cancellationToken);
 
-    /// <summary>Loses KILL calls on the network.</summary>
+    /// <summary>Drops KILL calls, as if the network had lost them.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
     /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
@@ -165,7 +165,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
         CancellationToken cancellationToken = default) =>
         ArmAsync("tasks ignore-kill", lasting, max, parameters, cancellationToken);
 
-    /// <summary>Delays status updates until later ones have passed.</summary>
+    /// <summary>Delays status updates so that later ones overtake them.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
     /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>

@@ -21,7 +21,8 @@ internal static class TestRun
     /// <summary>The nearest folder with a project file above the tests; null without one.</summary>
     public static string? ProjectFolder => field ??= FindProjectFolder();
 
-    /// <summary>The seed of <see cref="SeedVariable"/>; null without it.</summary>
+    /// <summary>The seed given in <see cref="SeedVariable"/>; null if that variable is not
+    /// set.</summary>
     public static ulong? Seed => ReadSeed(Environment.GetEnvironmentVariable(SeedVariable));
 
     /// <summary>Resolves a path against the folder of the test project.</summary>

@@ -22,7 +22,7 @@ internal sealed record FuzzOptions
 
     public bool HasLinter { get; init; } = true;
 
-    /// <summary>Keeps the journal, which stories need; null for none.</summary>
+    /// <summary>The journal store, which the recording of stories needs; null for none.</summary>
     public IJournal? Journal { get; init; }
 
     /// <exception cref="FormatException">An option or its value is unknown.</exception>

@@ -1,6 +1,7 @@
 namespace MesosMock.TestSupport;
 
-/// <summary>The sources, found from the folder of the test assembly upwards.</summary>
+/// <summary>Locates the source checkout by searching upwards from the test assembly's
+/// folder.</summary>
 internal static class Checkout
 {
     public static string Root { get; } = FindRoot();

@@ -10,10 +10,11 @@ internal static class Tier
     /// of <c>grade</c>.</summary>
     public const string Verdicts = "verdicts";
 
-    /// <summary>Long runs, and tests of many seeds or generated inputs.</summary>
+    /// <summary>The test tier for long runs, and for tests of many seeds or generated
+    /// inputs.</summary>
     public const string Fuzz = "fuzz";
 
-    /// <summary>Tests that start the program many times, which is quick only if it is native.
-    /// </summary>
+    /// <summary>The test tier for tests that start the program many times, which is quick only if
+    /// it is native.</summary>
     public const string Native = "native";
 }

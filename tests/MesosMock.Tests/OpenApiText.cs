@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Tests;
 
-/// <summary>Brings OpenAPI documents into one form, to compare what they mean.</summary>
+/// <summary>Normalizes OpenAPI documents, so that they can be compared by meaning.</summary>
 internal static class OpenApiText
 {
     /// <summary>

@@ -175,8 +175,8 @@ public sealed record ClientAccess
             + $"check {credential}";
     }
 
-    /// <summary>Leaves out the secrets, which the default ToString of a C# record would
-    /// print.</summary>
+    /// <summary>Formats the access settings without the secrets, which a C# record's default
+    /// ToString would print.</summary>
     /// <returns>The name of the type.</returns>
     public override string ToString() => nameof(ClientAccess);
 

@@ -18,7 +18,7 @@ public sealed record MockFinding
     /// <summary>ID of the rule, such as <c>ACK-MISSING</c>.</summary>
     public string Rule { get; init; } = "";
 
-    /// <summary>One of hint, warning and error.</summary>
+    /// <summary>The finding's severity: hint, warning or error.</summary>
     public string Severity { get; init; } = "";
 
     /// <summary>Name of the framework.</summary>
@@ -61,7 +61,7 @@ public sealed record LintRuleDescription
     /// <summary>The rule's ID, such as <c>ACK-MISSING</c>.</summary>
     public string Rule { get; init; } = "";
 
-    /// <summary>One of hint, warning and error.</summary>
+    /// <summary>The lint rule's severity: hint, warning or error.</summary>
     public string Severity { get; init; } = "";
 
     /// <summary>The condition under which the lint rule reports a finding.</summary>
@@ -131,7 +131,7 @@ public sealed record MockStoryStep
     /// <summary>The kind of story step: cluster, told, did, recovered or finding.</summary>
     public string Kind { get; init; } = "";
 
-    /// <summary>What happened.</summary>
+    /// <summary>The text of this story step, which says what happened.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>Whether the journal names the action as the cause of this step.</summary>

@@ -145,14 +145,14 @@ public sealed class ControlClient : IDisposable
     internal Task<ListedRun> CancelCheckAsync(long number, CancellationToken cancellationToken) =>
         CallAsync<ListedRun>("checks/cancel", new() { ["number"] = number }, cancellationToken);
 
-    /// <summary>All actions of the catalogue.</summary>
+    /// <summary>Lists all actions that the mock can run.</summary>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<IReadOnlyList<ActionDescription>> GetActionsAsync(
         CancellationToken cancellationToken = default) =>
         (await GetAsync<Catalogue>("actions", cancellationToken).ConfigureAwait(false))
             .Actions;
 
-    /// <summary>A snapshot of the cluster, or parts of it.</summary>
+    /// <summary>Fetches a snapshot of the cluster, or parts of it.</summary>
     /// <param name="only">Parts such as <c>agents,tasks</c>; null for all.</param>
     /// <param name="limit">Maximum number of items in each list; null for all.</param>
     /// <param name="offset">Number of items to skip in each list.</param>

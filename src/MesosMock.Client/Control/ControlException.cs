@@ -17,6 +17,7 @@ public sealed class ControlException : Exception
     /// <summary>The HTTP status: 400, 401, 403, 404, 409, 413, 500, 503.</summary>
     public int Status { get; }
 
-    /// <summary>Valid names that resemble the mistyped one; often empty.</summary>
+    /// <summary>Valid names that resemble the mistyped name in the refused request; often
+    /// empty.</summary>
     public IReadOnlyList<string> Nearest { get; }
 }

@@ -27,7 +27,7 @@ public sealed record ActionReport
     /// <c>none</c>.</summary>
     public string Undo { get; init; } = "";
 
-    /// <summary>The line that undoes the action.</summary>
+    /// <summary>The action line that undoes this action.</summary>
     /// <value>Null if the action cannot be undone.</value>
     public string? UndoAction { get; init; }
 
@@ -103,11 +103,11 @@ public sealed record ActionParameterDescription
     /// <summary>Type of the value, such as <c>duration</c>.</summary>
     public string Type { get; init; } = "";
 
-    /// <summary>Default value.</summary>
+    /// <summary>The action parameter's default value.</summary>
     /// <value>Null if there is none.</value>
     public string? Default { get; init; }
 
-    /// <summary>Allowed values.</summary>
+    /// <summary>The action parameter's allowed values.</summary>
     /// <value>Null if every value of the type is allowed.</value>
     public string? Range { get; init; }
 
@@ -184,7 +184,7 @@ public sealed record MockState
     /// <summary>Seed of all IDs and random draws.</summary>
     public ulong Seed { get; init; }
 
-    /// <summary>The clock.</summary>
+    /// <summary>The state of the cluster's simulated clock.</summary>
     public MockClock Clock { get; init; } = new();
 
     /// <summary>The current ratios by short name, such as <c>task_failed</c>.</summary>
@@ -226,7 +226,8 @@ public sealed record MockNoOffer
     /// <summary>ID of the framework.</summary>
     public string FrameworkId { get; init; } = "";
 
-    /// <summary>The allocator's rule, such as <c>suppressed</c> or <c>filtered</c>.</summary>
+    /// <summary>The allocator's reason for making no offer, such as <c>suppressed</c> or
+    /// <c>filtered</c>.</summary>
     /// <value><c>none</c> if no rule prevents an offer; null for a note about no agent.</value>
     public string? Cause { get; init; }
 
@@ -256,8 +257,8 @@ public sealed record MockMaster
     /// <summary>The master's port.</summary>
     public int Port { get; init; }
 
-    /// <summary><c>leading</c>, <c>recovering</c>, <c>following</c>, <c>down</c> or
-    /// <c>deposed</c>.</summary>
+    /// <summary>The master's state: <c>leading</c>, <c>recovering</c>, <c>following</c>,
+    /// <c>down</c> or <c>deposed</c>.</summary>
     public string State { get; init; } = "";
 
     /// <summary>The number of the master that this master considers the leader; null for
@@ -295,7 +296,7 @@ public sealed record MockAgent
     /// <summary>Resources that the agent's tasks use.</summary>
     public string Used { get; init; } = "";
 
-    /// <summary>Number of tasks.</summary>
+    /// <summary>Number of tasks on the agent.</summary>
     public int Tasks { get; init; }
 
     /// <summary>Number of unreachable tasks; they return with the agent.</summary>
@@ -333,14 +334,14 @@ public sealed record MockFault
     /// <summary>State of the rule: armed, disarmed, spent, healed or expired.</summary>
     public string State { get; init; } = "";
 
-    /// <summary>Probability that the rule fires at an opportunity.</summary>
+    /// <summary>Probability that the fault rule fires each time it could.</summary>
     /// <value>0 to 1.</value>
     public double Probability { get; init; }
 
     /// <summary>How many times the fault rule could have fired so far.</summary>
     public long Opportunities { get; init; }
 
-    /// <summary>Number of firings so far.</summary>
+    /// <summary>How many times the fault rule has fired so far.</summary>
     public long Fired { get; init; }
 
     /// <summary>Simulated time when the fault heals.</summary>
@@ -361,7 +362,7 @@ public sealed record MockFramework
     /// <summary>Name of the framework.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary><c>connected</c> or <c>disconnected</c>.</summary>
+    /// <summary>The framework's state: <c>connected</c> or <c>disconnected</c>.</summary>
     public string State { get; init; } = "";
 
     /// <summary>ID of the event stream.</summary>
@@ -371,7 +372,7 @@ public sealed record MockFramework
     /// <summary>Roles of the framework.</summary>
     public IReadOnlyList<string> Roles { get; init; } = [];
 
-    /// <summary>Number of tasks.</summary>
+    /// <summary>Number of the framework's tasks.</summary>
     public int Tasks { get; init; }
 
     /// <summary>Number of unreachable tasks.</summary>
@@ -395,7 +396,7 @@ public sealed record MockJournalEntry
     [JsonPropertyName("seq")]
     public long Sequence { get; init; }
 
-    /// <summary>Simulated time.</summary>
+    /// <summary>The simulated time of the journal entry.</summary>
     public DateTimeOffset Time { get; init; }
 
     /// <summary>Kind of entry: call, event, action, fault, timer and so on.</summary>
@@ -407,7 +408,7 @@ public sealed record MockJournalEntry
     /// <summary>Number of the entry that caused this one; 0 for none.</summary>
     public long Cause { get; init; }
 
-    /// <summary>The entry in one line.</summary>
+    /// <summary>The journal entry as one line of text.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>Type of the call or event, or name of the timer, rule or fault.</summary>
@@ -428,7 +429,7 @@ public sealed record MockJournalEntry
     /// <summary>Reason of the state as on the wire; null if there is none.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>More details; null if there are none.</summary>
+    /// <summary>Further details of the journal entry; null if there are none.</summary>
     public string? Detail { get; init; }
 
     /// <summary>Number of offers, tasks or other objects in the entry.</summary>
@@ -493,7 +494,8 @@ public sealed record MockMessage
     /// scheduler.</summary>
     public bool IsCall { get; init; }
 
-    /// <summary>Summary, such as <c>UPDATE web-1 TASK_RUNNING</c>.</summary>
+    /// <summary>A summary of the held event or call, such as <c>UPDATE web-1
+    /// TASK_RUNNING</c>.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>ID of the framework that sent the call or gets the event.</summary>
@@ -505,25 +507,22 @@ public sealed record MockMessage
     /// <summary>Simulated time when the message was held.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>The message as on the wire.</summary>
+    /// <summary>The held event or call, in the JSON form used on the wire.</summary>
     public JsonElement Message { get; init; }
 }
 
 /// <summary>An overdue call that a framework should have sent by now.</summary>
 public sealed record MockWait
 {
-    /// <summary>
-    /// Summary, such as <c>web-1 waits for ACKNOWLEDGE of TASK_STARTING (12 s)</c>.
-    /// </summary>
+    /// <summary>A summary of the overdue call, such as <c>web-1 waits for ACKNOWLEDGE of
+    /// TASK_STARTING (12 s)</c>.</summary>
     public string Text { get; init; } = "";
 
     /// <summary>What the framework has to do, in one sentence.</summary>
     public string Advice { get; init; } = "";
 
-    /// <summary>
-    /// <c>acknowledge</c>, <c>acknowledge_operation_status</c>, <c>answer_offers</c>,
-    /// <c>answer_inverse_offers</c> or <c>subscribe</c>.
-    /// </summary>
+    /// <summary>The kind of overdue call: <c>acknowledge</c>, <c>acknowledge_operation_status</c>,
+    /// <c>answer_offers</c>, <c>answer_inverse_offers</c> or <c>subscribe</c>.</summary>
     public string Kind { get; init; } = "";
 
     /// <summary>Simulated time since which the framework's call has been awaited.</summary>

@@ -86,7 +86,8 @@ internal static partial class MockAddress
             + "mesosmock starts a mock; --url selects another address";
     }
 
-    /// <summary>Error messages repeat the URL, so it must not have a password.</summary>
+    /// <summary>Removes the user and password from a URL, since error messages repeat the
+    /// URL.</summary>
     private static string WithoutUser(string url) => UserInfo().Replace(url, "");
 
     // Matches "user:secret@" at the start of a URL, or after its scheme.

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Configuration.Import;
 
-/// <summary>A saved state as keys of the configuration.</summary>
+/// <summary>Converts a real master's saved state to configuration keys.</summary>
 internal static class ImportedConfiguration
 {
     private const int ColumnsMax = 100;

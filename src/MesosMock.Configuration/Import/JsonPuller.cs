@@ -18,10 +18,10 @@ internal sealed class JsonPuller(Stream file)
     private bool _hasFileEnded;
     private JsonReaderState _state;
 
-    /// <summary>Bytes that were read and accepted.</summary>
+    /// <summary>The number of JSON bytes consumed so far.</summary>
     public long BytesConsumed { get; private set; }
 
-    /// <summary>Reads an object; a value of another kind is skipped.</summary>
+    /// <summary>Reads a JSON object; a value of another kind is skipped.</summary>
     /// <param name="member">Called with the name of each member, to consume its value.</param>
     public void ReadObject(Action<string> member)
     {
@@ -38,7 +38,7 @@ internal sealed class JsonPuller(Stream file)
         }
     }
 
-    /// <summary>Reads a list; a value of another kind is skipped.</summary>
+    /// <summary>Reads a JSON array; a value of another kind is skipped.</summary>
     /// <param name="item">Called for each item, to consume it.</param>
     public void ReadArray(Action item)
     {

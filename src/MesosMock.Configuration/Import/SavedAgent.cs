@@ -6,7 +6,7 @@ using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Import;
 
-/// <summary>An agent of a saved state.</summary>
+/// <summary>An agent listed in a real master's saved state.</summary>
 internal sealed record SavedAgent
 {
     /// <summary>The agent's ID; empty if the file has none.</summary>

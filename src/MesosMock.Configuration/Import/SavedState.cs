@@ -85,7 +85,7 @@ internal sealed class SavedStateReader
         "finished_tasks", "killed_tasks", "failed_tasks", "lost_tasks",
     };
 
-    // Flags that are keys of [master].
+    // Master flags that are imported as [master] keys of the same name.
     private static readonly string[] SameFlags = ["allocation_interval", "offer_timeout"];
 
     private readonly JsonPuller _json;

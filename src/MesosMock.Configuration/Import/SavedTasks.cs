@@ -102,7 +102,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         _frameworks.Add(framework);
     }
 
-    /// <summary>Adds a task if it has not ended.</summary>
+    /// <summary>Imports a task from the saved state, unless the task has ended.</summary>
     public void Add(JsonElement task)
     {
         if (!EnumNames<TaskState>.TryParse(TextOf(task, "state"), out var state)
@@ -129,7 +129,7 @@ internal sealed class SavedTasks(ImportNotes notes)
         });
     }
 
-    /// <summary>Adds an executor.</summary>
+    /// <summary>Imports an executor from the saved state.</summary>
     public void AddExecutor(JsonElement executor)
     {
         if (executor.Find("executor_info") is not null)

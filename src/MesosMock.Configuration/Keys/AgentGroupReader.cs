@@ -139,9 +139,8 @@ internal static partial class AgentGroupReader
             Zone = section.Read("zone", group.Zone, DomainName),
         };
 
-    /// <summary>
-    /// An agent that listens reports its own address, not the one in the saved state.
-    /// </summary>
+    /// <summary>Drops the imported address of agents that listen on a port, since they report their
+    /// own.</summary>
     public static AgentGroupOptions WithoutSavedAddress(AgentGroupOptions group, int? agentPort) =>
         agentPort is null ? group : group with { AdvertiseIp = null, AdvertisePort = null };
 
@@ -242,7 +241,8 @@ internal static partial class AgentGroupReader
         }
     }
 
-    /// <summary>Agents that share an address get consecutive ports.</summary>
+    /// <summary>Checks an agent group's port range: agents that share an address get consecutive
+    /// ports.</summary>
     private static void CheckPorts(SectionReader section, AgentGroupOptions group)
     {
         var hasAddressForEach = AgentTexts.Split(group.AdvertiseIp ?? "").Length > 1;

@@ -5,7 +5,7 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>The mock's configuration, from file and flags.</summary>
 internal sealed record Settings
 {
-    /// <summary>The server with its cluster.</summary>
+    /// <summary>The options for the server and its cluster.</summary>
     public MasterServerOptions Server { get; init; } = new();
 
     public ClusterOptions Cluster
@@ -93,13 +93,13 @@ internal sealed record ConsoleSettings
     /// <summary>Whether <c>keymap</c> selects the keyboard shortcuts of earlier releases.</summary>
     public bool HasClassicKeys { get; init; }
 
-    /// <summary>Key bindings: the line that each key runs.</summary>
+    /// <summary>Key bindings: the command or action that each keyboard key runs.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Keys { get; init; } = [];
 
     /// <summary>Whether to draw ASCII only. Flag <c>--ascii</c>.</summary>
     public bool IsAscii { get; init; }
 
-    /// <summary>Colours. Flag <c>--color</c>.</summary>
+    /// <summary>The console's colour mode. Flag <c>--color</c>.</summary>
     /// <value>Default null: as supported by the terminal.</value>
     public ColorDepth? Color { get; init; }
 
@@ -134,7 +134,7 @@ internal sealed record LoadedConfiguration(
     IReadOnlyList<string> Problems,
     IReadOnlyList<string> Warnings)
 {
-    /// <summary>Adds problems, and drops the settings.</summary>
+    /// <summary>Returns a failed load result, with these errors added and no settings.</summary>
     public LoadedConfiguration WithProblems(params IEnumerable<string> problems) =>
         this with { Settings = null, Problems = [.. Problems, .. problems] };
 }

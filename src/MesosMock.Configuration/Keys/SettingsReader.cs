@@ -293,7 +293,8 @@ internal static class SettingsReader
         }
     }
 
-    /// <summary>Each agent that listens needs a port and a socket of this computer.</summary>
+    /// <summary>Limits the number of listening agents, since each needs a port and a socket on this
+    /// computer.</summary>
     private static void CheckListeners(SectionReader root, ClusterOptions cluster)
     {
         if (cluster.AgentPort is not { } first)

@@ -229,7 +229,7 @@ internal static class TlsReader
 
     private static bool CheckPrivateKey(SectionReader section, NamedFile key)
     {
-        // The second form of an encrypted private key is OpenSSL's older one.
+        // "4,ENCRYPTED" marks an encrypted private key in OpenSSL's older format.
         var isEncrypted = key.Text.Contains("BEGIN ENCRYPTED", StringComparison.Ordinal)
             || key.Text.Contains("4,ENCRYPTED", StringComparison.Ordinal);
         var hasKey = key.Text.Contains("PRIVATE KEY-----", StringComparison.Ordinal);

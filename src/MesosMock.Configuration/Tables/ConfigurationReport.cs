@@ -169,7 +169,7 @@ internal sealed record ConfigurationRow(string Section, string Key, string Value
     /// <summary>File, line and column of the key; null if the file does not have it.</summary>
     public string? Place { get; init; }
 
-    /// <summary>Section and key.</summary>
+    /// <summary>The configuration key's full path: its section and name, joined by a dot.</summary>
     public string Path => Section.Length == 0 ? Key : $"{Section}.{Key}";
 }
 

@@ -42,7 +42,8 @@ internal class FileProblems(string? fileName, TomlDocument? document, bool hasCo
         }
     }
 
-    /// <summary>For example <c>config.toml:3:1</c>.</summary>
+    /// <summary>Formats a position as file, line and column, such as
+    /// <c>config.toml:3:1</c>.</summary>
     public string PlaceOf(TomlSpan span)
     {
         var (line, column) = PositionOf(span);

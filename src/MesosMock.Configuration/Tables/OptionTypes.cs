@@ -15,7 +15,8 @@ internal static class OptionTypes
 
     public static OptionType<TimeSpan> Duration { get; } = FromDuration(TextTypes.Duration);
 
-    /// <summary>A duration of at least 1 ms, so that timers make progress.</summary>
+    /// <summary>An option whose value is a duration of at least 1 ms, so that timers make
+    /// progress.</summary>
     public static OptionType<TimeSpan> Interval { get; } =
         FromDuration(TextTypes.DurationFrom(TimeSpan.FromMilliseconds(1)));
 
@@ -25,14 +26,14 @@ internal static class OptionTypes
     public static OptionType<TimeSpan?> DurationOrOff { get; } =
         OrWord(Duration, Off, value => (TimeSpan?)value);
 
-    /// <summary>A duration, or a distribution to draw it from.</summary>
+    /// <summary>An option whose value is a duration, or a distribution to draw it from.</summary>
     public static OptionType<DurationDistribution> Distribution { get; } = new(
         TextTypes.Distribution, IsNumberOrText, value => TomlText.Quote(value.ToString()));
 
     public static OptionType<DurationDistribution?> DistributionOrOff { get; } =
         OrWord(Distribution, Off, toNullable: value => value);
 
-    /// <summary>A path of a file; empty text means none.</summary>
+    /// <summary>An option whose value is a file path; empty text means none.</summary>
     public static OptionType<string?> File { get; } = OptionalText(
         "a path, or \"\" for none",
         text => text.Any(char.IsControl)
@@ -55,7 +56,7 @@ internal static class OptionTypes
     public static OptionType<int> Integer(int least, int most) =>
         new(TextTypes.Integer(least, most), value => value is TomlInteger, value => $"{value}");
 
-    /// <summary>A duration between two bounds.</summary>
+    /// <summary>An option whose value is a duration between two bounds.</summary>
     public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most)
     {
         var type = TextTypes.DurationFrom(least);
@@ -73,7 +74,7 @@ internal static class OptionTypes
         }
     }
 
-    /// <summary>A number, with or without a decimal point.</summary>
+    /// <summary>An option whose value is a number, with or without a decimal point.</summary>
     public static OptionType<double> Number(double least, double most) => new(
         TextTypes.Number(least, most),
         value => value is TomlInteger or TomlFloat,
@@ -100,7 +101,7 @@ internal static class OptionTypes
             Format: value => TomlText.Quote(value ?? ""));
     }
 
-    /// <summary>One of a few words.</summary>
+    /// <summary>An option whose value is one of a fixed list of words.</summary>
     public static OptionType<T> Choice<T>(params (string Word, T Meaning)[] choices)
     {
         return new(TextTypes.Choice(choices), value => value is TomlString, Format);
@@ -112,14 +113,15 @@ internal static class OptionTypes
         }
     }
 
-    /// <summary>An array of texts, or one text with commas between them.</summary>
+    /// <summary>An option whose value is a list: a TOML array of texts, or one comma-separated
+    /// text.</summary>
     public static OptionType<IReadOnlyList<T>> List<T>(OptionType<T> item, string allowed) =>
         new(
             Text: TextTypes.List(item.Text, allowed, StringSplitOptions.RemoveEmptyEntries),
             Takes: value => value is TomlString || IsArrayOf(item, value),
             Format: values => $"[{string.Join(", ", values.Select(item.Format))}]");
 
-    /// <summary>A value, or a keyword that means null.</summary>
+    /// <summary>An option that accepts either a value or a keyword that means null.</summary>
     public static OptionType<TOther?> OrWord<T, TOther>(
         OptionType<T> type, string word, Func<T, TOther?> toNullable) =>
         new(
@@ -190,7 +192,7 @@ internal static class OptionTypes
 internal sealed record OptionType<T>(
     TextType<T> Text, Func<TomlValue, bool> Takes, Func<T, string> Format)
 {
-    /// <summary>Converts a value of the file.</summary>
+    /// <summary>Converts a TOML value from the configuration file to the option's type.</summary>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
     public string? Convert(TomlValue value, out T result)
     {

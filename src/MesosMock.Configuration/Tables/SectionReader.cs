@@ -113,7 +113,8 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         report.Problem(last, $"{section}: {message}");
     }
 
-    /// <summary>Reports a problem with one key, which a flag or the file must have.</summary>
+    /// <summary>Reports a problem with one configuration key. Call it only for a key set by a flag
+    /// or the file.</summary>
     public void Problem(string key, string message)
     {
         if (FlagOf(key) is { } flag)

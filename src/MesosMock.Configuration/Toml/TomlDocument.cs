@@ -27,7 +27,7 @@ internal sealed class TomlDocument
         (Root, Mistakes) = TomlReader.Read(text);
     }
 
-    /// <summary>The text, with comments and layout.</summary>
+    /// <summary>The TOML document's source text, with comments and layout.</summary>
     public string Text { get; }
 
     /// <summary>The parsed root table; values with a syntax error are
@@ -37,7 +37,7 @@ internal sealed class TomlDocument
     /// <summary>Syntax errors, in the order of the text.</summary>
     public IReadOnlyList<TomlMistake> Mistakes { get; }
 
-    /// <summary>Parses a text as far as possible.</summary>
+    /// <summary>Parses TOML text, continuing after syntax errors where possible.</summary>
     public static TomlDocument Read(string text) => new(text);
 
     /// <summary>Parses the bytes of a file.</summary>
@@ -57,7 +57,7 @@ internal sealed class TomlDocument
         }
     }
 
-    /// <summary>Parses a text.</summary>
+    /// <summary>Parses TOML text.</summary>
     /// <exception cref="TomlSyntaxException">The text is not TOML.</exception>
     public static TomlDocument Parse(string text)
     {
@@ -102,7 +102,7 @@ internal sealed class TomlDocument
 /// <summary>A syntax error.</summary>
 internal sealed record TomlMistake(int Offset, string Message);
 
-/// <summary>A text that is not valid TOML.</summary>
+/// <summary>Thrown for a text that is not valid TOML.</summary>
 /// <param name="message">The first error.</param>
 /// <param name="position">The error's position.</param>
 internal sealed class TomlSyntaxException(string message, (int Line, int Column) position)

@@ -39,7 +39,7 @@ internal sealed class TomlReader(string text)
     private int _searchedUpTo;
     private int _lineStart;
 
-    /// <summary>Parses a text as far as possible.</summary>
+    /// <summary>Parses TOML text, continuing after syntax errors where possible.</summary>
     public static (TomlTable Root, IReadOnlyList<TomlMistake> Mistakes) Read(string text)
     {
         var reader = new TomlReader(text);
@@ -111,7 +111,7 @@ internal sealed class TomlReader(string text)
         }
     }
 
-    /// <summary>Opens the table of a header; null if that is not allowed.</summary>
+    /// <summary>Opens the TOML table that a header names; null if that is not allowed.</summary>
     private TomlTable? Open(TableSyntaxBase header)
     {
         var parts = PartsOf(header.Name!);

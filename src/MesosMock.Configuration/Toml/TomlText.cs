@@ -33,7 +33,7 @@ internal static class TomlText
         _ => null,
     };
 
-    /// <summary>Formats a float so that it stays a float.</summary>
+    /// <summary>Formats a float so that TOML does not read it back as an integer.</summary>
     /// <param name="value">Any number, infinities and NaN included.</param>
     /// <returns>For example <c>1.0</c> or <c>inf</c>.</returns>
     public static string Format(double value) =>

@@ -73,10 +73,12 @@ internal sealed class TomlArray(bool isOfHeaders, TomlSpan span) : TomlValue(spa
 /// <summary>How a table was defined, which decides what can be added to it.</summary>
 internal enum TomlTableOrigin
 {
-    /// <summary>Only named as the parent of another table; a header can still define it.</summary>
+    /// <summary>The table was only named as the parent of another table; a header can still define
+    /// it.</summary>
     Implicit,
 
-    /// <summary>The document itself, a <c>[header]</c>, or a <c>[[header]]</c>.</summary>
+    /// <summary>The table is the document's root, or was defined by a <c>[header]</c> or
+    /// <c>[[header]]</c>.</summary>
     Header,
 
     /// <summary>The table was defined by the left part of a dotted key.</summary>

@@ -138,7 +138,8 @@ internal sealed class CheckSession(ConsoleContext context)
             && run.Entry.Id == check.Id);
     }
 
-    /// <summary>The check that ran the action of a story; null for none.</summary>
+    /// <summary>The <c>grade</c> check run that performed the action with this journal number; null
+    /// for none.</summary>
     public CheckRun? FindByStory(long sequence) => Runs.LastOrDefault(run => run.Owns(sequence));
 
     /// <summary>Runs a <c>grade</c> check, or reports why it cannot run.</summary>

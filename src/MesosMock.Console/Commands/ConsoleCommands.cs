@@ -221,7 +221,8 @@ internal sealed class ConsoleCommands(
 
     private string KeyOf(string name) => context.KeyOf(name, context.Everywhere);
 
-    /// <summary>The palette entry for an action, plus an entry for each of its cases.</summary>
+    /// <summary>The palette entry for an action, plus one for each named failure that it can
+    /// cause.</summary>
     private IEnumerable<PaletteEntry> EntriesOf(ActionInfo info, string? selector)
     {
         var keys = info is { Key: { } key, Targets: not null, IsInMenu: true } ? $"x {key}" : "";

@@ -21,7 +21,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
 
-    /// <summary>How long typing is ignored after a refused key.</summary>
+    /// <summary>How long typing is ignored after the console has refused a key press.</summary>
     public static readonly TimeSpan IgnoreTime = TimeSpan.FromSeconds(1);
 
     /// <summary>Real time, not the simulated time of the cluster.</summary>
@@ -38,7 +38,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// none.</summary>
     public Suggestion? Suggestion { get; set; }
 
-    /// <summary>The story whose suggestion was on the screen last; 0 for none.</summary>
+    /// <summary>The story whose suggested action was shown last; 0 for none.</summary>
     public long SuggestingStory { get; set; }
 
     /// <summary>The held event or call whose dialog was opened last, and therefore does not reopen
@@ -49,7 +49,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public ConsoleSources Sources { get; } = new() { Time = time };
 
-    /// <summary>The keys that work in every pane.</summary>
+    /// <summary>The key bindings that work in every pane.</summary>
     public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];
 
     public bool IsReadOnly { get; set; }
@@ -358,8 +358,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         return IsReadOnly;
     }
 
-    /// <summary>Asks for confirmation before a line runs, unless the cluster would refuse the
-    /// line.</summary>
+    /// <summary>Asks for confirmation before an action line runs, unless the cluster would refuse
+    /// it.</summary>
     private void Ask(
         string line, Func<Action, Question> createQuestion, ChaosRequest? request = null)
     {

@@ -30,7 +30,7 @@ internal sealed record ConsoleOptions
         _ => (null, "this console cannot export");
 }
 
-/// <summary>Contents of the header that are not in a snapshot.</summary>
+/// <summary>The values in the console's header that do not come from a cluster snapshot.</summary>
 internal sealed record ConsoleFacts
 {
     public ulong Seed { get; init; }
@@ -48,7 +48,8 @@ internal sealed record ConsoleFacts
 
     public bool HasClassicKeys { get; init; }
 
-    /// <summary>Configured key bindings: the line that each key runs.</summary>
+    /// <summary>Configured key bindings: the command or action that each keyboard key
+    /// runs.</summary>
     public IReadOnlyDictionary<string, string> Keys { get; init; } =
         new Dictionary<string, string>();
 }

@@ -33,7 +33,7 @@ internal abstract record Intent
 
     public sealed record Repaint : Intent;
 
-    /// <summary>Handle the mouse, or leave it to the terminal.</summary>
+    /// <summary>A request to capture mouse events, or to leave them to the terminal.</summary>
     public sealed record UseMouse(bool IsOn) : Intent;
 
     public sealed record UseTheme(string Name) : Intent;

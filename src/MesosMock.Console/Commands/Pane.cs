@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>A numbered pane with its own keys.</summary>
+/// <summary>A numbered console pane with its own key bindings.</summary>
 internal abstract class Pane(char number, string title)
 {
     /// <summary>The pane's text before the first snapshot; the status line gives the
@@ -14,7 +14,7 @@ internal abstract class Pane(char number, string title)
     /// <summary>The pane's title in a tab when the full titles do not fit.</summary>
     public virtual string ShortTitle => title;
 
-    /// <summary>The keys of this pane, the most important first.</summary>
+    /// <summary>This pane's key bindings, the most important first.</summary>
     public IReadOnlyList<KeyBinding> Bindings => field ??= [.. CreateBindings()];
 
     /// <summary>Kind of target under the cursor; null if there are no actions on it.</summary>
@@ -43,7 +43,8 @@ internal abstract class Pane(char number, string title)
     /// <summary>The task under the cursor; null for none.</summary>
     public virtual TaskView? SelectedTask => null;
 
-    /// <summary>The marked rows, or else the selected one; null if no action takes them.</summary>
+    /// <summary>The marked rows, or else the selected one; null if no action can target
+    /// them.</summary>
     public virtual Selection? FindSelection() => null;
 
     /// <summary>Selects the row that belongs to another pane's selection, if it is listed.
@@ -64,7 +65,7 @@ internal abstract class Pane(char number, string title)
     {
     }
 
-    /// <summary>Takes a new snapshot while the pane is shown.</summary>
+    /// <summary>Updates the pane from a new snapshot while the pane is shown.</summary>
     public abstract void Update(ClusterView view);
 
     /// <summary>Time that background work on the rows took since the last call.</summary>
@@ -98,7 +99,7 @@ internal sealed record Placeholder(string Reason, string Advice = "")
     public string FullText => Advice.Length == 0 ? Reason : $"{Reason}; {Advice}";
 }
 
-/// <summary>A pane with a list, as the screen sees it.</summary>
+/// <summary>A pane with a list, with the members that the drawing code needs.</summary>
 internal abstract class ListPane(char number, string title) : Pane(number, title)
 {
     public abstract ITableModel Table { get; }
@@ -107,23 +108,25 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     /// and an unfocused pane shows the newest rows.</summary>
     public virtual bool Follows => false;
 
-    /// <summary>Minimum height of the detail below the list; 0 for none.</summary>
+    /// <summary>Minimum height of the detail area below the list; 0 for none.</summary>
     public virtual int DetailRows => 6;
 
-    /// <summary>Whether the detail takes most of the height.</summary>
+    /// <summary>Whether the detail area fills most of the pane's height.</summary>
     public bool IsDetailed { get; protected set; }
 
-    /// <summary>Text of an empty list.</summary>
+    /// <summary>The placeholder shown while the list is empty.</summary>
     public abstract Placeholder Placeholder { get; }
 
     public abstract void WriteDetailTitle(TextLine line);
 
-    /// <summary>Takes the width of the detail, for a pane that wraps its lines.</summary>
+    /// <summary>Tells the pane how wide its detail area is, so that it can wrap the
+    /// lines.</summary>
     public virtual void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
     }
 
-    /// <summary>Writes a line of the detail; false if there is no such line.</summary>
+    /// <summary>Writes a line of the selected row's details; false if there is no such
+    /// line.</summary>
     public abstract bool WriteDetail(int index, TextLine line);
 
     public abstract void SortBy(int column);

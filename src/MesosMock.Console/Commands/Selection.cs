@@ -51,7 +51,8 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
             Offers = offers,
         };
 
-    /// <summary>The targets of a kind, for selectors.</summary>
+    /// <summary>The selected targets of one kind, from which an action's selector is
+    /// built.</summary>
     public IReadOnlyList<TargetKey> KeysOf(TargetKind kind) => kind switch
     {
         TargetKind.Task => TaskRows.NamesOf(Tasks, TaskRows.AllOf(View)),

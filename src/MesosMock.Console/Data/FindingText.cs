@@ -153,7 +153,8 @@ internal static class FindingText
         return finding.Subject.Length > 0 && IsSame(finding.Subject, name);
     }
 
-    /// <summary>Compares with a text that the linter may have truncated.</summary>
+    /// <summary>Whether a finding's text, which the linter may have truncated, matches the full
+    /// text.</summary>
     private static bool IsSame(string kept, string whole)
     {
         var start = FindingTable.StartOfTruncated(kept);

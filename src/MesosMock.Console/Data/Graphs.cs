@@ -123,7 +123,8 @@ internal static class Graphs
         return needsFallback ? AsciiFallbacks.Of(new Rune(block)) : block;
     }
 
-    /// <summary>Any value above 0 shows at least one dot.</summary>
+    /// <summary>Scales a value to a graph height. Any value above 0 shows at least one
+    /// dot.</summary>
     private static int Level(double share, int levels) =>
         share <= 0 ? 0 : Math.Clamp((int)Math.Ceiling(share * levels), 1, levels);
 }

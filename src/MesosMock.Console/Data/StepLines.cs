@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>The steps of a scenario as lines.</summary>
+/// <summary>Formats a scenario's steps as lines of text.</summary>
 internal static class StepLines
 {
     /// <summary>The lines of all scenario steps, each with its detail.</summary>

@@ -26,7 +26,8 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Whether the column is hidden until the user asks for it.</summary>
     public bool IsHiddenAtFirst { get; init; }
 
-    /// <summary>Columns with the highest number are dropped first; 0 is never dropped.</summary>
+    /// <summary>In a narrow terminal, columns with the highest priority number are hidden first; 0
+    /// is never hidden.</summary>
     public int Priority { get; init; }
 
     /// <summary>The column's title in exported files, which contain its numeric value if it has

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>A table as the screen sees it, independent of the row type.</summary>
+/// <summary>The interface through which a table is drawn, independent of the row type.</summary>
 internal interface ITableModel
 {
     IReadOnlyList<TableColumn> ShownColumns { get; }
@@ -39,7 +39,8 @@ internal interface ITableModel
 internal sealed class TableModel<TRow>(
     IReadOnlyList<TableColumn<TRow>> columns, Func<TRow, TargetKey> keyOf) : ITableModel
 {
-    /// <summary>Tables with more rows are filtered and sorted in the background.</summary>
+    /// <summary>Tables with more rows than this are filtered and sorted in the
+    /// background.</summary>
     public const int RowsAtOnceMax = 5_000;
 
     private readonly HashSet<TargetKey> _marks = [];
@@ -174,7 +175,8 @@ internal sealed class TableModel<TRow>(
         return [];
     }
 
-    /// <summary>Takes new rows. The same list object means unchanged rows.</summary>
+    /// <summary>Replaces the table's rows. Passing the same list object means that they are
+    /// unchanged.</summary>
     public void Update(IReadOnlyList<TRow> rows)
     {
         if (!ReferenceEquals(rows, _rows))

@@ -49,7 +49,8 @@ internal static class TaskHistory
         }
     }
 
-    /// <summary>Writes one state with its time and reason, counted from the newest.</summary>
+    /// <summary>Writes one of a task's past states with its time and reason; the index counts from
+    /// the newest.</summary>
     public static bool WriteState(TaskView task, int index, TextLine line)
     {
         var history = task.History;

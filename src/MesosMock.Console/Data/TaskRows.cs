@@ -120,8 +120,8 @@ internal sealed class FrameworkTasks
     /// <summary>Other ended tasks, if requested.</summary>
     public TaskView[] Ended { get; private set; } = [];
 
-    /// <summary>Takes a new snapshot of the framework; returns whether the list may have
-    /// changed.</summary>
+    /// <summary>Updates the task list from a new snapshot of the framework; returns whether it may
+    /// have changed.</summary>
     public bool Update(FrameworkView framework, ClusterView view, bool withEnded, TimeSpan now)
     {
         var isLeaveDue = _nextLeave is { } leave && now >= leave;

@@ -14,7 +14,7 @@ internal sealed class TimelineFeed(int rowsMax)
     // Maximum number of remembered task states; beyond it, some updates appear twice.
     private const int StatesMax = 20_000;
 
-    // Notes about agents share a row if they come this close together.
+    // Journal notes about agents share a timeline row if they are at most this far apart in time.
     private static readonly TimeSpan NotesTimeMax = TimeSpan.FromSeconds(3);
 
     private readonly List<TimelineRow> _rows = [];

@@ -21,7 +21,8 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     public string Text => _text ??= CreateText();
 
-    /// <summary>The subject of the entry; the framework if there are several entries.</summary>
+    /// <summary>The timeline row's subject: that of its journal entry, or the framework if it
+    /// merges several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
 
     /// <summary>Adds an action's result to its timeline row, if the journal note contains

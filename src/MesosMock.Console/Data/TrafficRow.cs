@@ -18,7 +18,7 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 
     public string Id => _id ??= $"{record.Sequence}";
 
-    /// <summary>Type on the wire, or a description of an unreadable body.</summary>
+    /// <summary>The call or event type, or a description of an unreadable body.</summary>
     public string Type => Parsed.Type;
 
     public string Framework => record.Framework ?? Entry.Framework ?? sender ?? "";

@@ -7,7 +7,7 @@ namespace MesosMock.Console.Data;
 /// </summary>
 internal static class UserFile
 {
-    /// <summary>Writes a file, or replaces it.</summary>
+    /// <summary>Creates a file, or replaces an existing one.</summary>
     /// <param name="path">The file; a link stays a link.</param>
     /// <param name="content">The file's entire content.</param>
     /// <exception cref="IOException">The file cannot be written; its old content is
@@ -36,7 +36,7 @@ internal static class UserFile
         }
     }
 
-    /// <summary>Writes a file that must not exist.</summary>
+    /// <summary>Creates a new file; fails if it already exists.</summary>
     /// <exception cref="IOException">The file exists, or cannot be written; no new file is left
     /// behind.</exception>
     /// <exception cref="UnauthorizedAccessException">Permission is denied; no new file is left

@@ -222,7 +222,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         return true;
     }
 
-    /// <summary>Writes the state with the words that selectors use.</summary>
+    /// <summary>Writes an agent's state with the words that selectors use.</summary>
     private static void WriteState(AgentView agent, TextLine line)
     {
         var (tone, mark, word) = agent switch

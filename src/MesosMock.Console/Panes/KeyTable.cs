@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>All keys of the console, for the manual and for checking <c>[keys]</c>.</summary>
+/// <summary>All key bindings of the console, for the manual and for validating
+/// <c>[keys]</c>.</summary>
 internal static class KeyTable
 {
     /// <summary>Each key binding with the pane or dialog where it works. Do not run their

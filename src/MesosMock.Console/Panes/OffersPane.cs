@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>The offers that ended last, and below them the outstanding ones.</summary>
+/// <summary>The pane that lists recently ended offers, and below them the outstanding
+/// ones.</summary>
 internal sealed class OffersPane : TablePane<OfferRow>
 {
     private Func<ToneText, IEnumerable<ToneText>> _wrap = text => [text];
@@ -90,7 +91,8 @@ internal sealed class OffersPane : TablePane<OfferRow>
         ];
     }
 
-    /// <summary>If an offer leaves the list, the cursor stays with its agent.</summary>
+    /// <summary>If an offer leaves the list, the cursor moves to an outstanding offer for the same
+    /// agent.</summary>
     protected override OfferRow FindNewest(OfferRow row) =>
         FindOutstanding(row) is { } offer ? new OfferRow(offer) : row;
 

@@ -8,7 +8,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 {
     private const int BarColumn = 1;
 
-    // The fields of the form.
+    // The indexes of the fields in the form that edits a ratio.
     private const int ValueField = 0;
     private const int DurationField = 1;
     private const int IntervalField = 2;

@@ -11,7 +11,8 @@ internal sealed class TaskFollower
     private Instant _lastSeenAlive;
     private Instant _lastSnapshot;
 
-    /// <summary>Takes each snapshot, and returns the task to go to; null to stay.</summary>
+    /// <summary>Called for each snapshot; returns the task that the cursor should move to, or null
+    /// to stay.</summary>
     /// <param name="selected">The selected task before this snapshot; null for none.</param>
     /// <param name="view">The new snapshot.</param>
     public TaskView? Follow(TaskView? selected, ClusterView view)

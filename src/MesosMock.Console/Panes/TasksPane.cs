@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>Active, unreachable and recently ended tasks.</summary>
+/// <summary>The pane that lists active, unreachable and recently ended tasks.</summary>
 internal sealed class TasksPane : TablePane<TaskView>
 {
     private static readonly string[] EndedStates =

@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>Actions and their consequences, with the newest at the end.</summary>
+/// <summary>The pane that lists actions and their consequences, with the newest at the
+/// end.</summary>
 internal sealed class TimelinePane(ConsoleSources sources)
     : TablePane<TimelineRow>('8', "Timeline", targets: null)
 {

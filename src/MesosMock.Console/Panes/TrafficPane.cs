@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Calls and events, with the newest at the end.</summary>
+/// <summary>The pane that lists calls and events, with the newest at the end.</summary>
 internal sealed class TrafficPane(ConsoleSources sources)
     : TablePane<TrafficRow>('7', "Traffic", targets: null)
 {
@@ -136,7 +136,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
             return _shown;
         }
 
-        // A call is recorded when it is answered. Its events may have been sent before that.
+        // A call is recorded when it is answered. The events that it caused may have been sent
+        // earlier.
         foreach (var record in records.OrderBy(record => record.Time))
         {
             var isKnown = record.Framework is not null || record.Message is not null;

@@ -11,7 +11,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     /// <summary>The names of the mock's actions.</summary>
     public IReadOnlyList<string> Known { get; set; } = [];
 
-    /// <summary>Runs an action line on the remote mock. No answer counts as a refusal.</summary>
+    /// <summary>Runs an action line on the remote mock. If the mock does not answer, the action
+    /// counts as refused.</summary>
     public async Task<CallReply> ActAsync(string line, CancellationToken cancellation)
     {
         try

@@ -73,7 +73,8 @@ internal sealed class RemoteTraffic : IClusterTraffic
         }
     }
 
-    /// <summary>The mock was restarted, and its message numbers begin at 1 again.</summary>
+    /// <summary>Called after the remote mock has restarted, which numbers its calls and events from
+    /// 1 again.</summary>
     public void BeginRun()
     {
         lock (_lock)

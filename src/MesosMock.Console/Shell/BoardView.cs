@@ -5,7 +5,7 @@ using Rectangle = System.Drawing.Rectangle;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>The board on the screen.</summary>
+/// <summary>The widget that draws the board, the console's overview of the cluster.</summary>
 internal sealed class BoardView : FramedView
 {
     private readonly BoardPane _pane;

@@ -2,7 +2,7 @@ using Terminal.Gui.Drivers;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>How the UI library reaches the terminal.</summary>
+/// <summary>Chooses the terminal driver for the UI library.</summary>
 internal static class ConsoleDriver
 {
     /// <summary>The UI library's terminal driver for an operating system; null for its

@@ -197,7 +197,7 @@ internal sealed class ConsoleHost : IDisposable
         }
     });
 
-    /// <summary>Takes the terminal again after a signal had stopped the process.</summary>
+    /// <summary>Regains control of the terminal after a signal had stopped the process.</summary>
     public void Resume()
     {
         // If the user suspended the process in the console, the screen is already redrawn.
@@ -253,7 +253,8 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    /// <summary>Runs the UI library's main loop once, until the terminal is returned.</summary>
+    /// <summary>Runs the UI library's main loop once, until the library releases the
+    /// terminal.</summary>
     private void RunLibrary()
     {
         Application.MaximumIterationsPerSecond = TurnsPerSecond;

@@ -76,7 +76,8 @@ internal abstract class DialogView : Dialog
         return Dim.Func(_ => Math.Min(wanted(), RowsAvailable()));
     }
 
-    /// <summary>All rows between the tabs and the line of the last action.</summary>
+    /// <summary>The height of a dialog that fills all rows between the tabs and the last action's
+    /// result.</summary>
     protected Dim AllRows => Dim.Func(_ => (App?.Screen.Height ?? 24) - RowsAbove - RowsBelow);
 
     protected LineView TextOf(
@@ -278,7 +279,7 @@ internal sealed class FormView : DialogView
                 return;
             }
 
-            // Typing replaces the preset.
+            // Select the field's preset text, so that typing replaces it.
             field.SelectAll();
         }
     }

@@ -176,7 +176,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
             .ThenBy(hint => hint.Binding.FindRank())
             .ToArray();
 
-        // The last key needs no space after it.
+        // The last key hint needs no space after it.
         var room = width + 1;
         foreach (var hint in mostUsefulFirst)
         {

@@ -155,7 +155,7 @@ internal sealed class Look
         (TextAttributes.Reverse, TextStyle.Reverse),
     ];
 
-    // In the order of the ANSI colours.
+    // The UI library's 16 colour names, in ANSI order.
     private static readonly ColorName16[] Ansi =
     [
         ColorName16.Black, ColorName16.Red, ColorName16.Green, ColorName16.Yellow,

@@ -17,7 +17,7 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
     /// <summary>Whether the SUBSCRIBED event has arrived.</summary>
     public bool IsSubscribed { get; set; }
 
-    /// <summary>Real time since the last byte.</summary>
+    /// <summary>Real time since the last byte arrived on the event stream.</summary>
     public TimeSpan Silence => time.GetElapsedTime(Volatile.Read(ref _lastReadAt));
 
     /// <summary>Real time since the stream was requested.</summary>

@@ -110,7 +110,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         return isOurLeader ? null : namedByOthers;
     }
 
-    /// <summary>An answer in one line for the log.</summary>
+    /// <summary>Formats an HTTP response as one line for the log.</summary>
     public string Describe(HttpResponseMessage response, string text)
     {
         if (response.StatusCode == HttpStatusCode.Unauthorized)

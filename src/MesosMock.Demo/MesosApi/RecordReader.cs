@@ -22,7 +22,7 @@ internal sealed class RecordReader(Stream stream, Action onRead)
 
     private bool IsBufferEmpty => _readPosition == _filledLength;
 
-    /// <summary>Reads the next record.</summary>
+    /// <summary>Reads the next RecordIO record.</summary>
     /// <returns>The record; null at the end of the stream.</returns>
     /// <exception cref="InvalidDataException">The stream is not valid RecordIO.</exception>
     /// <exception cref="IOException">The connection broke.</exception>

@@ -32,7 +32,7 @@ internal sealed class CodeWriter
         return this;
     }
 
-    /// <summary>Adds a heading and opens its block.</summary>
+    /// <summary>Emits a C# declaration or statement header, and opens its block.</summary>
     public CodeWriter Open(string heading)
     {
         Line(heading).Line("{");

@@ -1,6 +1,6 @@
 namespace MesosMock.Protocol.Generator.Emit;
 
-/// <summary>Writes one enum, and the table of its names and numbers on the wire.</summary>
+/// <summary>Generates one C# enum, and the table of its names and numbers on the wire.</summary>
 internal static class EnumEmitter
 {
     public static void Emit(CodeWriter code, WireEnum wireEnum)

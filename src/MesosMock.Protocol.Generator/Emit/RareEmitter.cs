@@ -26,8 +26,8 @@ internal static class RareEmitter
             .Line();
     }
 
-    /// <summary>Writes the object that holds the rare fields; nothing for a message without rare
-    /// fields.</summary>
+    /// <summary>Generates the object that holds a message's rarely set fields, if it has
+    /// any.</summary>
     public static void EmitHolder(CodeWriter code, WireMessage message)
     {
         var fields = message.Fields.FindAll(field => field.IsRare);

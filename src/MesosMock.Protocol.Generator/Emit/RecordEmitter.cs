@@ -125,7 +125,8 @@ internal static class RecordEmitter
         }
     }
 
-    /// <summary>Writes the descriptor, for code that works on any message.</summary>
+    /// <summary>Generates a protobuf message's descriptor, for code that works on any
+    /// message.</summary>
     private static void EmitDescriptor(CodeWriter code, WireMessage message) => code
         .Line("private static readonly MessageDescriptor Table = new(")
         .Line($"    \"{message.Package.Name}.{message.Name}\",")

@@ -1,6 +1,7 @@
 namespace MesosMock.Protocol.Generator.Emit;
 
-/// <summary>Writes the methods that write a message: as JSON, and in the proto2 encoding.</summary>
+/// <summary>Generates the methods that serialize a message: as JSON, and in the proto2
+/// encoding.</summary>
 internal static class WriteEmitter
 {
     /// <summary>Generates the method that writes a message as JSON, with the fields in declaration

@@ -23,7 +23,7 @@ internal abstract class WireType
 
     public WirePackage Package { get; set; } = new();
 
-    /// <summary>The name in C#.</summary>
+    /// <summary>The C# name of the protobuf message or enum.</summary>
     public string TypeName { get; set; } = "";
 
     /// <summary>The sentence that documents the type; empty when there is none.</summary>
@@ -51,7 +51,7 @@ internal sealed class WireMessage : WireType
 
 internal sealed class WireEnum : WireType
 {
-    /// <summary>The values, in declaration order.</summary>
+    /// <summary>The protobuf enum's values, in declaration order.</summary>
     public List<WireEnumMember> Members { get; } = new();
 }
 
@@ -107,14 +107,15 @@ internal sealed class WireField
     /// <summary>The line of the schema file that declares the field, for error messages.</summary>
     public int Line { get; set; }
 
-    /// <summary>The variable of the generated methods that holds the field.</summary>
+    /// <summary>The local variable that holds this field in the generated methods.</summary>
     public string Local => Naming.Local(PropertyName);
 
     /// <summary>Whether an unset field is written to JSON with its default.</summary>
     public bool HasWrittenDefault =>
         Label == FieldLabel.Optional && Default != null && !IsDeprecated;
 
-    /// <summary>Whether the property of an unset field holds the default.</summary>
+    /// <summary>Whether the C# property returns the field's default while the field is
+    /// unset.</summary>
     public bool HoldsDefault => HasWrittenDefault && !IsExplicit;
 
     /// <summary>Whether the property is a collection.</summary>

@@ -41,7 +41,7 @@ internal sealed class EnumCodec<T> : EnumDescriptor
         names[Unsafe.BitCast<T, int>(value)]
         ?? throw new ArgumentOutOfRangeException(nameof(value), value, null);
 
-    /// <summary>The value with a number; null if there is none.</summary>
+    /// <summary>The enum value with the given number; null if there is none.</summary>
     public T? Find(uint number) =>
         number < names.Length && names[number] is not null
             ? Unsafe.BitCast<uint, T>(number)

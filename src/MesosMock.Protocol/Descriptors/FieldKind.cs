@@ -20,15 +20,15 @@ internal enum FieldKind
 /// <summary>How often a field may occur.</summary>
 internal enum FieldLabel
 {
-    /// <summary>Exactly once.</summary>
+    /// <summary>The field occurs exactly once.</summary>
     Required,
 
-    /// <summary>At most once.</summary>
+    /// <summary>The field occurs at most once.</summary>
     Optional,
 
-    /// <summary>Any number of times, in order.</summary>
+    /// <summary>The field occurs any number of times, in order.</summary>
     Repeated,
 
-    /// <summary>Any number of times, once per key; the key is a string.</summary>
+    /// <summary>The field is a map, with one entry for each string key.</summary>
     Map,
 }

@@ -52,7 +52,8 @@ internal ref struct JsonOutput
     /// with their defaults.</summary>
     public bool OmitsUnset { get; init; }
 
-    /// <summary>Whether the next name or item needs no comma, to continue the text.</summary>
+    /// <summary>Whether the next JSON name or item needs no comma; used to resume writing
+    /// later.</summary>
     public readonly bool IsFirst => isFirst;
 
     public void StartObject() => Start((byte)'{');
@@ -187,7 +188,7 @@ internal ref struct JsonOutput
         span[used++] = (byte)'"';
     }
 
-    /// <summary>Hands the remaining bytes over to the buffer.</summary>
+    /// <summary>Commits the pending JSON bytes to the output buffer.</summary>
     public readonly void Flush() => output.Advance(used);
 
     /// <summary>Copies ASCII text that needs no escapes, and checks it on the way.</summary>
@@ -265,7 +266,8 @@ internal ref struct JsonOutput
         }
     }
 
-    /// <summary>rapidjson: short escapes where JSON has one, else upper-case hex.</summary>
+    /// <summary>Escapes a character as rapidjson does: with JSON's short escape if there is one,
+    /// else in upper-case hex.</summary>
     private void Escape(char character)
     {
         Ensure(EscapeSizeMax);

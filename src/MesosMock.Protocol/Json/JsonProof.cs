@@ -10,7 +10,7 @@ namespace MesosMock.Protocol.Json;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class JsonProof
 {
-    /// <summary>Finds the first mistake.</summary>
+    /// <summary>Finds the first error in JSON that a user wrote.</summary>
     /// <typeparam name="T">The expected type of message.</typeparam>
     /// <param name="json">The text in UTF-8.</param>
     /// <returns>The mistake; null if there is none. Missing fields do not count.</returns>

@@ -10,13 +10,14 @@ namespace MesosMock.Protocol.Json;
 /// </summary>
 internal ref struct LenientParser(ReadOnlySpan<byte> input)
 {
-    /// <summary>json.hpp: STOUT_JSON_MAX_DEPTH.</summary>
+    /// <summary>The deepest JSON nesting that Mesos accepts (json.hpp:
+    /// STOUT_JSON_MAX_DEPTH).</summary>
     public const int DepthMax = 200;
 
     private TextCursor cursor = new(input);
     private bool isOutOfRange;
 
-    /// <summary>Parses a whole text.</summary>
+    /// <summary>Parses a whole JSON text.</summary>
     /// <returns>Null and the tree, or the error.</returns>
     public static string? Parse(ReadOnlySpan<byte> text, out JsonNode root)
     {
@@ -359,7 +360,8 @@ internal ref struct TextCursor(ReadOnlySpan<byte> text)
         PushBack();
     }
 
-    /// <summary>Skips blanks, and then the character if it is the next one.</summary>
+    /// <summary>Skips white space, and then consumes the expected character if it comes
+    /// next.</summary>
     public bool TryReadToken(char expected)
     {
         SkipBlanks();
@@ -408,13 +410,14 @@ internal sealed class JsonNode
 {
     public required JsonNodeKind Kind { get; init; }
 
-    /// <summary>A boolean (0 or 1) or an integer.</summary>
+    /// <summary>The value of a JSON boolean (0 or 1) or integer.</summary>
     public long Integer { get; init; }
 
     /// <summary>A number that is not an integer.</summary>
     public double Float { get; init; }
 
-    /// <summary>The bytes of a string after its escapes; any bytes, not only UTF-8.</summary>
+    /// <summary>The bytes of a JSON string after unescaping; they need not be valid
+    /// UTF-8.</summary>
     public byte[] Text { get; init; } = [];
 
     public List<JsonNode> Items { get; init; } = [];
@@ -440,7 +443,7 @@ internal enum JsonNodeKind
     /// <summary>A number that fits a signed 64-bit integer.</summary>
     Integer,
 
-    /// <summary>Any other number.</summary>
+    /// <summary>A JSON number that is not a signed 64-bit integer.</summary>
     Float,
     String,
     Array,

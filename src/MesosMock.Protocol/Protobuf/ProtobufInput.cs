@@ -35,9 +35,8 @@ internal ref struct ProtobufInput
         isRoot = true;
     }
 
-    /// <summary>
-    /// Enters a message. The outermost is the whole input; a nested one starts with its length.
-    /// </summary>
+    /// <summary>Starts reading a protobuf message. The outermost is the whole input; a nested one
+    /// starts with its length.</summary>
     public bool TryEnter(out int outerEnd)
     {
         outerEnd = end;
@@ -57,7 +56,7 @@ internal ref struct ProtobufInput
         return true;
     }
 
-    /// <summary>Leaves a message; false if it was invalid.</summary>
+    /// <summary>Finishes reading a protobuf message; false if it was malformed.</summary>
     public bool TryLeave(int outerEnd)
     {
         end = outerEnd;
@@ -175,7 +174,7 @@ internal ref struct ProtobufInput
         return true;
     }
 
-    /// <summary>Reads an item that is sent as a number.</summary>
+    /// <summary>Reads one varint item of a repeated field, and adds it to the list.</summary>
     /// <param name="items">The list that receives the item.</param>
     /// <param name="find">Maps the number to the item, or to null to leave it out.</param>
     public bool TryAdd<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
@@ -194,7 +193,7 @@ internal ref struct ProtobufInput
         return true;
     }
 
-    /// <summary>Reads a packed run of items that are sent as numbers.</summary>
+    /// <summary>Reads the varint items of a packed repeated field.</summary>
     public bool TryAddPacked<T>(ref RepeatedBuilder<T> items, Func<uint, T?> find)
         where T : struct
     {
@@ -297,21 +296,21 @@ internal ref struct ProtobufInput
 /// <summary>How a field's value is laid out; the low three bits of its tag.</summary>
 internal enum WireType
 {
-    /// <summary>A number of one to ten bytes.</summary>
+    /// <summary>The field's value is a varint of one to ten bytes.</summary>
     Varint = 0,
 
-    /// <summary>Eight bytes, little endian.</summary>
+    /// <summary>The field's value is eight bytes, little endian.</summary>
     Fixed64 = 1,
 
-    /// <summary>A varint length, then that many bytes.</summary>
+    /// <summary>The field's value is a varint length, then that many bytes.</summary>
     Length = 2,
 
-    /// <summary>The start of a group; only skipped.</summary>
+    /// <summary>The start of a protobuf group, which the reader skips.</summary>
     StartGroup = 3,
 
-    /// <summary>The end of a group; only skipped.</summary>
+    /// <summary>The end of a protobuf group, which the reader skips.</summary>
     EndGroup = 4,
 
-    /// <summary>Four bytes, little endian.</summary>
+    /// <summary>The field's value is four bytes, little endian.</summary>
     Fixed32 = 5,
 }

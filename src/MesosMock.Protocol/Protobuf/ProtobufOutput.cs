@@ -85,7 +85,7 @@ internal ref struct ProtobufOutput
         SetLength(start);
     }
 
-    /// <summary>Hands all bytes over to the buffer.</summary>
+    /// <summary>Commits all encoded bytes to the output buffer.</summary>
     public readonly void Flush()
     {
         if (rented is null)

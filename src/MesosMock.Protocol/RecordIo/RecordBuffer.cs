@@ -9,7 +9,7 @@ namespace MesosMock.Protocol.RecordIo;
 /// </summary>
 internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
 {
-    // The decimal digits of the longest array and a line feed.
+    // The longest RecordIO length prefix: the digits of the largest array length, and a line feed.
     private const int PrefixMax = 11;
     private const int FirstSize = 16 * 1024;
     private const int KeptSizeMax = 1024 * 1024;

@@ -10,7 +10,8 @@ namespace MesosMock.Protocol.RecordIo;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RecordIoWriter
 {
-    /// <summary>The digits of the largest length and the line feed.</summary>
+    /// <summary>The longest RecordIO header: the digits of the largest length, and the line
+    /// feed.</summary>
     private const int HeaderSizeMax = 11;
 
     /// <summary>Writes one message as one record, in one piece.</summary>

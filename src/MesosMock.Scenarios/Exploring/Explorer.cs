@@ -21,7 +21,7 @@ internal sealed class Explorer(
     private int _judged;
     private int _unconfirmed;
 
-    /// <summary>The number of sequences that have a verdict.</summary>
+    /// <summary>The number of fault sequences that have a verdict.</summary>
     public int Judged => _judged;
 
     public int Causes => _failures.Count;

@@ -10,7 +10,8 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
     public IEnumerable<FaultSequence> Shrink() =>
         Parts.Count > 1 ? Enumerable.Range(0, Parts.Count).Select(Without) : [];
 
-    /// <summary>A sequence is judged like a check of <c>grade</c>.</summary>
+    /// <summary>Converts the fault sequence to a <c>grade</c> check, so that it is judged like
+    /// one.</summary>
     public Check ToCheck(string id)
     {
         var steps = new List<CheckStep>();

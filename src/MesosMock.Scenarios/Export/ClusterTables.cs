@@ -61,7 +61,7 @@ internal static class ClusterTables
 
         return lines;
 
-        // Up to and including the last dot; empty without one.
+        // A key's prefix runs up to and including its last dot; it is empty without a dot.
         static string PrefixOf(string path) => path[..(path.LastIndexOf('.') + 1)];
     }
 
@@ -144,8 +144,8 @@ internal static class ClusterTables
             ("send_message", Inline(rule.SendMessage, ScenarioWriter.Quote)),
         ]);
 
-    /// <summary>The keys of a table's reader whose values differ between the given options and the
-    /// defaults.</summary>
+    /// <summary>The configuration keys in one table whose values differ between the given options
+    /// and the defaults.</summary>
     private static IEnumerable<(string, string?)> Changed<T>(
         Func<SectionReader, T, T> read, T options, T usual)
     {

@@ -252,7 +252,7 @@ internal sealed partial class LastingNames
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    /// <summary>The id of the task with this short name; any other text as it is.</summary>
+    /// <summary>Expands a task's short name to its id; returns any other text unchanged.</summary>
     private string ExpandShortName(string text)
     {
         if (_byId.Contains(text) || _byName.Contains(text))
@@ -396,7 +396,7 @@ internal sealed partial class LastingNames
         return starts.Any(start => start < time) && !hadEnded;
     }
 
-    /// <summary>The times of a task's statuses with certain states.</summary>
+    /// <summary>The timestamps of those status updates of a task whose state matches.</summary>
     private static IEnumerable<Instant> TimesOf(TaskView task, Predicate<TaskState> matches) =>
         Enumerable.Range(0, task.Statuses.Count)
             .Where(index => matches(task.Statuses[index].State))
@@ -429,11 +429,11 @@ internal sealed partial class LastingNames
             .Replace(_agentMarker, "{" + Template.Agent + "}");
     }
 
-    // A name from its first number or hash on: "12" of "job-12".
+    // Matches the end of a name, from its first number or hash on: "12" in "job-12".
     [GeneratedRegex("([0-9a-fA-F]{8}|[0-9]).*")]
     private static partial Regex NumberedEnd();
 
-    // A part of a UUID, a hash or a timestamp.
+    // Matches a part of a UUID, a hash or a timestamp.
     [GeneratedRegex("[0-9a-fA-F]{8}")]
     private static partial Regex RandomPart();
 

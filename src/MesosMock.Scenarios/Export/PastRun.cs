@@ -73,7 +73,7 @@ internal sealed class PastRun
     /// <summary>Whether there was a framework, but never a task.</summary>
     public bool IsIdle { get; }
 
-    /// <summary>The oldest SUBSCRIBED; null for none.</summary>
+    /// <summary>The oldest SUBSCRIBED event in the journal; null for none.</summary>
     public JournalEntry? FirstSubscription =>
         _changes.Find(change => change.Kind == ChangeKind.Subscribed)?.Entry;
 

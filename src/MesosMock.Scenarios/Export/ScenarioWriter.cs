@@ -222,7 +222,7 @@ internal static class ScenarioWriter
         }
     }
 
-    /// <summary>The expression for a healthy framework.</summary>
+    /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private static string HealthyExpressionOf(PastRun run, ClusterView view) =>
         run.IsIdle && !IsStated(FrameworkDesign.HealthyKey, view) ? Connected : "steady";
 

@@ -105,7 +105,7 @@ internal sealed class SeenBugs
     /// findings.</summary>
     public IEnumerable<string> Rules => _findings.Select(finding => finding.Rule);
 
-    /// <summary>Whether the framework went wrong before the first action.</summary>
+    /// <summary>Whether the framework showed a bug before the first action.</summary>
     public bool IsFoundAtStart { get; }
 
     /// <summary>The pause before the first assertion, for bugs that need no action.</summary>
@@ -216,7 +216,8 @@ internal sealed class SeenBugs
         return Durations.RoundUpToSeconds(Durations.Min(padded, PauseMax));
     }
 
-    /// <summary>How long after its action a story's problem began.</summary>
+    /// <summary>The time from an action to the start of the problem that its story
+    /// reports.</summary>
     private static TimeSpan FindProblemStart(ActionStory story)
     {
         var firstEvent =
@@ -242,7 +243,8 @@ internal sealed class SeenBugs
         return realLength >= LastingProblem.LengthMin ? problem : null;
     }
 
-    /// <summary>The time from the last step until all changes and findings have come.</summary>
+    /// <summary>How long the exported scenario waits after its last step for all changes and lint
+    /// findings to occur.</summary>
     private TimeSpan FindLastPause(Instant end, PastRun run, bool isPart)
     {
         var untilPlannedChanges = _written

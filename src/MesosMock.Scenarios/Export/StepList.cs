@@ -23,7 +23,7 @@ internal sealed class StepList
     private int _lastRule;
     private double _lowestSpeed;
 
-    // The time of the cluster at which the newest step is over.
+    // The simulated time at which the newest exported step ends.
     private Instant? _lastStepEnd;
 
     // The last time at which a fault of the steps so far starts or ends by itself.
@@ -79,8 +79,8 @@ internal sealed class StepList
     /// <summary>The framework under test; null without one.</summary>
     public FrameworkView? Framework => _names.Tested;
 
-    /// <summary>The time of the cluster at which the newest step is over; null without steps.
-    /// </summary>
+    /// <summary>The simulated time at which the newest exported step ends; null without
+    /// steps.</summary>
     public Instant? End => _lastStepEnd;
 
     /// <summary>The lowest speed of simulated time in the steps.</summary>
@@ -97,7 +97,7 @@ internal sealed class StepList
     public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
         LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
 
-    /// <summary>Whether a later step ends the fault of a step.</summary>
+    /// <summary>Whether a later step ends the fault that this step injected.</summary>
     public bool IsEnded(WrittenStep step)
     {
         var isUndone = step.Id is not null;
@@ -267,7 +267,7 @@ internal sealed class StepList
     {
         if (action.Parsed.Action == ClusterActions.FailOverMaster)
         {
-            // The journal note of an older mock does not name the fault rule of a failover.
+            // A failover action adds a fault rule, whose number older mocks did not record.
             _lastRule = action.Facts.RuleAdded ?? (_lastRule + 1);
             return _lastRule;
         }
@@ -284,7 +284,8 @@ internal sealed class StepList
 
     private string AllocateId(DoneAction action)
     {
-        // The verb names the step, unless it says as little as "add" or "set".
+        // The step is named after the action's verb, unless that is a generic one such as "add" or
+        // "set".
         var words = action.Name.Split(' ');
         var word = words is [var noun, "add" or "set"] ? noun : words[^1];
         var count = _idCounts.GetValueOrDefault(word) + 1;

@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Files;
 /// <summary>A valid scenario file.</summary>
 internal sealed record Scenario
 {
-    /// <summary>The file, as it was given.</summary>
+    /// <summary>The scenario file's path, as the user gave it.</summary>
     public required string File { get; init; }
 
     public required string Name { get; init; }
@@ -88,7 +88,7 @@ internal sealed record Step(Verb Verb)
     /// null if it begins with something else.</summary>
     public string? AwaitedCall { get; init; }
 
-    /// <summary>Whether the expression asks for an exit of the framework's process.</summary>
+    /// <summary>Whether the step's expression waits for the framework's process to exit.</summary>
     public bool AwaitsExit { get; init; }
 
     /// <summary>The variables that the step defines, each with the selector whose matches it
@@ -135,7 +135,8 @@ internal sealed record Step(Verb Verb)
     /// <summary>Whether the step makes sense only after a framework has subscribed.</summary>
     public bool NeedsFramework { get; init; }
 
-    /// <summary>Whether the step stops the framework's process, or asks about it.</summary>
+    /// <summary>Whether the step stops the framework's process, or tests that process's
+    /// state.</summary>
     public bool NeedsProcess { get; init; }
 
     /// <summary>The step's texts that may have variables.</summary>
@@ -146,7 +147,7 @@ internal sealed record Step(Verb Verb)
 
     public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
 
-    /// <summary>The verb and its operand.</summary>
+    /// <summary>The scenario step as text: its verb and operand.</summary>
     public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
 
     private string? Operand => Verb switch

@@ -2,7 +2,8 @@ using System.Globalization;
 
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>A scenario file while it is read: its names and its mistakes so far.</summary>
+/// <summary>The parsing state of a scenario file: the names defined and the errors found so
+/// far.</summary>
 internal sealed class ScenarioFile(string path, TomlDocument document)
     : FileProblems(path, document)
 {

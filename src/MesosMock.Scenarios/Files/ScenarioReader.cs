@@ -27,7 +27,7 @@ internal static class ScenarioReader
         "control.port", "control.hosts", "master.ports", "master.zk", "tls.authority_file",
     ];
 
-    /// <summary>Reads a file.</summary>
+    /// <summary>Reads a scenario file.</summary>
     /// <param name="path">The file.</param>
     /// <param name="overrides">Overrides from the command line.</param>
     public static LoadedScenario Load(string path, ScenarioOverrides overrides)
@@ -82,7 +82,7 @@ internal static class ScenarioReader
         var timeout = root.ReadDuration("timeout") ?? TimeoutDefault;
         var cluster = ReadCluster(path, document, root, overrides);
 
-        // The scenario's own keys replace those of its configuration.
+        // Keys set in the scenario file override those in the configuration file that it uses.
         var designReport = new ConfigurationReport(path, document, flags: []);
         var design = ReadDesign(designReport, root, cluster.Settings?.Cluster.Design ?? new());
         var assumptions = new Assumptions

@@ -18,7 +18,7 @@ internal sealed class StepReader(
     private static readonly string[] ForAll = ["after", "at", "id"];
     private static readonly string[] ForExpressions = ["since", "because"];
 
-    // In the order of the enum Verb.
+    // The step verbs and their allowed keys, in the order of the enum Verb.
     private static readonly (string Verb, string[] Keys)[] Verbs =
     [
         ("do", ["when", "every", "times", "within", "down", "optional", .. ForExpressions]),

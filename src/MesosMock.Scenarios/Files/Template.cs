@@ -32,7 +32,8 @@ internal static partial class Template
         .Select(name => name.Value)
         .Distinct();
 
-    /// <summary>Whether the values stay within <see cref="FilledLengthMax"/>.</summary>
+    /// <summary>Whether substituting the variables adds at most <see cref="FilledLengthMax"/>
+    /// characters to the text.</summary>
     public static bool Fits(string text, Func<string, string?> valueOf)
     {
         var values = Placeholder().Matches(text)

@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Processes;
 /// command line or test code, never from a file or a request.</summary>
 internal sealed record FrameworkPlan
 {
-    /// <summary>The limit for a command where no scenario's timeout sets one.</summary>
+    /// <summary>The time limit for a shell command if no scenario's timeout sets one.</summary>
     public static readonly TimeSpan CommandTimeUsual = TimeSpan.FromSeconds(60);
 
     /// <summary>The program and its arguments, with their placeholders; null for none.</summary>
@@ -25,7 +25,8 @@ internal sealed record FrameworkPlan
     /// <summary>How long the commands of <c>--work</c> and <c>--reset</c> may run.</summary>
     public TimeSpan CommandTimeMax { get; init; } = Timeout.InfiniteTimeSpan;
 
-    /// <summary>A test's code in place of <see cref="Command"/>; null for none.</summary>
+    /// <summary>A test's callback that starts the framework in place of <see cref="Command"/>; null
+    /// for none.</summary>
     public FrameworkStarter? Start { get; init; }
 
     /// <summary>A test's code in place of <c>--work</c>. It returns why it failed, or null.
@@ -35,8 +36,8 @@ internal sealed record FrameworkPlan
     /// <summary>A test's code in place of <c>--probe</c>; null for none.</summary>
     public ProbeRun? RunProbe { get; init; }
 
-    /// <summary>Takes the request of <c>scheduler replay</c>; null if the program that hosts the
-    /// mock cannot replay.</summary>
+    /// <summary>Handles the action <c>scheduler replay</c>; null if the program that hosts the mock
+    /// cannot replay.</summary>
     public IReplayHost? Replays { get; init; }
 
     /// <summary>Receives the command's output in chunks; null for no callback.</summary>

@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Processes;
 /// parses them.</param>
 internal sealed partial class OutputLog(bool isVerbatim = false)
 {
-    /// <summary>Lines that are kept; older ones are dropped.</summary>
+    /// <summary>The maximum number of output lines kept; older ones are dropped.</summary>
     public const int LinesMax = 2_000;
 
     /// <summary>A line longer than this continues on the next line.</summary>
@@ -48,7 +48,8 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         }
     }
 
-    /// <summary>The lines of the process after a numbered line, also unfinished ones.</summary>
+    /// <summary>The process's output lines after the given line number, including unfinished
+    /// lines.</summary>
     public List<OutputLine> WrittenAfter(long number)
     {
         lock (_lock)
@@ -143,7 +144,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         return SafeText.Of(plain.Replace("\t", "    ", StringComparison.Ordinal));
     }
 
-    // The sequences with which loggers colour their lines.
+    // Matches the terminal escape sequences with which loggers colour their lines.
     [GeneratedRegex(@"\e\[[0-9;?]*[A-Za-z]")]
     private static partial Regex ControlSequence();
 

@@ -4,7 +4,7 @@ using System.Globalization;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>Reads the processes of Linux or macOS.</summary>
+/// <summary>Lists the running processes on Linux or macOS.</summary>
 internal static class ProcessTable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);

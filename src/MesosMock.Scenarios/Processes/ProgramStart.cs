@@ -7,7 +7,7 @@ namespace MesosMock.Scenarios.Processes;
 /// <summary>How a command of the user is started on this system.</summary>
 internal static partial class ProgramStart
 {
-    /// <summary>A program with its arguments.</summary>
+    /// <summary>The start info that runs a program with its arguments.</summary>
     public static ProcessStartInfo Of(IReadOnlyList<string> words)
     {
         var command = OwnProgram.Resolve(words);
@@ -68,7 +68,8 @@ internal static partial class ProgramStart
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]
     private static partial Regex NeedsNoQuotes();
 
-    /// <summary>Follows which quote is open while a line is read from left to right.</summary>
+    /// <summary>Tracks which quote is open while a command line is read from left to
+    /// right.</summary>
     private sealed class QuoteTracker(bool isOfWindows)
     {
         // The quotes open outside each $(…), inside which shell quoting starts afresh.

@@ -245,6 +245,7 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     /// <summary>The last output lines of the framework's process.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>The words of the command that repeats the check or scenario.</summary>
+    /// <summary>The command line that reruns the check or scenario, as a list of
+    /// arguments.</summary>
     public IReadOnlyList<string> Again { get; init; } = [];
 }

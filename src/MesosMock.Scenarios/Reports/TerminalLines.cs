@@ -97,7 +97,8 @@ internal static partial class TerminalLines
         return ["", heading, .. rows];
     }
 
-    /// <summary>Words as one line for a POSIX shell, or on Windows for PowerShell.</summary>
+    /// <summary>Quotes and joins arguments into a command line for a POSIX shell, or on Windows for
+    /// PowerShell.</summary>
     public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
     /// <summary>Derives the command that opens a test in the console from the command that repeats

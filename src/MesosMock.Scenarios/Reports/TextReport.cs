@@ -2,7 +2,7 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios.Reports;
 
-/// <summary>The report of scenarios for a terminal.</summary>
+/// <summary>Formats scenario results for a terminal.</summary>
 internal static class TextReport
 {
     public static IEnumerable<string> Begin(Scenario scenario) =>
@@ -56,7 +56,7 @@ internal static class TextReport
         return [.. lines, "", .. Wrap("", Summarize(result)), ""];
     }
 
-    /// <summary>The last line after several scenarios.</summary>
+    /// <summary>The line with the totals, printed after several scenarios have run.</summary>
     public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files)
     {
         if (files == 1)

@@ -155,7 +155,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
     }
 
-    /// <summary>The later rounds of a step with <c>every</c>.</summary>
+    /// <summary>Runs the repetitions of a step with <c>every</c>, after its first round.</summary>
     private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
     {
         var random = new DeterministicRandom(run.Scenario.Server.Cluster.Seed);

@@ -141,7 +141,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     private TimeSpan Now => _simulator.Observers.RealTime.Now;
 
-    /// <summary>A scenario begins.</summary>
+    /// <summary>Called when a scenario begins.</summary>
     public void Begin(Assumptions assumptions, Simulator simulator)
     {
         Assumptions = assumptions;
@@ -307,7 +307,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         return result.AsUnclear(doubt);
     }
 
-    /// <summary>The timeline, with the lanes marked that show damage now.</summary>
+    /// <summary>The timeline, with a mark on each row that shows the framework's current
+    /// problem.</summary>
     public Timeline MarkDamage()
     {
         var timeline = Timeline;

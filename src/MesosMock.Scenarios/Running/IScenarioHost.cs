@@ -44,7 +44,7 @@ internal interface IScenarioHost
 /// <param name="Refusal">Why the line was not run; null if it was.</param>
 internal sealed record LineOutcome(long? Sequence, string? Refusal)
 {
-    /// <summary>The action line was run, and has no entry in the journal.</summary>
+    /// <summary>The outcome of an action line that ran without creating a journal entry.</summary>
     public static LineOutcome Done { get; } = new(Sequence: null, Refusal: null);
 
     public static LineOutcome Refused(string reason) => new(Sequence: null, reason);

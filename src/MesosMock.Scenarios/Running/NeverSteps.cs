@@ -29,10 +29,12 @@ internal sealed class NeverSteps(ScenarioRun run)
         }
     }
 
-    /// <summary>Ends all <c>never</c> steps, because the scenario has reached its end.</summary>
+    /// <summary>Passes all active <c>never</c> steps, because the scenario has reached its
+    /// end.</summary>
     public void PassAll() => Pass([.. _watches]);
 
-    /// <summary>Ends the <c>never</c> steps whose <c>until</c> names the given step.</summary>
+    /// <summary>Passes and ends the <c>never</c> steps whose <c>until</c> names the given
+    /// step.</summary>
     public void PassUntil(string id) => Pass(_watches.FindAll(never => never.Step.Until == id));
 
     private void FailIfMet(Watch never)

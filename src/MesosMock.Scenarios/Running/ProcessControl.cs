@@ -1,14 +1,15 @@
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>Kills or pauses the framework's process, and brings it back on time.</summary>
+/// <summary>Kills or pauses the framework's process, and restarts or resumes it when its downtime
+/// is over.</summary>
 internal sealed class ProcessControl(IScenarioHost host)
 {
     private TimeSpan _now;
     private TimeSpan? _backAt;
     private bool _isPaused;
 
-    /// <summary>Whether a step has stopped the process, and no action has brought it back.
-    /// </summary>
+    /// <summary>Whether a step has killed or paused the framework's process, and no action has
+    /// restarted or resumed it.</summary>
     private bool IsDown => _backAt is not null && host.IsStopped;
 
     public void Advance(TimeSpan now)
@@ -59,7 +60,8 @@ internal sealed class ProcessControl(IScenarioHost host)
         }
     }
 
-    /// <summary>Brings the process back now, if it is down.</summary>
+    /// <summary>Restarts or resumes the framework's process now, if it is killed or
+    /// paused.</summary>
     public Task ContinueAsync()
     {
         var wasDown = IsDown;

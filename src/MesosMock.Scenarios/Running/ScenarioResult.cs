@@ -90,7 +90,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     };
 }
 
-/// <summary>The framework under test at the end of a scenario.</summary>
+/// <summary>The facts observed about the framework under test by the end of a scenario.</summary>
 /// <param name="Info">The FrameworkInfo that the framework subscribed with; null if none
 /// subscribed.</param>
 /// <param name="Replicas">How many tasks the framework keeps running; null if that was not
@@ -124,7 +124,8 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>Whether the framework's lifetime is tied to the process that was started.</summary>
     public bool HasProcess { get; init; }
 
-    /// <summary>The id in the first SUBSCRIBE that this mock got; null for none.</summary>
+    /// <summary>The framework id in the first SUBSCRIBE that this mock got; null for
+    /// none.</summary>
     public string? FirstId { get; init; }
 
     /// <summary>The faults that have fired on the framework's mock.</summary>
@@ -181,7 +182,7 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>Real time from the end of the step's pause to its verdict.</summary>
     public TimeSpan Duration { get; init; }
 
-    /// <summary>The step's <c>because</c>; null if it has none.</summary>
+    /// <summary>The explanation in the step's <c>because</c> key; null if it has none.</summary>
     public string? Because { get; init; }
 
     /// <summary>Whether the step is optional and could not be run.</summary>

@@ -11,7 +11,8 @@ internal sealed class ScenarioRun(
     private LintView _findingsBefore = LintView.Off;
     private TimeSpan? _origin;
 
-    // The last entry of earlier scenarios on this mock; 0 for the first.
+    // The last journal entry written during earlier scenarios on this mock; 0 in the first
+    // scenario.
     private long _firstEntry;
 
     public Scenario Scenario { get; } = scenario;
@@ -100,7 +101,7 @@ internal sealed class ScenarioRun(
         Subject.Observe(Host.IsStopped, Stops.IsStopped);
     }
 
-    /// <summary>Finds out whether the user has stopped the cluster.</summary>
+    /// <summary>Detects whether a watching user has paused the cluster to inspect it.</summary>
     public void LookForStop()
     {
         if (Host.IsWatched)

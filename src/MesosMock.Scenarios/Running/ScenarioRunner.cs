@@ -368,10 +368,11 @@ internal sealed record RunPlan
     /// thread; null for no callback.</summary>
     public Action<long, string>? OnAction { get; init; }
 
-    /// <summary>Shows the steps to a person; null if nobody watches.</summary>
+    /// <summary>Called with the scenario's progress, to show it to a watching user; null if nobody
+    /// watches.</summary>
     public Action<ScenarioProgress>? OnProgress { get; init; }
 
-    /// <summary>Gives a mock the run's token and certificate authority.</summary>
+    /// <summary>Adds the run's control API token and CA file to a mock's options.</summary>
     public MasterServerOptions Complete(MasterServerOptions options) => options with
     {
         ControlToken = options.ControlToken ?? Token,

@@ -21,7 +21,8 @@ internal sealed class StepResults(
     /// <returns>Null if the step has no verdict yet.</returns>
     public StepResult? Find(Step step) => _results.GetValueOrDefault(step.Number);
 
-    /// <summary>Says how the later rounds of a step with <c>every</c> have gone.</summary>
+    /// <summary>Records how many repetitions of a step with <c>every</c> ran, and how many were
+    /// refused.</summary>
     public void NoteRounds(Step step, int rounds, int refused, string reason)
     {
         var note = $"{rounds} rounds";
@@ -37,7 +38,7 @@ internal sealed class StepResults(
     public IReadOnlyList<Evidence> EvidenceSince(long since) =>
         new JournalCursor(journal, after: Math.Max(0, since - 1)).ReadEvidence(tasks: []);
 
-    /// <summary>The scenario's result, without its findings.</summary>
+    /// <summary>The scenario's result, without the lint findings.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="firstEntry">The last entry before the scenario.</param>
     /// <param name="skip">Creates the result for a step that has no result.</param>

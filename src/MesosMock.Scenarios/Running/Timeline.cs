@@ -53,7 +53,7 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     /// <summary>The short id of a task's agent; else empty.</summary>
     public string Agent { get; init; } = "";
 
-    /// <summary>Whether the lane is for a task that did not exist at the start.</summary>
+    /// <summary>Whether this timeline row is for a task that did not exist at the start.</summary>
     public bool IsLaunch { get; init; }
 
     /// <summary>The periods that this timeline row spent in each state. Each lasts until the next
@@ -83,7 +83,7 @@ internal enum LaneKind
     Task,
 }
 
-/// <summary>A period spent in one state.</summary>
+/// <summary>A period that a task, agent or event stream spent in one state.</summary>
 /// <param name="From">When the period began.</param>
 /// <param name="Phase">What the state means.</param>
 /// <param name="State">The state's name in Mesos.</param>
@@ -103,7 +103,7 @@ internal enum Phase
     Ended,
 }
 
-/// <summary>An instantaneous event.</summary>
+/// <summary>An instantaneous event in a scenario's timeline.</summary>
 internal sealed record Moment(double At, string Text)
 {
     /// <summary>Whether the event is the command of <c>--work</c>, which breaks nothing.</summary>

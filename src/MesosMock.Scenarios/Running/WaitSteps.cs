@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Running;
 /// Each <c>yield</c> lasts until the next turn.</summary>
 internal sealed class WaitSteps(ScenarioRun run)
 {
-    /// <summary>Waits for the expression of a step.</summary>
+    /// <summary>Waits until a scenario step's expression holds.</summary>
     public IEnumerable<bool> Await(Step step)
     {
         var watch = run.StartWatch(step);

@@ -62,7 +62,7 @@ internal sealed class Watch(
     public int? EntryCount =>
         expression.FindUnmet().FirstOrDefault(unmet => unmet.EntryCount is not null)?.EntryCount;
 
-    /// <summary>A measured time, such as <c>12.4 s</c>.</summary>
+    /// <summary>Formats a measured duration, such as <c>12.4 s</c>.</summary>
     public static string Text(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.0} s");
 

@@ -110,7 +110,7 @@ internal sealed class AgentListener : IDisposable
     private readonly AgentConnection _agent;
     private volatile bool _isClosed;
 
-    /// <summary>Begins to listen.</summary>
+    /// <summary>Starts listening on the agent's port.</summary>
     /// <exception cref="SocketException">The address is not available.</exception>
     public AgentListener(
         Effect.Listen agent,

@@ -15,7 +15,8 @@ internal static class AgentPorts
 
     private const int TriesMax = 100;
 
-    /// <summary>Completes the options of a cluster whose agents listen.</summary>
+    /// <summary>Fills in the address and ports of listening agents in the cluster's
+    /// options.</summary>
     /// <param name="options">The options, with the master's port.</param>
     /// <param name="listening">The address that the master listens on.</param>
     /// <exception cref="IOException">There are not enough free ports.</exception>

@@ -81,7 +81,8 @@ internal sealed record StandInMessage(
     Dictionary<string, string?>? Flags = null,
     SavedAgentState? Saved = null);
 
-/// <summary>The agent sends Start, and then Ping or Shutdown. The master answers each.</summary>
+/// <summary>The messages of a stand-in agent: it sends Start, and then Ping or Shutdown. The master
+/// answers each.</summary>
 internal enum StandInMessageKind
 {
     Start,

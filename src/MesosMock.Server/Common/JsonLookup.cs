@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Server.Common;
 
-/// <summary>Looks into JSON that may have any form.</summary>
+/// <summary>Helpers for reading JSON whose structure is not known in advance.</summary>
 internal static class JsonLookup
 {
     private static readonly JsonElement NoItems = JsonElement.Parse("[]");
@@ -21,21 +21,21 @@ internal static class JsonLookup
         return value.ValueKind == JsonValueKind.Null ? null : value;
     }
 
-    /// <summary>The items of a list; none for other values.</summary>
+    /// <summary>The items of a JSON array; empty for other values.</summary>
     public static JsonElement.ArrayEnumerator ItemsOf(this JsonElement element)
     {
         var array = element.ValueKind == JsonValueKind.Array ? element : NoItems;
         return array.EnumerateArray();
     }
 
-    /// <summary>The members of an object; none for other values.</summary>
+    /// <summary>The members of a JSON object; empty for other values.</summary>
     public static JsonElement.ObjectEnumerator MembersOf(this JsonElement element)
     {
         var members = element.ValueKind == JsonValueKind.Object ? element : NoMembers;
         return members.EnumerateObject();
     }
 
-    /// <summary>The text of a string; null for other values.</summary>
+    /// <summary>The value of a JSON string; null for other values.</summary>
     public static string? Text(this JsonElement element) =>
         element.ValueKind == JsonValueKind.String ? element.GetString() : null;
 }

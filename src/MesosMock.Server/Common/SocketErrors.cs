@@ -8,7 +8,7 @@ namespace MesosMock.Server.Common;
 /// <summary>Logs the errors of a listener, and warns once if they go on.</summary>
 internal sealed partial class SocketErrors(EndPoint? endPoint, ILogger logger)
 {
-    /// <summary>The time between two tries.</summary>
+    /// <summary>The pause before a listener retries after a socket error.</summary>
     public static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(20);
 
     // This many socket errors pass without a warning: a client may be gone already, or a starting

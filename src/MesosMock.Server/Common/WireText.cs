@@ -5,7 +5,8 @@ namespace MesosMock.Server.Common;
 
 internal static class WireText
 {
-    /// <summary>The message in a master's JSON, whatever its encoding on the wire.</summary>
+    /// <summary>Formats a protobuf message as JSON as a master does, whatever its encoding on the
+    /// wire.</summary>
     public static string Of<T>(T message)
         where T : IWireMessage<T>
     {
@@ -14,7 +15,8 @@ internal static class WireText
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
-    /// <summary>The message that a text in JSON holds; null if it holds none.</summary>
+    /// <summary>Parses a protobuf message from JSON; null if the text is not such a
+    /// message.</summary>
     public static T? Read<T>(string json)
         where T : class, IWireMessage<T>
     {

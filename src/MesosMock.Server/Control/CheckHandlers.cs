@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>checks</c>: lists, runs and cancels the checks of <c>grade</c>.</summary>
+/// <summary>The control API route <c>checks</c>, which lists, runs and cancels the checks of
+/// <c>grade</c>.</summary>
 internal sealed class CheckHandlers(EndpointServices services)
 {
     private const string Unavailable =

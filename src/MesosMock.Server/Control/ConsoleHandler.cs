@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>console</c>: sends snapshots to consoles in other processes.</summary>
+/// <summary>The control API route <c>console</c>, which sends snapshots to consoles in other
+/// processes.</summary>
 internal sealed class ConsoleHandler(EndpointServices services)
 {
     /// <summary>The maximum number of concurrent consoles; further consoles are refused.</summary>

@@ -139,7 +139,7 @@ internal sealed class ControlEndpoint(EndpointServices services)
     }
 }
 
-/// <summary>Answers a request.</summary>
+/// <summary>Handles a request to one control API route.</summary>
 /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
 internal delegate Task<ControlAnswer?> ControlHandler(HttpContext context);
 

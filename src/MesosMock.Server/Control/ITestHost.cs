@@ -11,7 +11,7 @@ internal interface ITestHost
     Task<PlayOutcome> RunCheckAsync(
         string id, TimeSpan? timeout, CancellationToken cancellationToken);
 
-    /// <summary>Plays the file of <c>--scenario</c>.</summary>
+    /// <summary>Runs the scenario file given with <c>--scenario</c>.</summary>
     Task<PlayOutcome> RunScenarioAsync(CancellationToken cancellationToken);
 }
 

@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>journal</c>: sends entries as lines of JSON or as a stream.</summary>
+/// <summary>The control API route <c>journal</c>, which sends entries as lines of JSON or as a
+/// stream.</summary>
 internal sealed class JournalHandlers(EndpointServices services)
 {
     private const int LimitDefault = 1000;

@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>lint</c>: the linter's findings and its rules.</summary>
+/// <summary>The control API route <c>lint</c>, which returns the linter's findings and
+/// rules.</summary>
 internal sealed class LintHandlers(EndpointServices services)
 {
     /// <summary>The response when the linter is off. An empty list of findings would suggest a

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>output</c>: the output of a real task.</summary>
+/// <summary>The control API route <c>output</c>, which returns the output of a real task.</summary>
 internal sealed class OutputHandler(EndpointServices services)
 {
     public async Task<ControlAnswer?> ReadAsync(HttpContext context)

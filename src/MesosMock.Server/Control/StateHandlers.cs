@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>state</c> and <c>faults</c>: the cluster as it is now.</summary>
+/// <summary>The control API routes <c>state</c> and <c>faults</c>, which return the cluster's
+/// current state.</summary>
 internal sealed class StateHandlers(EndpointServices services)
 {
     // The part of the state for the web page. It is sent only when requested by name.
@@ -86,7 +87,8 @@ internal sealed class StateHandlers(EndpointServices services)
             cluster => new OfferReasons(cluster.Simulator).OfAllFrameworks(pairsMax));
     }
 
-    /// <summary>Overwrites the number if the query has this parameter.</summary>
+    /// <summary>Reads an integer query parameter; leaves the number unchanged if the parameter is
+    /// absent.</summary>
     /// <returns>What is wrong with the parameter; null if nothing is.</returns>
     private static string? ReadNumber<T>(RequestQuery query, string name, ref T number)
         where T : struct, IBinaryInteger<T>

@@ -5,7 +5,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>stories</c>: the story of each action.</summary>
+/// <summary>The control API route <c>stories</c>, which returns what followed each
+/// action.</summary>
 internal sealed class StoryHandlers(EndpointServices services)
 {
     public static void Write(ActionStory story, Utf8JsonWriter json)

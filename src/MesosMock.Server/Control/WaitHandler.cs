@@ -4,7 +4,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary><c>wait</c>: answers when an expression becomes true.</summary>
+/// <summary>The control API route <c>wait</c>, which answers when an expression becomes
+/// true.</summary>
 internal sealed class WaitHandler(EndpointServices services)
 {
     /// <summary>A keyword for the newest action's journal number, so that a wait also counts that
@@ -63,7 +64,7 @@ internal sealed class WaitHandler(EndpointServices services)
         return await AnswerWhenOverAsync(context, wait, asked);
     }
 
-    /// <summary>Replaces a default by the request's timeout, if it has one.</summary>
+    /// <summary>Reads the request's timeout; keeps the default if the request has none.</summary>
     /// <returns>The error in the request's timeout; null if there is none.</returns>
     public static string? ReadTimeout(JsonElement request, ref TimeSpan timeout)
     {

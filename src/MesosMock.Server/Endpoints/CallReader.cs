@@ -47,7 +47,7 @@ internal sealed class CallReader(EndpointServices services)
         return PlainResponse.SendReply(context, refusal);
     }
 
-    /// <summary>Parses and checks a body.</summary>
+    /// <summary>Parses a request body as an API call, and validates the call.</summary>
     public static (T? Call, CallReply Refusal) Parse<T>(
         ReadOnlySpan<byte> body, WireFormat format, Func<T, string?> validate, string prefix)
         where T : class, IWireMessage<T>

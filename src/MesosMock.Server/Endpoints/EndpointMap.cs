@@ -48,7 +48,8 @@ internal sealed class EndpointMap
         }
     }
 
-    /// <summary>The endpoint of a path as it was sent, with its percent escapes.</summary>
+    /// <summary>Finds the endpoint for a raw request path, which still has its percent
+    /// escapes.</summary>
     public ServedEndpoint Find(string path)
     {
         if (_endpoints.TryGetValue(path, out var exact))
@@ -81,7 +82,7 @@ internal sealed class EndpointMap
         return FindLongestPrefix($"/{process}/{name.TrimStart('/')}");
     }
 
-    /// <summary>The endpoint of a path, or else of its nearest parent that has one.</summary>
+    /// <summary>Finds the endpoint that serves a path, or else the path's nearest parent.</summary>
     private ServedEndpoint FindLongestPrefix(ReadOnlySpan<char> path)
     {
         while (path.Length > 0)

@@ -11,7 +11,7 @@ internal sealed record EndpointServices
 
     public required StreamContext Streams { get; init; }
 
-    /// <summary>The host names of this listener.</summary>
+    /// <summary>The host names that requests to this listener may use.</summary>
     public required HostCheck Hosts { get; init; }
 
     public PageGuard Pages

@@ -178,7 +178,7 @@ internal static class OperatorForms
         return new Call { Type = CallType.StopMaintenance, StopMaintenance = machines };
     }
 
-    /// <summary><c>/teardown</c>.</summary>
+    /// <summary>Turns the form posted to <c>/teardown</c> into an operator call.</summary>
     public static Call? Teardown(string body, out string problem)
     {
         if (ReadForm(body, out problem, FrameworkKey) is not { } form)
@@ -193,7 +193,8 @@ internal static class OperatorForms
         };
     }
 
-    /// <summary><c>/reserve</c>. The resources may already be reserved for another role.</summary>
+    /// <summary>Turns the form posted to <c>/reserve</c> into an operator call. The resources may
+    /// already be reserved for another role.</summary>
     public static Call? Reserve(string body, out string problem)
     {
         const string ErrorStart = "Error parsing";
@@ -228,7 +229,7 @@ internal static class OperatorForms
         };
     }
 
-    /// <summary><c>/unreserve</c>.</summary>
+    /// <summary>Turns the form posted to <c>/unreserve</c> into an operator call.</summary>
     public static Call? Unreserve(string body, out string problem)
     {
         if (!TryReadOperation(body, "resources", out var agentId, out var resources, out problem))
@@ -243,7 +244,7 @@ internal static class OperatorForms
         };
     }
 
-    /// <summary><c>/create-volumes</c>.</summary>
+    /// <summary>Turns the form posted to <c>/create-volumes</c> into an operator call.</summary>
     public static Call? CreateVolumes(string body, out string problem)
     {
         if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))
@@ -258,7 +259,7 @@ internal static class OperatorForms
         };
     }
 
-    /// <summary><c>/destroy-volumes</c>.</summary>
+    /// <summary>Turns the form posted to <c>/destroy-volumes</c> into an operator call.</summary>
     public static Call? DestroyVolumes(string body, out string problem)
     {
         if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))

@@ -33,7 +33,7 @@ internal sealed partial class VirtualFiles : IFiles
         return files;
     }
 
-    /// <summary>For <c>/a/b/c</c>: <c>/a/b/c</c>, <c>/a/b</c> and <c>/a</c>.</summary>
+    /// <summary>Lists a path and its parents: <c>/a/b/c</c>, <c>/a/b</c> and <c>/a</c>.</summary>
     public static IEnumerable<string> SelfAndParents(string path)
     {
         var current = path;
@@ -185,7 +185,7 @@ internal sealed partial class VirtualFiles : IFiles
     private static partial Regex DateAndNumber();
 }
 
-/// <summary>Files under virtual paths.</summary>
+/// <summary>The files that the <c>/files</c> endpoints serve under virtual paths.</summary>
 internal interface IFiles
 {
     /// <summary>The attached virtual paths, with their real paths.</summary>
@@ -204,7 +204,7 @@ internal interface IFiles
 /// <param name="IsDirectory">Whether the entry is a directory, which cannot be read.</param>
 internal abstract record FoundFile(string Name, bool IsDirectory)
 {
-    // src/files/files.cpp, FilesProcess::_read: 16 pages.
+    // One read returns at most 16 memory pages (src/files/files.cpp, FilesProcess::_read).
     private const long PartMax = 16 * 4096;
 
     public abstract Stream Open();

@@ -24,7 +24,7 @@ internal static class DurationWord
     private static readonly SearchValues<char> NumberCharacters =
         SearchValues.Create("0123456789.");
 
-    // 64 bits of nanoseconds.
+    // The longest duration whose nanoseconds fit into 64 bits.
     private const double SecondsMax = long.MaxValue / 1e9;
 
     /// <summary>Reads a duration.</summary>

@@ -21,7 +21,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     private readonly Queue<StartedPage> _ahead = [];
     private readonly Stack<ArrayBufferWriter<byte>> _spare = [];
 
-    /// <summary>Writes one list.</summary>
+    /// <summary>Writes the items of one list in a large response.</summary>
     public async Task WriteAsync(IEnumerable<object> items, ItemWriter write)
     {
         using var chunks = items.Chunk(ItemsPerPage).GetEnumerator();

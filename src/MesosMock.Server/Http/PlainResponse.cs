@@ -7,10 +7,8 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>
-/// Answers that are not streams, with the headers that libprocess gives them
-/// (3rdparty/libprocess/include/process/http.hpp and src/encoder.hpp).
-/// </summary>
+/// <summary>Sends non-streaming responses, with the headers that libprocess gives them
+/// (3rdparty/libprocess/include/process/http.hpp and src/encoder.hpp).</summary>
 internal static class PlainResponse
 {
     // 3rdparty/libprocess/src/encoder.hpp: GZIP_MINIMUM_BODY_LENGTH.

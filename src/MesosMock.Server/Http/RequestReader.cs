@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>Collects request bodies.</summary>
+/// <summary>Reads HTTP request bodies into memory.</summary>
 /// <param name="bytesMax">Longest body, after decompression.</param>
 /// <param name="logger">Logs bodies that exceed the limit.</param>
 internal sealed class RequestBodyReader(long bytesMax, ILogger logger)

@@ -27,7 +27,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     private TaskCompletionSource? _entryAdded;
     private int _oldestIndex;
 
-    /// <summary>Creates a store.</summary>
+    /// <summary>Creates a store for journal entries.</summary>
     /// <param name="entriesMax">Entries that are kept; older ones are dropped.</param>
     /// <param name="path">File that entries are appended to; null for none.</param>
     /// <param name="time">Real time.</param>
@@ -273,7 +273,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     }
 }
 
-/// <summary>Selects entries of the journal.</summary>
+/// <summary>A filter that selects journal entries.</summary>
 /// <param name="Kinds">The kinds of entries; empty for all.</param>
 /// <param name="Match">Text in the entry, or a pattern with a star; null for any.</param>
 internal sealed record JournalQuery(IReadOnlySet<JournalKind> Kinds, string? Match)

@@ -177,8 +177,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Makes the simulator run the work that is due.</summary>
     public void Tick() => Enter(null);
 
-    /// <summary>Ends a long jump in time, such as <c>time step 365d</c>, because the mock stops.
-    /// </summary>
+    /// <summary>Aborts a long jump in simulated time, such as <c>time step 365d</c>, because the
+    /// mock stops.</summary>
     public void EndJumps() => _endsJumps = true;
 
     /// <summary>Continues running the loop after a posting thread has handed it over.</summary>
@@ -231,7 +231,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             }
         }
 
-        // A thread of the pool takes the remaining turns.
+        // A thread-pool thread runs the cluster loop's remaining turns.
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 
@@ -430,7 +430,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         _log?.Flush();
     }
 
-    /// <summary>Applies the effects; returns whether the clock was set.</summary>
+    /// <summary>Applies the simulator's effects; returns whether one of them set the simulated
+    /// clock.</summary>
     private bool ApplyEffects()
     {
         var isClockSet = false;
@@ -491,7 +492,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     }
 }
 
-/// <summary>A loop's statistics so far.</summary>
+/// <summary>The cluster loop's statistics so far.</summary>
 /// <param name="Commands">Commands and reads that were carried out.</param>
 /// <param name="Ticks">Wake-ups by the clock.</param>
 /// <param name="Waiting">Commands and wake-ups in the mailbox and the current one.</param>

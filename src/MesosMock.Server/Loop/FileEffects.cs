@@ -6,7 +6,7 @@ namespace MesosMock.Server.Loop;
 /// <param name="journal">The journal, which can also be written to a file.</param>
 internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, JournalStore journal)
 {
-    /// <summary>Carries out an effect.</summary>
+    /// <summary>Carries out a simulator effect that needs file I/O.</summary>
     /// <returns>Why the effect failed; null if it succeeded.</returns>
     public string? Apply(Effect effect)
     {

@@ -39,7 +39,8 @@ internal sealed class PendingWaits(JournalStore journal)
             };
             _waits.Add(wait);
 
-            // Watch first, so that no entry is missed; a wait ignores an entry that comes twice.
+            // Subscribe to the journal first, so that no entry is missed; a wait ignores an entry
+            // that comes twice.
             journal.Watcher = Observe;
             foreach (var entry in journal.Read(wait.LastObserved, int.MaxValue, JournalQuery.All))
             {

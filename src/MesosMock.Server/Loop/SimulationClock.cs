@@ -18,7 +18,8 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 
     public TimeProvider RealTime => time;
 
-    /// <summary>Changes the speed, or pauses. Called by one thread at a time.</summary>
+    /// <summary>Changes the simulated clock's speed, or pauses it. Called by one thread at a
+    /// time.</summary>
     public void Set(ClockState state) =>
         _reading = new(NowBy(_reading), time.GetTimestamp(), state);
 
@@ -31,7 +32,7 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
     public void Skip(TimeSpan span) =>
         _reading = new(NowBy(_reading) + span, time.GetTimestamp(), _reading.State);
 
-    /// <summary>A timer that follows this clock.</summary>
+    /// <summary>Creates a timer that runs on simulated time.</summary>
     public WakeUp CreateWakeUp(Action tick) => new(time, this, tick);
 
     /// <summary>The real time until a simulated moment.</summary>

@@ -41,16 +41,13 @@ public sealed record AuthenticationOptions
     /// <value>A path. Default null: the credentials do not come from a file.</value>
     public string? CredentialsFile { get; init; }
 
-    /// <summary>
-    /// The schemes for operators and readers, in order. Mesos flag <c>--http_authenticators</c>.
-    /// </summary>
+    /// <summary>The authentication schemes for operators and readers, in order. Mesos flag
+    /// <c>--http_authenticators</c>.</summary>
     /// <value>At least one. Default Basic.</value>
     public IReadOnlyList<AuthenticationScheme> Schemes { get; init; } = Basic;
 
-    /// <summary>
-    /// The schemes for schedulers, in order. Mesos flag <c>--http_framework_authenticators</c>.
-    /// Differs from Mesos, which has no default.
-    /// </summary>
+    /// <summary>The authentication schemes for schedulers, in order. Mesos flag
+    /// <c>--http_framework_authenticators</c>. Differs from Mesos, which has no default.</summary>
     /// <value>At least one. Default Basic.</value>
     public IReadOnlyList<AuthenticationScheme> FrameworkSchemes { get; init; } = Basic;
 

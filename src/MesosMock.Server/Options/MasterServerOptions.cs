@@ -76,7 +76,7 @@ public sealed record MasterServerOptions
     /// <summary>The TLS settings.</summary>
     public TlsOptions Tls { get; init; } = new();
 
-    /// <summary>Where the masters register. Mesos flag <c>--zk</c>.</summary>
+    /// <summary>The ZooKeeper URL at which the masters register. Mesos flag <c>--zk</c>.</summary>
     /// <value>A URL such as <c>zk://host:2181/mesos</c>. Default null: nowhere.</value>
     public string? ZooKeeper { get; init; }
 

@@ -39,10 +39,8 @@ public sealed record TlsOptions
     /// <value>Default false.</value>
     public bool RequiresClientCertificate { get; init; }
 
-    /// <summary>
-    /// The authorities of clients' certificates. Mesos variables <c>LIBPROCESS_SSL_CA_FILE</c> and
-    /// <c>LIBPROCESS_SSL_CA_DIR</c>.
-    /// </summary>
+    /// <summary>The certificate authorities trusted to issue client certificates. Mesos variables
+    /// <c>LIBPROCESS_SSL_CA_FILE</c> and <c>LIBPROCESS_SSL_CA_DIR</c>.</summary>
     /// <value>Certificates as PEM. Default null: the mock's authority.</value>
     public string? ClientAuthorities { get; init; }
 
@@ -53,18 +51,18 @@ public sealed record TlsOptions
     /// <value>Default true.</value>
     public bool VerifiesClientName { get; init; } = true;
 
-    /// <summary>
-    /// Whether the client's IPv4 address will do instead of its name. Mesos variable
-    /// <c>LIBPROCESS_SSL_VERIFY_IPADD</c>.
-    /// </summary>
+    /// <summary>Whether a client certificate may match the client's IPv4 address instead of its
+    /// host name. Mesos variable <c>LIBPROCESS_SSL_VERIFY_IPADD</c>.</summary>
     /// <value>Default false.</value>
     public bool VerifiesClientAddress { get; init; }
 
-    /// <summary>Mesos variable <c>LIBPROCESS_SSL_ENABLE_TLS_V1_2</c>.</summary>
+    /// <summary>Whether TLS 1.2 is enabled. Mesos variable
+    /// <c>LIBPROCESS_SSL_ENABLE_TLS_V1_2</c>.</summary>
     /// <value>Default true.</value>
     public bool IsTls12Enabled { get; init; } = true;
 
-    /// <summary>Mesos variable <c>LIBPROCESS_SSL_ENABLE_TLS_V1_3</c>.</summary>
+    /// <summary>Whether TLS 1.3 is enabled. Mesos variable
+    /// <c>LIBPROCESS_SSL_ENABLE_TLS_V1_3</c>.</summary>
     /// <value>Default false.</value>
     public bool IsTls13Enabled { get; init; }
 

@@ -22,7 +22,8 @@ internal static partial class PageFiles
         + "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
         + "frame-ancestors 'none'; require-trusted-types-for 'script'";
 
-    /// <summary>Writes the page, in one pass: values are never searched for placeholders.</summary>
+    /// <summary>Renders the web page in one pass: inserted values are never searched for
+    /// placeholders.</summary>
     /// <param name="values">The HTML for each <c>{{name}}</c> in the page.</param>
     public static string Fill(IReadOnlyDictionary<string, string> values)
     {

@@ -2,7 +2,8 @@ using System.Net;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>Puts the URIs of a command into its sandbox (src/launcher/fetcher.cpp).</summary>
+/// <summary>Fetches the URIs in a CommandInfo into the sandbox
+/// (src/launcher/fetcher.cpp).</summary>
 internal sealed class Fetcher(ProcessTrees trees) : IDisposable
 {
     private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x

@@ -111,7 +111,7 @@ internal static class FolderRemoval
     private static bool Encloses(string folder, string path) =>
         path.StartsWith(folder, StringComparison.Ordinal);
 
-    /// <summary>A path as <c>/proc/self/mountinfo</c> has it.</summary>
+    /// <summary>Escapes a path as <c>/proc/self/mountinfo</c> does.</summary>
     private static string Escape(string path) => path
         .Replace("\\", @"\134", StringComparison.Ordinal)
         .Replace(" ", @"\040", StringComparison.Ordinal)

@@ -9,7 +9,7 @@ namespace MesosMock.Server.Processes;
 /// also after a redirect.</summary>
 internal static class LocalHttp
 {
-    // The default of curl.
+    // The same redirect limit as curl's default.
     private const int RedirectsMax = 50;
 
     /// <param name="isTrusting">Whether the client accepts any certificate, as an agent's checks

@@ -35,7 +35,7 @@ internal static partial class Posix
     private const int ChildExited = 1; // CLD_EXITED
     private const int ChildDumped = 3; // CLD_DUMPED
 
-    // WEXITED and WNOWAIT.
+    // The wait flags WEXITED and WNOWAIT, which wait for an exit without reaping the process.
     private const int ExitedAndKept = 4 | 0x0100_0000;
 
     /// <summary>Starts a program as the leader of a new session.</summary>
@@ -103,7 +103,8 @@ internal static partial class Posix
         TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
         TaskScheduler.Default);
 
-    /// <summary>Waits until a child has exited, and takes its wait status.</summary>
+    /// <summary>Waits until a child process has exited, reaps it, and returns its wait
+    /// status.</summary>
     /// <returns>Null if the runtime has reaped the child, which happens if SIGCHLD was
     /// ignored.</returns>
     public static int? Reap(int id)
@@ -115,7 +116,8 @@ internal static partial class Posix
     /// <summary>Sends a signal. A process that is gone, or of another user, gets none.</summary>
     public static void Signal(int id, int signal) => _ = Kill(id, signal);
 
-    /// <summary>Stops ignoring SIGCHLD, which makes Linux discard exit statuses.</summary>
+    /// <summary>Stops ignoring SIGCHLD, since Linux discards exit statuses while it is
+    /// ignored.</summary>
     public static void ResetChildSignal() => _ = SetHandler(SignalChild, DefaultHandler);
 
     public static void SetMode(string path, UnixFileMode mode)
@@ -228,7 +230,7 @@ internal static partial class Posix
             }
         }
 
-        // si_code and si_status of siginfo_t.
+        // The offsets of si_code and si_status in siginfo_t.
         const int CodeOffset = 8;
         var statusOffset = Environment.Is64BitProcess ? 24 : 20;
         var code = BitConverter.ToInt32(info, CodeOffset);

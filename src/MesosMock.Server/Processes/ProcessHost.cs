@@ -159,7 +159,8 @@ internal sealed class ProcessHost : IAsyncDisposable
         _trees.Signal(tree, number, isForAll: signal != ProcessSignal.TerminateFirst);
         if (signal == ProcessSignal.Terminate)
         {
-            // stout/os/posix/killtree.hpp: a stopped process has to run to take its signal.
+            // stout/os/posix/killtree.hpp: a stopped process must be continued before it can handle
+            // the signal.
             _trees.Signal(tree, Posix.SignalContinue);
         }
     }

@@ -114,7 +114,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
         catch (TaskSchedulerException)
         {
-            // Tasks have used up the threads of this user. The program is killed below.
+            // Tasks have reached this user's thread limit. The program is killed below.
         }
 
         if (linger is null || status is null || kill.IsCancellationRequested)
@@ -135,7 +135,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
     }
 
-    /// <summary>Call this after all programs have been waited for.</summary>
+    /// <summary>Runs the final cleanup of task processes. Call this after all programs have been
+    /// waited for.</summary>
     public ValueTask DisposeAsync() => _guard.DisposeAsync();
 
     /// <summary>
@@ -292,7 +293,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
 
     private readonly record struct SignalRequest(Tree Tree, int Signal, bool IsForAll);
 
-    /// <summary>A program that was started.</summary>
+    /// <summary>A started process and its descendants.</summary>
     /// <param name="id">The ID of the program's first process, and of its session.</param>
     /// <param name="mark">The environment variable that marks the program, including the variable's
     /// name.</param>

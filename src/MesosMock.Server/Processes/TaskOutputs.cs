@@ -8,7 +8,7 @@ internal static class TaskOutputs
     /// <summary>The most bytes that are read from the end of a task's stdout or stderr.</summary>
     public const int BytesMax = 64 * 1024;
 
-    /// <summary>Finds the newest real task with an id.</summary>
+    /// <summary>Finds the newest real task with the given id.</summary>
     /// <param name="loop">The cluster.</param>
     /// <param name="framework">The ID or name of the task's framework; null for any.</param>
     /// <param name="task">The task's ID.</param>

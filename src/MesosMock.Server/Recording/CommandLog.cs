@@ -26,7 +26,8 @@ internal sealed class CommandLog : IDisposable
     private Instant _now;
     private bool _isClosed;
 
-    /// <summary>Opens a log over a file, and takes ownership of the file.</summary>
+    /// <summary>Creates a log of simulator commands that writes to a file, and takes ownership of
+    /// the file.</summary>
     public CommandLog(LineFile file)
     {
         _file = file;

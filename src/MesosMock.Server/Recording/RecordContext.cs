@@ -56,7 +56,7 @@ namespace MesosMock.Server.Recording;
 [JsonSerializable(typeof(ReplyContent.CutShort))]
 internal sealed partial class RecordContext : JsonSerializerContext;
 
-/// <summary>Bytes as base64.</summary>
+/// <summary>Converts bytes to and from base64 in a record file's JSON.</summary>
 internal sealed class BytesConverter : JsonConverter<Bytes>
 {
     public override Bytes Read(

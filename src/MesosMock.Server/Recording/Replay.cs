@@ -135,7 +135,7 @@ public static class Replay
     }
 }
 
-/// <summary>The first difference between a replay and its record.</summary>
+/// <summary>The first difference between a replay and the record file that it replays.</summary>
 /// <param name="Line">The line whose command had another result, from 1; 1 is the start.</param>
 /// <param name="Command">A short description of the command whose result differed.</param>
 /// <param name="EffectsRecorded">The number of the command's effects in the record.</param>
@@ -183,7 +183,7 @@ internal sealed class RunDigest : IDisposable
     /// <summary>The number of simulator effects that the digest covers.</summary>
     public long Effects { get; private set; }
 
-    /// <summary>The digest of everything until now.</summary>
+    /// <summary>The digest of all simulator effects and replies so far.</summary>
     public string Current
     {
         get

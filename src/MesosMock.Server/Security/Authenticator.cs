@@ -23,7 +23,8 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
 
     public bool HasCredentials => _secrets.Count > 0;
 
-    /// <summary>Whether anybody can authenticate, with a credential or a signed token.</summary>
+    /// <summary>Whether a credential or a token signing key is configured, so that authentication
+    /// can succeed.</summary>
     public bool HasSecrets => HasCredentials || !options.JwtSecretKey.IsEmpty;
 
     /// <summary>Whether a request has any valid credential or token, expired or not.</summary>
@@ -187,7 +188,7 @@ internal sealed class Authenticator(AuthenticationOptions options, TimeProvider 
     }
 }
 
-/// <summary>A request was refused for its credentials.</summary>
+/// <summary>Describes why a request failed authentication.</summary>
 /// <param name="Reply">The answer.</param>
 /// <param name="Challenge">The header <c>WWW-Authenticate</c>; null for none.</param>
 /// <param name="Why">The cause for the log, which a master does not reveal to the client.</param>

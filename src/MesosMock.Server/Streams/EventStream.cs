@@ -133,7 +133,8 @@ internal abstract class EventStream(
         }
     }
 
-    /// <summary>Cuts the stream; events that are held back are lost.</summary>
+    /// <summary>Breaks the event stream's connection for a fault; events that are held back are
+    /// lost.</summary>
     public void BreakOff(StreamCut cut)
     {
         Cut = cut;
@@ -262,7 +263,7 @@ internal abstract class EventStream(
         await Task.Yield();
     }
 
-    /// <summary>The text of a record for the log.</summary>
+    /// <summary>Formats a queued event as text for the log.</summary>
     protected abstract string TextOf(object record);
 
     /// <summary>Whether an event is SUBSCRIBED, after which heartbeats start.</summary>
@@ -517,7 +518,7 @@ internal sealed record StreamContext(
     public TimeProvider HoldClock { get; init; } = TimeProvider.System;
 }
 
-/// <summary>Why a stream is over.</summary>
+/// <summary>Why an event stream ended.</summary>
 internal enum StreamEnd
 {
     /// <summary>The stream is open.</summary>
@@ -532,7 +533,7 @@ internal enum StreamEnd
     /// <summary>The client read its event stream too slowly and was disconnected.</summary>
     BehindBound,
 
-    /// <summary>A fault cuts the connection.</summary>
+    /// <summary>The event stream ended because an injected fault cut the connection.</summary>
     ByFault,
 
     /// <summary>The event stream ended because the server is stopping.</summary>

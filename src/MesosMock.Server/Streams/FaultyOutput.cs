@@ -16,7 +16,8 @@ internal sealed class ShapedOutput
     private readonly Channel<Item> _items = Channel.CreateUnbounded<Item>(
         new UnboundedChannelOptions { SingleReader = true });
 
-    // In order: a random delay never lets a record or a piece overtake another.
+    // The queue keeps its order: a random delay never lets a RecordIO record or a piece overtake
+    // another.
     private readonly Queue<Piece> _scheduled = new();
     private readonly Queue<ReadOnlyMemory<byte>> _silenced = new();
     private readonly List<ReadOnlyMemory<byte>> _gathered = [];
@@ -312,7 +313,7 @@ internal static class RecordSplitter
             _ => [record],
         };
 
-    /// <summary>Evenly distributed bits from two numbers, the same in every run.</summary>
+    /// <summary>Hashes two numbers to evenly distributed bits, the same in every run.</summary>
     public static ulong Mix(long first, long second)
     {
         var value = ((ulong)first * 0x9E3779B97F4A7C15) ^ ((ulong)second * 0xC2B2AE3D27D4EB4F);
@@ -370,7 +371,7 @@ internal static class RecordSplitter
     }
 }
 
-/// <summary>Corrupts the bytes of a record, as the simulator decided.</summary>
+/// <summary>Corrupts the bytes of a RecordIO record, as the simulator decided.</summary>
 internal static class RecordCorrupter
 {
     // Added to the record's length, so that the client also reads a part of the next record.

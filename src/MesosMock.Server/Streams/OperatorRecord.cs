@@ -10,7 +10,8 @@ namespace MesosMock.Server.Streams;
 /// </summary>
 internal sealed class RecordPieces : IChunkWriter
 {
-    /// <summary>Bytes that are buffered before they are passed on.</summary>
+    /// <summary>The most bytes of a large operator event that are buffered before they are
+    /// sent.</summary>
     public const int PieceMax = 1024 * 1024;
 
     private readonly ArrayBufferWriter<byte> _buffer = new();
@@ -66,7 +67,7 @@ internal sealed class OperatorRecord(Event @event)
 
     public Event Event => @event;
 
-    /// <summary>The record as RecordIO frames it.</summary>
+    /// <summary>The operator event, encoded and framed as a RecordIO record.</summary>
     public ReadOnlyMemory<byte> In(WireFormat format)
     {
         if (format == WireFormat.Json)
@@ -97,7 +98,7 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
 
     private readonly AnswerPart.Message _body = LargeAnswers.Subscribed(cluster, format);
 
-    /// <summary>Writes the record.</summary>
+    /// <summary>Writes the operator event as a RecordIO record.</summary>
     /// <param name="send">Sends a piece; its memory is free when the task completes.</param>
     /// <returns>The record's length in bytes, including the length line.</returns>
     public Task<long> WriteAsync(Func<ReadOnlyMemory<byte>, Task> send) =>

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Master;
 
 namespace MesosMock.Server.Streams;
 
-/// <summary>One operator's event stream. All operators' streams share their records.</summary>
+/// <summary>One operator's event stream. All operators' streams share the encoded events.</summary>
 internal sealed class OperatorStream(
     string id, WireFormat format, RecordOutput output, StreamContext context)
     : EventStream(id, format, output, context)

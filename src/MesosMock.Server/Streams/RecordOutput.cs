@@ -73,7 +73,7 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
         body.Advance(length);
     }
 
-    /// <summary>Sends what was written.</summary>
+    /// <summary>Flushes the written chunks to the client.</summary>
     /// <returns>Completes at once unless too many bytes wait for the client.</returns>
     public ValueTask<FlushResult> FlushAsync() => body.FlushAsync();
 

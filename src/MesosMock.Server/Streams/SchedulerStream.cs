@@ -72,7 +72,8 @@ internal sealed class SchedulerStream(
     public void Send(DamagedEvent damaged) =>
         Enqueue(damaged with { Event = WithClientAddress(damaged.Event) });
 
-    /// <summary>Shows consoles an event that a fault has intercepted.</summary>
+    /// <summary>Adds an event that a fault has kept from its framework to the consoles' traffic
+    /// log.</summary>
     public void ShowIntercepted(Event @event, Interference interference) =>
         ReserveTrafficLog()?.Add(RecordOf(@event) with { Interference = interference });
 
@@ -102,7 +103,7 @@ internal sealed class SchedulerStream(
     protected override bool IsFirst(object record) =>
         EventOf(record).Type == EventType.Subscribed;
 
-    /// <summary>What a fault does to a record; null for nothing.</summary>
+    /// <summary>How a fault interferes with an outgoing event; null if none does.</summary>
     private Interference? FindInterference(object record)
     {
         if (Shape is { } shape)

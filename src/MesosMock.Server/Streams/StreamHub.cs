@@ -53,10 +53,11 @@ internal sealed class StreamHub(ILogger logger)
     /// <summary>Events that wait for their encoding, on all streams.</summary>
     public long EventsWaiting => _streams.Sum(stream => (long)stream.Value.EventsWaiting);
 
-    /// <summary>The name of a stream's framework; null if there is none.</summary>
+    /// <summary>The name of the framework that is subscribed on an event stream; null if there is
+    /// none.</summary>
     public string? FrameworkOf(string? streamId) => FindScheduler(streamId ?? "")?.Framework;
 
-    /// <summary>Whether the socket of a scheduler's stream takes no more bytes.</summary>
+    /// <summary>Whether the socket's send buffer is full on a scheduler's event stream.</summary>
     public bool IsStalled(string streamId) => FindScheduler(streamId)?.IsStalled == true;
 
     /// <summary>Whether a scheduler has closed a stream that the simulator still considers
@@ -76,7 +77,7 @@ internal sealed class StreamHub(ILogger logger)
         }
     }
 
-    /// <summary>Ends all streams properly, also those that are added later.</summary>
+    /// <summary>Ends all event streams gracefully, including those that are added later.</summary>
     /// <returns>A task that completes when the streams have written their last events. It does not
     /// wait for a client, and so not for a stream that a fault has shaped.</returns>
     public Task StopAsync()

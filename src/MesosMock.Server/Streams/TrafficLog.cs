@@ -14,7 +14,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// older ones are dropped.</summary>
     public const int RecordsMax = 4_096;
 
-    /// <summary>The most messages kept per second if the previous second had too many.</summary>
+    /// <summary>The most calls and events that the traffic log keeps per second if the previous
+    /// second had too many.</summary>
     public const int RecordsOfFloodMax = 128;
 
     /// <summary>Limits the bytes of kept calls and events, as on the wire; older ones are
@@ -282,7 +283,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         Volatile.Write(ref _keptThisSecond, 0);
     }
 
-    /// <summary>Stores a message in the ring.</summary>
+    /// <summary>Stores a call or event in the traffic log's ring buffer.</summary>
     /// <returns>False if the slot has a newer message, because this thread was suspended.</returns>
     private bool TryPut(int index, TrafficRecord record)
     {
@@ -355,7 +356,8 @@ internal sealed class StripedCounter
     // Stripes count from 1, which keeps the first one away from the array's header.
     private readonly long[] _counts = new long[Spacing * (1 + Stripes)];
 
-    /// <summary>The sum; concurrent increments may be missing.</summary>
+    /// <summary>The counter's total over all stripes; concurrent increments may be
+    /// missing.</summary>
     public long Value
     {
         get

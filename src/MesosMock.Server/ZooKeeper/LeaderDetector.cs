@@ -33,8 +33,8 @@ internal static class LeaderDetector
         return null;
     }
 
-    /// <summary>Everybody may read the masters' ZooKeeper nodes, so this does not
-    /// authenticate.</summary>
+    /// <summary>Asks one ZooKeeper server for the leader, without authenticating: everybody may
+    /// read the masters' nodes.</summary>
     private static async Task<string?> AskAsync(
         IPEndPoint server, string path, CancellationToken cancellation)
     {

@@ -55,7 +55,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         Ok = 0,
     }
 
-    /// <summary>Connects, and begins or resumes a session.</summary>
+    /// <summary>Connects to a ZooKeeper server, and begins or resumes a session.</summary>
     /// <returns>The session as the server grants it; null if it has expired.</returns>
     public async Task<ZooKeeperSession?> OpenAsync(
         IPEndPoint host, ZooKeeperSession wanted, CancellationToken cancellation)
@@ -191,7 +191,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return answer.Text().Split('/')[^1];
     }
 
-    /// <summary>Deletes a node, unless it is gone.</summary>
+    /// <summary>Deletes a ZooKeeper node; a missing node is no error.</summary>
     public async Task DeleteAsync(string path, CancellationToken cancellation)
     {
         var request = Begin(Request.Delete).Text(path).Int(AnyVersion);
@@ -202,7 +202,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         }
     }
 
-    /// <summary>Ends the session, which removes its nodes.</summary>
+    /// <summary>Ends the ZooKeeper session, which removes its ephemeral nodes.</summary>
     public async Task CloseAsync(CancellationToken cancellation)
     {
         var request = Begin(Request.Close);

@@ -75,7 +75,8 @@ public sealed class ZooKeeperUrl
         ? $"{Scheme}{_servers}{Path}"
         : $"{Scheme}{Credentials}@{_servers}{Path}";
 
-    /// <summary>The same credentials and path at another server.</summary>
+    /// <summary>A copy of this ZooKeeper URL with the same credentials and path, but another
+    /// server.</summary>
     internal ZooKeeperUrl At(IPEndPoint server) =>
         new(Credentials, $"{server}", [new DnsEndPoint($"{server.Address}", server.Port)], Path);
 

@@ -85,8 +85,8 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// <summary>The kind of the action's targets; null if it needs no selector.</summary>
     public TargetKind? Targets { get; init; }
 
-    /// <summary>Another kind that can select the action's targets, as an offer selects its agent;
-    /// or null.</summary>
+    /// <summary>A second target kind that the action's selector may name, such as an offer standing
+    /// for its agent; or null.</summary>
     public TargetKind? TargetsToo { get; init; }
 
     /// <summary>The action's parameters; positional ones first, in their order.</summary>
@@ -354,13 +354,13 @@ public enum Danger
     /// <summary>The action breaks nothing.</summary>
     None,
 
-    /// <summary>The damage can be healed.</summary>
+    /// <summary>The action's damage can be healed.</summary>
     Reversible,
 
     /// <summary>The action ends tasks permanently; frameworks usually launch others.</summary>
     Lasting,
 
-    /// <summary>The damage is permanent.</summary>
+    /// <summary>The action's damage is permanent.</summary>
     Final,
 }
 

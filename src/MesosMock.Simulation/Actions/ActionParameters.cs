@@ -36,7 +36,8 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// meaningful.</summary>
     internal RunFeature Needs { get; init; }
 
-    /// <summary>The value that a form proposes if there is no default.</summary>
+    /// <summary>The value that the console's form prefills if the action parameter has no
+    /// default.</summary>
     internal string Preset { get; init; } = "";
 
     internal DurationRole DurationRole => DurationRoles.Of(Name);
@@ -49,48 +50,53 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum ParameterType
 {
-    /// <summary>A duration such as <c>30s</c>; a bare number is seconds.</summary>
+    /// <summary>A parameter whose value is a duration such as <c>30s</c>; a bare number is
+    /// seconds.</summary>
     Duration,
 
-    /// <summary>A duration or a distribution, or <c>never</c>.</summary>
+    /// <summary>A parameter whose value is a duration, a distribution, or <c>never</c>.</summary>
     DurationOrNever,
 
-    /// <summary>A duration, or a distribution such as <c>exp(mean=10s)</c>.</summary>
+    /// <summary>A parameter whose value is a duration, or a distribution such as
+    /// <c>exp(mean=10s)</c>.</summary>
     Distribution,
 
-    /// <summary>A whole number.</summary>
+    /// <summary>A parameter whose value is a whole number.</summary>
     Integer,
 
-    /// <summary>A number.</summary>
+    /// <summary>A parameter whose value is a number.</summary>
     Number,
 
-    /// <summary>A number, with or without an x after it, such as <c>10x</c>.</summary>
+    /// <summary>A parameter whose value is a number with an optional x after it, such as
+    /// <c>10x</c>.</summary>
     Factor,
 
-    /// <summary>Any text.</summary>
+    /// <summary>A parameter whose value is any text.</summary>
     Text,
 
-    /// <summary>True if only the parameter's name is given; otherwise an explicit true or
+    /// <summary>A Boolean parameter: its name alone means true, or it takes an explicit true or
     /// false.</summary>
     Flag,
 
     /// <summary>A parameter whose value is one of a fixed list of words.</summary>
     Word,
 
-    /// <summary>The state of a task, with or without <c>TASK_</c>.</summary>
+    /// <summary>A parameter whose value is a task state, with or without <c>TASK_</c>.</summary>
     State,
 
-    /// <summary>The reason of a task's state, with or without <c>REASON_</c>.</summary>
+    /// <summary>A parameter whose value is a task status reason, with or without
+    /// <c>REASON_</c>.</summary>
     Reason,
 
     /// <summary>A parameter that says how many of the selected targets an action affects: one, all,
     /// a count, or a share.</summary>
     Mode,
 
-    /// <summary>A number per second, such as <c>500/s</c>.</summary>
+    /// <summary>A parameter whose value is a number per second, such as <c>500/s</c>.</summary>
     Rate,
 
-    /// <summary>A JSON object; it needs no quotes around it.</summary>
+    /// <summary>A parameter whose value is a JSON object, which needs no quotes around
+    /// it.</summary>
     Json,
 }
 
@@ -219,7 +225,7 @@ internal sealed class ActionArguments
             ? Read(TextTypes.Distribution, name)
             : null;
 
-    /// <summary>A duration in its most readable form.</summary>
+    /// <summary>Formats a duration argument in its most readable form.</summary>
     public string Words(string name) =>
         OptionalDuration(name) is { } span ? DurationText.Format(span) : ParameterValues.Never;
 

@@ -20,7 +20,7 @@ internal sealed class ActionLineParser(
 
     private LineWord Current => words[_position - 1];
 
-    /// <summary>Parses a line.</summary>
+    /// <summary>Parses an action line.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
     /// <param name="parsed">The parsed line; null if it is refused.</param>
     /// <returns>Why the line is invalid; null if it is valid.</returns>
@@ -97,7 +97,8 @@ internal sealed class ActionLineParser(
         && _selectors.Count > 0
         && Info.Parameters.Any(parameter => parameter.IsRest);
 
-    /// <summary><c>--name=value</c>, <c>--name value</c>, or a flag alone.</summary>
+    /// <summary>Reads an option in an action line: <c>--name=value</c>, <c>--name value</c>, or a
+    /// flag alone.</summary>
     private ActionRefusal? ReadOption(string word)
     {
         var equals = IndexOfEquals(word);

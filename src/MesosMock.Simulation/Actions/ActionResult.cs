@@ -69,7 +69,7 @@ internal static class Counts
         IReadOnlyList<T> targets, Func<T, string> nameOf, string noun) =>
         targets.Count == 1 ? nameOf(targets[0]) : Of(targets.Count, noun);
 
-    /// <summary>The form of the verb for the number of targets.</summary>
+    /// <summary>Chooses a verb's singular or plural form to match the number of targets.</summary>
     public static string Verb<T>(IReadOnlyList<T> targets, string one, string more) =>
         targets.Count == 1 ? one : more;
 }

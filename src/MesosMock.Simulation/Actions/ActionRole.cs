@@ -6,32 +6,34 @@ internal enum ActionRole
     /// <summary>No entry of the catalogue has this role; a test checks that.</summary>
     Unset,
 
-    /// <summary>Injects a failure, from which a framework must recover.</summary>
+    /// <summary>An action that injects a failure, from which a framework must recover.</summary>
     Failure,
 
-    /// <summary>A failure that affects a framework only if the agent has tasks.</summary>
+    /// <summary>An action that injects an agent failure, which affects a framework only if the
+    /// agent has tasks.</summary>
     AgentFailure,
 
-    /// <summary>Ends a failure, or adds capacity.</summary>
+    /// <summary>An action that ends a failure, or adds capacity.</summary>
     Repair,
 
     /// <summary>An action that changes the cluster and is neither a failure nor a repair. The
     /// framework's reaction is judged as after a failure.</summary>
     Adjustment,
 
-    /// <summary>Delivers, edits or drops one held message.</summary>
+    /// <summary>An action that delivers, edits or drops one held event or call.</summary>
     HeldMessage,
 
-    /// <summary>Pauses, resumes or advances simulated time, or sets its speed.</summary>
+    /// <summary>An action that pauses, resumes or advances simulated time, or sets its
+    /// speed.</summary>
     Clock,
 
-    /// <summary>Sets or clears a breakpoint, or steps from one.</summary>
+    /// <summary>An action that sets or clears a breakpoint, or steps from one.</summary>
     Breakpoint,
 
-    /// <summary>Writes a file, which a scenario must not do.</summary>
+    /// <summary>An action that writes a file, which a scenario must not do.</summary>
     File,
 
-    /// <summary>Replaces the cluster, and runs earlier actions again.</summary>
+    /// <summary>An action that replaces the cluster, and runs earlier actions again.</summary>
     Replay,
 
     /// <summary>An action that only reads, and changes nothing.</summary>

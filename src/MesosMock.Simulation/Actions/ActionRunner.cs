@@ -67,7 +67,7 @@ internal sealed class ActionRunner(Simulator simulator)
     public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
         Ask(lines, static (action, context) => action.ForecastOf(context));
 
-    /// <summary>Runs a line as a part of another action.</summary>
+    /// <summary>Runs an action line as a part of another action.</summary>
     public ActionOutcome Run(string line, long sequence)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);

@@ -54,7 +54,8 @@ internal sealed class ShellWords(ActionInfo info, IEnumerable<string> words)
         return ActionLexer.Quote(word);
     }
 
-    /// <summary>Writes a parameter with its name. Its value may be the next word.</summary>
+    /// <summary>Writes a named parameter of an action line. Its value may be the next shell
+    /// word.</summary>
     private string WriteNamed(string word)
     {
         var pair = word.Split('=', 2);
@@ -83,7 +84,7 @@ internal sealed class ShellWords(ActionInfo info, IEnumerable<string> words)
         return isLast || !(isSelector || HasDashes(word));
     }
 
-    /// <summary>Writes the words up to the next option as one value.</summary>
+    /// <summary>Joins the shell words up to the next option into one parameter value.</summary>
     private string WriteRest(string first)
     {
         List<string> rest = [first];

@@ -77,14 +77,15 @@ internal sealed class AgentCounters(Instant startedAt)
     /// executors.</summary>
     public long ExecutorsEnded { get; set; }
 
-    /// <summary>Executors that a QoS controller ended, those of command tasks included.</summary>
+    /// <summary>The number of executors that a QoS controller preempted, including command
+    /// executors.</summary>
     public long ExecutorsPreempted { get; set; }
 
     /// <summary>The number of fetcher runs on the agent: one per launched container, with or
     /// without URIs.</summary>
     public long Fetches { get; private set; }
 
-    /// <summary>Tasks whose URIs could not be fetched.</summary>
+    /// <summary>The number of tasks whose URIs could not be fetched.</summary>
     public long FetchesFailed { get; private set; }
 
     /// <summary>The number of the agent's tasks that reached each terminal state.</summary>
@@ -108,7 +109,7 @@ internal sealed class AgentCounters(Instant startedAt)
         }
     }
 
-    /// <summary>Counts a task's update.</summary>
+    /// <summary>Adds a task's status update to the agent's counters.</summary>
     /// <param name="status">The update.</param>
     /// <param name="task">The update's task.</param>
     public void Count(TaskStatusInfo status, ClusterTask task)

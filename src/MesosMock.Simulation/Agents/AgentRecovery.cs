@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Agents;
 /// setting stays unchanged.</summary>
 internal sealed record AgentStart
 {
-    /// <summary>A restart with the same settings, but without the agent id.</summary>
+    /// <summary>An agent restart that keeps the settings but discards the agent's id.</summary>
     public static readonly AgentStart WithoutId = new() { ForgetsId = true };
 
     /// <summary>New resource amounts; resources that are not named stay unchanged.</summary>

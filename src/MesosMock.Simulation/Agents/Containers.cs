@@ -215,7 +215,7 @@ internal sealed class Containers(Simulator simulator)
     }
 }
 
-/// <summary>Docker's networks by the names that it gives them.</summary>
+/// <summary>The names of Docker's network modes.</summary>
 internal static class DockerNetworks
 {
     public const string Host = "host";

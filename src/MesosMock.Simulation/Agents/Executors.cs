@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Custom and default executors, from their first task to their exit.</summary>
+/// <summary>Simulates custom and default executors, from their first task to their exit.</summary>
 internal sealed class Executors(Simulator simulator)
 {
     /// <summary>Mesos src/slave/constants.hpp: how long an executor may take to shut

@@ -57,7 +57,8 @@ internal sealed class Oversubscription(Simulator simulator)
         }
     }
 
-    /// <summary>Preempted containers die at once, with all tasks in them.</summary>
+    /// <summary>Preempts the containers that exceed an agent's revocable resources; all tasks in
+    /// them end at once.</summary>
     private void Preempt(Agent agent, ResourceSet revocable)
     {
         foreach (var container in FindSurplus(agent, revocable).ToArray())

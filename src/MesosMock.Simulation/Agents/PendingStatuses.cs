@@ -9,7 +9,8 @@ internal sealed class PendingStatuses
 
     public ViewList<FrameworkWait> Views => _order.Views;
 
-    /// <summary>A status was sent to its framework, for the first time or again.</summary>
+    /// <summary>Records that a status update was sent to its framework, for the first time or
+    /// again.</summary>
     public void OnSent(PendingStatus status, Instant now)
     {
         if (status.IsPending)
@@ -27,7 +28,8 @@ internal sealed class PendingStatuses
         status.Changed();
     }
 
-    /// <summary>An acknowledgement does not match the status of its task or operation.</summary>
+    /// <summary>Records an acknowledgement that does not match the pending status update of its
+    /// task or operation.</summary>
     public static void OnWrongAcknowledgement(PendingStatus? status)
     {
         if (status is { IsPending: true })
@@ -191,10 +193,12 @@ internal sealed class OperationResendTimer(ClusterOperation operation)
 
 internal static class ResendBackOff
 {
-    /// <summary>Mesos src/slave/constants.hpp: STATUS_UPDATE_RETRY_INTERVAL_MIN.</summary>
+    /// <summary>The delay before a status update is first resent (Mesos src/slave/constants.hpp,
+    /// STATUS_UPDATE_RETRY_INTERVAL_MIN).</summary>
     public static readonly TimeSpan First = TimeSpan.FromSeconds(10);
 
-    /// <summary>Mesos src/slave/constants.hpp: STATUS_UPDATE_RETRY_INTERVAL_MAX.</summary>
+    /// <summary>The longest delay between resends of a status update (Mesos
+    /// src/slave/constants.hpp, STATUS_UPDATE_RETRY_INTERVAL_MAX).</summary>
     public static readonly TimeSpan Ceiling = TimeSpan.FromMinutes(10);
 
     public static TimeSpan After(TimeSpan delay) => delay * 2 > Ceiling ? Ceiling : delay * 2;

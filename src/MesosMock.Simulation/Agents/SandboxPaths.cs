@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Agents;
 
-/// <summary>Where sandboxes of executors are (src/slave/paths.cpp).</summary>
+/// <summary>The paths of executors' sandboxes (src/slave/paths.cpp).</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class SandboxPaths
 {

@@ -170,7 +170,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// <see cref="ResendAll(Agent)"/>.</summary>
     public void Hold(ClusterTask task) => task.Updates?.Resend?.Hold(simulator);
 
-    /// <summary>The timer that resends an event; null unless it is an update in flight.</summary>
+    /// <summary>The timer that resends an event; null unless the event is a sent but unacknowledged
+    /// status update.</summary>
     private static ResendTimer? FindResendTimer(Framework framework, Event message)
     {
         if (message.Update?.Status is not { } status
@@ -275,7 +276,8 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
         _waiting = replaced;
     }
 
-    /// <summary>Goes on to the next update; returns false if there is none.</summary>
+    /// <summary>Advances to the task's next queued status update; returns false if there is
+    /// none.</summary>
     public bool MoveNext()
     {
         if (_waiting is not { Count: > 0 })

@@ -9,8 +9,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class TaskChecks(Simulator simulator)
 {
-    /// <summary>Without a minimum interval between checks, simulated time would stand
-    /// still.</summary>
+    /// <summary>The minimum interval between a task's checks; without it, simulated time would
+    /// stand still.</summary>
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
     public void Begin(ClusterTask task)
@@ -116,7 +116,7 @@ internal sealed class TaskChecks(Simulator simulator)
     /// <summary>Converts a duration of a task's check from seconds to a TimeSpan.</summary>
     public static TimeSpan Span(double seconds)
     {
-        // A master's validation lets NaN pass.
+        // A master's validation accepts NaN as a duration in a task's check.
         if (double.IsNaN(seconds))
         {
             return TimeSpan.Zero;

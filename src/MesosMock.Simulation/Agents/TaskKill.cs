@@ -21,7 +21,7 @@ internal enum KillTrigger
     /// task of its group.</summary>
     Request,
 
-    /// <summary>The task ran for its `max_completion_time`.</summary>
+    /// <summary>The task is killed because it reached its `max_completion_time`.</summary>
     TimeLimit,
 
     /// <summary>The task's health checks failed too often in a row.</summary>

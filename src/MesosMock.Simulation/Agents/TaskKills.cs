@@ -18,8 +18,8 @@ internal sealed class TaskKills(Simulator simulator)
     public void Kill(ClusterTask task, KillPolicy? policy) =>
         DeliverKill(task, KillGrace.Of(task, policy), policy);
 
-    /// <summary>Kills a task with this grace period, whichever period its executor would
-    /// use.</summary>
+    /// <summary>Kills a task with the given grace period, overriding its executor's grace
+    /// period.</summary>
     public void KillWithin(ClusterTask task, TimeSpan grace) =>
         DeliverKill(task, grace, PolicyOf(grace));
 

@@ -449,7 +449,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         Wait(task, "delay_end", task.Plan?.RunFor ?? Ratios.DelayTaskNextState);
     }
 
-    /// <summary>Whether a task's plan fails the launch of its container.</summary>
+    /// <summary>Whether the task's planned outcome is a failed container launch.</summary>
     private bool FailsToLaunch(ClusterTask task)
     {
         var plan = task.Plan;

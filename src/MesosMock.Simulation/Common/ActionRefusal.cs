@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
-    /// <summary>The action line is invalid.</summary>
+    /// <summary>Refuses an action because its action line is invalid.</summary>
     public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
         new(400, message, nearest ?? []);
 
@@ -20,11 +20,11 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
         string message, string word, IEnumerable<string> known) =>
         Bad(message + NearestName.Suggest(word, known), NearestName.FindAll(word, known));
 
-    /// <summary>The selector matches nothing.</summary>
+    /// <summary>Refuses an action because its selector matches nothing.</summary>
     public static ActionRefusal Missing(string message, IReadOnlyList<string>? nearest = null) =>
         new(404, message, nearest ?? []);
 
-    /// <summary>The action is not possible now.</summary>
+    /// <summary>Refuses an action because it is not possible now.</summary>
     public static ActionRefusal Impossible(
         string message, IReadOnlyList<string>? nearest = null) => new(409, message, nearest ?? []);
 

@@ -38,7 +38,7 @@ public sealed record Glob(string Text)
     /// <inheritdoc/>
     public override string ToString() => Text;
 
-    /// <summary>Why a pattern is refused; null if it is not.</summary>
+    /// <summary>Why a glob pattern is invalid; null if it is valid.</summary>
     internal static string? FindProblem(string text) =>
         text.Length > StarredLengthMax && text.AsSpan().TrimEnd('*').Contains('*')
             ? $"a pattern with * has {text.Length} characters; allowed: up to {StarredLengthMax}"

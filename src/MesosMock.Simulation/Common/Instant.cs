@@ -35,7 +35,7 @@ public readonly record struct Instant(long Ticks) : IComparable<Instant>
     /// <summary>Whether one moment comes after another or is the same.</summary>
     public static bool operator >=(Instant left, Instant right) => left.Ticks >= right.Ticks;
 
-    /// <summary>Adds a time span; stops at the latest possible moment.</summary>
+    /// <summary>Adds a time span; the result is capped at the latest possible moment.</summary>
     public Instant Add(TimeSpan span)
     {
         var wouldOverflow = span.Ticks > long.MaxValue - Ticks;

@@ -60,11 +60,11 @@ internal static class SafeText
         }
     }
 
-    /// <summary>Variation selectors and skin tones.</summary>
+    /// <summary>Whether a code point is a variation selector or a skin tone modifier.</summary>
     private static bool IsVariation(int code) =>
         code is 0xFE0E or 0xFE0F or (>= 0x1F3FB and <= 0x1F3FF);
 
-    /// <summary>Characters that change the writing direction.</summary>
+    /// <summary>Whether a code point changes the writing direction.</summary>
     private static bool IsDirectionMark(int code) =>
         code is 0x200E or 0x200F or 0x061C
             or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069);

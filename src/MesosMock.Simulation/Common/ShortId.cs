@@ -35,7 +35,8 @@ public static partial class ShortId
 
     private static string CutMiddle(Match word) => $"{word.Value[..Kept]}…{word.Value[^Kept..]}";
 
-    /// <summary>At least 32 characters without a blank or a separator, such as a path.</summary>
+    /// <summary>Matches a word of at least 32 characters without a blank or a separator, such as a
+    /// path.</summary>
     [GeneratedRegex("[^\\s(),;:='\"]{32,}")]
     private static partial Regex LongWord();
 

@@ -9,7 +9,7 @@ namespace MesosMock.Simulation.Common;
 /// </summary>
 internal static partial class ShortNames
 {
-    // No rule for shortening ids applies to a shorter text.
+    // The minimum length of a text in which ids are shortened.
     private const int LengthMin = 20;
 
     // How many digits a short name has in place of a UUID, and of the master's id within an offer
@@ -80,7 +80,7 @@ internal static partial class ShortNames
         ? $"{word[..HeadLength]}…{word[^TailLength..]}.{HashOf(word)}"
         : word;
 
-    /// <summary>FNV-1a, which is the same in every process.</summary>
+    /// <summary>Hashes a text with FNV-1a, which gives the same result in every process.</summary>
     private static string HashOf(string text)
     {
         const uint OffsetBasis = 2166136261;

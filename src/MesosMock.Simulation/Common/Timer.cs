@@ -112,7 +112,8 @@ internal sealed class TimerQueue
         SiftDown(lastInHeap);
     }
 
-    /// <summary>Takes the first timer that is due at or before <paramref name="now"/>.</summary>
+    /// <summary>Removes and returns the first timer that is due at or before
+    /// <paramref name="now"/>.</summary>
     public bool TryTakeDue(Instant now, [NotNullWhen(true)] out Timer? timer)
     {
         if (_heap.Count == 0 || _heap[0].Due > now)

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Configuration;
 /// agents, or one for each, separated by spaces.</summary>
 internal static class AgentTexts
 {
-    /// <summary>Stands for the agent's number in a host name.</summary>
+    /// <summary>The placeholder for the agent's number in a host name pattern.</summary>
     public const string Number = "{n}";
 
     /// <summary>

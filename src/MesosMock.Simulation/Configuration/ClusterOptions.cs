@@ -153,7 +153,7 @@ public sealed record ClusterOptions
     /// <value>Default true.</value>
     public bool FilterGpuResources { get; init; } = true;
 
-    /// <summary>Whether resources in use are missing from later offers.</summary>
+    /// <summary>Whether resources in use are subtracted from later offers.</summary>
     /// <value>Default <see cref="CapacityMode.Infinite"/>.</value>
     public CapacityMode Capacity { get; init; } = CapacityMode.Infinite;
 
@@ -216,9 +216,8 @@ public sealed record ClusterOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public string? WorkDirectory { get; init; }
 
-    /// <summary>
-    /// Whether labels <c>mesosmock.*</c> on a task control its life, and that of its executor.
-    /// </summary>
+    /// <summary>Whether a task's <c>mesosmock.*</c> labels control the simulated lifecycle of the
+    /// task and its executor.</summary>
     /// <value>Default false.</value>
     public bool AllowTaskDirectives { get; init; }
 
@@ -227,24 +226,18 @@ public sealed record ClusterOptions
     /// <value>1 and above. Default 1000.</value>
     public int OperatorStreamsMax { get; init; } = 1000;
 
-    /// <summary>
-    /// Completed frameworks that are remembered. Mesos src/master/constants.hpp,
-    /// DEFAULT_MAX_COMPLETED_FRAMEWORKS.
-    /// </summary>
+    /// <summary>How many completed frameworks the master remembers. Mesos src/master/constants.hpp,
+    /// DEFAULT_MAX_COMPLETED_FRAMEWORKS.</summary>
     /// <value>0 and above. Default 50.</value>
     public int CompletedFrameworksMax { get; init; } = 50;
 
-    /// <summary>
-    /// Completed tasks that are remembered of one framework. Mesos src/master/constants.hpp,
-    /// DEFAULT_MAX_COMPLETED_TASKS_PER_FRAMEWORK.
-    /// </summary>
+    /// <summary>How many completed tasks the master remembers per framework. Mesos
+    /// src/master/constants.hpp, DEFAULT_MAX_COMPLETED_TASKS_PER_FRAMEWORK.</summary>
     /// <value>0 and above. Default 1000.</value>
     public int CompletedTasksPerFrameworkMax { get; init; } = 1000;
 
-    /// <summary>
-    /// Unreachable tasks that are remembered of one framework. Mesos src/master/constants.hpp,
-    /// DEFAULT_MAX_UNREACHABLE_TASKS_PER_FRAMEWORK.
-    /// </summary>
+    /// <summary>How many unreachable tasks the master remembers per framework. Mesos
+    /// src/master/constants.hpp, DEFAULT_MAX_UNREACHABLE_TASKS_PER_FRAMEWORK.</summary>
     /// <value>0 and above. Default 1000.</value>
     public int UnreachableTasksPerFrameworkMax { get; init; } = 1000;
 
@@ -394,14 +387,15 @@ public sealed record LiveOptions
     }
 }
 
-/// <summary>Whether resources in use are missing from later offers.</summary>
+/// <summary>Whether resources in use are subtracted from later offers.</summary>
 public enum CapacityMode
 {
     /// <summary>With infinite capacity, every framework is offered every agent's full unreserved
     /// amount as if it were alone.</summary>
     Infinite,
 
-    /// <summary>Resources in offers or in use are gone until released, as in a cluster.</summary>
+    /// <summary>Resources that are offered or in use are not offered again until released, as in a
+    /// real cluster.</summary>
     Finite,
 }
 

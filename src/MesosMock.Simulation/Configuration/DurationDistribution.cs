@@ -123,7 +123,7 @@ public sealed record DurationDistribution
 /// <summary>Shape of a <see cref="DurationDistribution"/>.</summary>
 public enum DurationDistributionKind
 {
-    /// <summary>Always the same duration.</summary>
+    /// <summary>A distribution that always gives the same duration.</summary>
     Constant,
 
     /// <summary>All durations between two bounds are equally likely.</summary>
@@ -133,7 +133,8 @@ public enum DurationDistributionKind
     /// mean.</summary>
     Exponential,
 
-    /// <summary>Many short durations and a long tail, given median and 99th percentile.</summary>
+    /// <summary>The log-normal distribution: many short durations and a long tail, given median and
+    /// 99th percentile.</summary>
     LogNormal,
 }
 

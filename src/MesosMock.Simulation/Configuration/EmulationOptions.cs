@@ -165,7 +165,7 @@ public sealed record ResourceEmulationOptions
 /// <summary>A rule for tasks that match a selector: one <c>[[task_rule]]</c> table.</summary>
 public sealed record TaskRuleOptions
 {
-    /// <summary>Selector of the tasks.</summary>
+    /// <summary>The selector that chooses the tasks to which the task rule applies.</summary>
     /// <value>Not empty.</value>
     public required string Match { get; init; }
 
@@ -202,7 +202,8 @@ public sealed record ExecutorRuleOptions
     /// <summary>The <see cref="IdleTimeout"/> of an executor that waits for ever.</summary>
     public static readonly TimeSpan Never = TimeSpan.MaxValue;
 
-    /// <summary>Selector of the first task of an executor.</summary>
+    /// <summary>The selector that an executor's first task must match for the executor rule to
+    /// apply.</summary>
     /// <value>Not empty.</value>
     public required string Match { get; init; }
 
@@ -216,15 +217,18 @@ public sealed record ExecutorRuleOptions
     /// <see cref="AgentGroupOptions.ExecutorRegistrationTimeout"/>.</value>
     public DurationDistribution? RegisterAfter { get; init; }
 
-    /// <summary>Time after which an executor exits with code 0, whatever it runs.</summary>
+    /// <summary>Time after which an executor exits with code 0, even if it still runs
+    /// tasks.</summary>
     /// <value>Default null: the executor has no planned exit.</value>
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Time after which an executor exits with code 1, whatever it runs.</summary>
+    /// <summary>Time after which an executor exits with code 1, even if it still runs
+    /// tasks.</summary>
     /// <value>Default null: the executor does not crash.</value>
     public DurationDistribution? CrashAfter { get; init; }
 
-    /// <summary>Whether a custom executor sends each message of its framework back.</summary>
+    /// <summary>Whether a custom executor echoes each framework message back to the
+    /// scheduler.</summary>
     /// <value>Default false.</value>
     public bool Echo { get; init; }
 
@@ -279,7 +283,7 @@ public sealed record FaultOptions
     /// <value>Default null: not periodic.</value>
     public DurationDistribution? Every { get; init; }
 
-    /// <summary>How many opportunities to fire the fault skips before it begins.</summary>
+    /// <summary>How many opportunities the fault skips before it may first fire.</summary>
     /// <value>0 and above. Default 0.</value>
     public int Skip { get; init; }
 

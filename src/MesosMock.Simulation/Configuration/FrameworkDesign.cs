@@ -42,14 +42,15 @@ internal sealed record FrameworkDesign
     /// <summary>How long the framework waits before it replaces an unreachable task.</summary>
     public TimeSpan? UnreachableWait { get; init; }
 
-    /// <summary>How long the framework must stay healthy before it has recovered.</summary>
+    /// <summary>How long the framework must stay healthy to count as recovered.</summary>
     public TimeSpan CalmTime { get; init; } = CalmTimeDefault;
 
     /// <summary>How long the framework may take to recover, excluding the time for which it must
     /// then stay healthy.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>Whether the judge must watch the framework to know when it is healthy.</summary>
+    /// <summary>Whether the framework's healthy state must be learned by observation, because none
+    /// is configured.</summary>
     public bool NeedsLearning() => Healthy is null && Replicas is null;
 }
 

@@ -41,7 +41,8 @@ public static class ResourceText
         return true;
     }
 
-    /// <summary>Adds resources that an agent detects if its flag does not name them.</summary>
+    /// <summary>Adds the resources that an agent detects by itself if <c>--resources</c> does not
+    /// name them.</summary>
     /// <param name="text">Well-formed resources.</param>
     /// <returns>The text with the defaults of cpus, mem, disk and ports that it lacks.</returns>
     public static string Complete(string text) => Complete(text, new AgentGroupOptions().Resources);

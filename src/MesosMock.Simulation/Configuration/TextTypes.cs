@@ -12,7 +12,7 @@ internal static class TextTypes
         Words = ["true", "false"],
     };
 
-    /// <summary>A fraction from 0 to 1.</summary>
+    /// <summary>A value type that accepts a fraction from 0 to 1.</summary>
     public static TextType<double> Ratio { get; } = new(
         "a number from 0 to 1, or percent such as \"30%\"", ReadRatio);
 
@@ -125,12 +125,13 @@ internal static class TextTypes
         return new(string.Join(", ", words), ReadWord) { Words = words };
     }
 
-    /// <summary>The word of an enum's member: <c>BeforeAccept</c> is before-accept.</summary>
+    /// <summary>The keyword for an enum member: <c>BeforeAccept</c> becomes
+    /// before-accept.</summary>
     public static string WordOf<T>(T value)
         where T : struct, Enum =>
         EnumNames<T>.ShortName(value).Replace('_', '-').ToLowerInvariant();
 
-    /// <summary>A Mesos enum name, with or without its prefix.</summary>
+    /// <summary>A value type that accepts a Mesos enum name, with or without its prefix.</summary>
     private static TextType<T> Name<T>(string what, string allowed)
         where T : struct, Enum
     {

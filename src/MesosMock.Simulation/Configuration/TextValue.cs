@@ -10,7 +10,7 @@ public sealed record TextValue(string Name, TextValueKind Kind)
     /// <value>Default <c>*</c>: unreserved. Always <c>*</c> for attributes.</value>
     public string Role { get; init; } = "*";
 
-    /// <summary>The number of a scalar.</summary>
+    /// <summary>The numeric value of a scalar resource or attribute.</summary>
     public double Scalar { get; init; }
 
     /// <summary>The ranges, bounds included, in the order of the text.</summary>
@@ -27,15 +27,17 @@ public sealed record TextValue(string Name, TextValueKind Kind)
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum TextValueKind
 {
-    /// <summary>A number, as in <c>cpus:16</c>.</summary>
+    /// <summary>A resource or attribute whose value is a number, as in <c>cpus:16</c>.</summary>
     Scalar,
 
-    /// <summary>Ranges of whole numbers, as in <c>ports:[31000-32000]</c>.</summary>
+    /// <summary>A resource or attribute whose value is ranges of whole numbers, as in
+    /// <c>ports:[31000-32000]</c>.</summary>
     Ranges,
 
-    /// <summary>A set of words, as in <c>disks:{a,b}</c>.</summary>
+    /// <summary>A value that is a set of words, as in <c>disks:{a,b}</c>.</summary>
     Set,
 
-    /// <summary>A word, as in <c>rack:r1</c>. Attributes only.</summary>
+    /// <summary>An attribute whose value is a word, as in <c>rack:r1</c>. Resources cannot have
+    /// this kind.</summary>
     Text,
 }

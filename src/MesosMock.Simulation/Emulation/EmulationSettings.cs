@@ -110,7 +110,7 @@ internal sealed record EmulationSetting(
 
     public double Share(EmulationValues ratios) => ((RatioValue.Share)Read(ratios)).Value;
 
-    /// <summary>A ratio of <c>[emulation.task_state]</c>.</summary>
+    /// <summary>Defines a ratio setting in <c>[emulation.task_state]</c>.</summary>
     public static EmulationSetting OfTasks(
         string name,
         bool isShare,
@@ -125,7 +125,7 @@ internal sealed record EmulationSetting(
                 Tasks = write(ratios.Tasks, ((RatioValue.Share)value).Value),
             });
 
-    /// <summary>A delay of <c>[emulation.task_state]</c>.</summary>
+    /// <summary>Defines a delay setting in <c>[emulation.task_state]</c>.</summary>
     public static EmulationSetting OfDelay(
         string name,
         Func<TaskStateOptions, DurationDistribution> read,
@@ -139,7 +139,7 @@ internal sealed record EmulationSetting(
                 Tasks = write(ratios.Tasks, ((RatioValue.Delay)value).Value),
             });
 
-    /// <summary>A switch of <c>[emulation.task_state]</c>.</summary>
+    /// <summary>Defines an on/off setting in <c>[emulation.task_state]</c>.</summary>
     public static EmulationSetting OfSwitch(
         string name,
         Func<TaskStateOptions, bool> read,
@@ -153,7 +153,8 @@ internal sealed record EmulationSetting(
                 Tasks = write(ratios.Tasks, ((RatioValue.Switch)value).IsOn),
             });
 
-    /// <summary>A ratio of <c>[emulation.agent]</c>; all of them exclude each other.</summary>
+    /// <summary>Defines a failure ratio in <c>[emulation.agent]</c>; these failures exclude each
+    /// other.</summary>
     public static EmulationSetting OfAgents(
         string name,
         Func<AgentEmulationOptions, double> read,
@@ -174,7 +175,7 @@ internal sealed record EmulationSetting(
         name.StartsWith(TaskPrefix, StringComparison.Ordinal) ? name[TaskPrefix.Length..] : name;
 }
 
-/// <summary>All values that may change at runtime.</summary>
+/// <summary>All emulation settings that may change at runtime.</summary>
 internal static class EmulationSettings
 {
     // These settings come first in configuration files, in the order that MesosMock's predecessor
@@ -297,22 +298,22 @@ internal static class EmulationSettings
 
 internal enum EmulationSettingKind
 {
-    /// <summary>A fraction from 0 to 1.</summary>
+    /// <summary>A setting whose value is a fraction from 0 to 1.</summary>
     Share,
 
-    /// <summary>A duration, or a distribution of them.</summary>
+    /// <summary>A setting whose value is a duration, or a distribution of durations.</summary>
     Delay,
 
-    /// <summary>On or off.</summary>
+    /// <summary>A setting that is on or off.</summary>
     Switch,
 
-    /// <summary>A constant duration above 0.</summary>
+    /// <summary>A setting whose value is a constant duration above 0.</summary>
     Interval,
 
-    /// <summary>A whole number.</summary>
+    /// <summary>A setting whose value is a whole number.</summary>
     Count,
 
-    /// <summary>An amount of a resource.</summary>
+    /// <summary>A setting whose value is an amount of a resource.</summary>
     Amount,
 }
 

@@ -14,15 +14,15 @@ internal sealed record ExecutorPlan
     /// <summary>Time from the executor's launch until it registers with its agent.</summary>
     public DurationDistribution? RegisterAfter { get; init; }
 
-    /// <summary>Time from the executor's launch until it exits with status 0, whatever it
-    /// runs.</summary>
+    /// <summary>Time from the executor's launch until it exits with status 0, even if it still runs
+    /// tasks.</summary>
     public DurationDistribution? RunFor { get; init; }
 
-    /// <summary>Time from the executor's launch until it exits with status 1, whatever it
-    /// runs.</summary>
+    /// <summary>Time from the executor's launch until it exits with status 1, even if it still runs
+    /// tasks.</summary>
     public DurationDistribution? CrashAfter { get; init; }
 
-    /// <summary>Whether the executor sends each message of its framework back.</summary>
+    /// <summary>Whether the executor echoes each framework message back to the scheduler.</summary>
     public bool Echo { get; init; }
 
     /// <summary>Whether a custom executor reports TASK_STARTING.</summary>

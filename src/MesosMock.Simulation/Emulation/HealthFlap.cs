@@ -6,7 +6,8 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed class HealthFlap(ClusterTask task) : Timer
 {
-    // With a period of 0, simulated time would stand still.
+    // The minimum period at which a task's health toggles; with 0, simulated time would stand
+    // still.
     private static readonly TimeSpan PeriodMin = TimeSpan.FromMilliseconds(1);
 
     private long _turns;

@@ -25,7 +25,8 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
 
     public TimeSpan Interval => interval;
 
-    /// <summary>When the ratio last ended a task; null before the first.</summary>
+    /// <summary>When this failure ratio last ended a long-running task; null if it has ended
+    /// none.</summary>
     public Instant? LastHit { get; private set; }
 
     private TaskState End => ratio.Name switch

@@ -14,7 +14,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     private readonly List<ServiceDraws> _serviceDraws = [];
     private readonly HashSet<string> _everSet = [];
 
-    /// <summary>The settings that random draws are compared with.</summary>
+    /// <summary>The emulation settings in effect now, including temporary overrides.</summary>
     public EmulationValues Active =>
         new(simulator.Ratios, simulator.AgentRatios, simulator.ResourcePressure.Options);
 

@@ -46,7 +46,8 @@ internal sealed record TaskPlan
     /// one before takes over when it is removed.</summary>
     public ImmutableArray<DurationDistribution> HealthFlaps { get; init; } = [];
 
-    /// <summary>The period that applies now; null if the task's health does not toggle.</summary>
+    /// <summary>The current period at which the task's health toggles; null if it does not
+    /// toggle.</summary>
     public DurationDistribution? HealthFlapPeriod => HealthFlaps.LastOrDefault();
 
     /// <summary>A plan for a task that ends in one state after a delay.</summary>
@@ -58,7 +59,8 @@ internal sealed record TaskPlan
     public TaskState? Choose(double draw) =>
         Ends is { } ends ? TaskOutcomes.ChooseAmong(draw, ends.AsSpan()) : null;
 
-    /// <summary>The reason that the plan has for a state; null for the usual one.</summary>
+    /// <summary>The status reason that the task's plan sets for a state; null for the default
+    /// reason.</summary>
     public TaskStatusReason? ReasonOf(TaskState end)
     {
         foreach (var (state, reason) in Reasons)
@@ -80,7 +82,8 @@ internal sealed class TaskRules(ClusterOptions options)
     private readonly List<Rule> _rules =
         [.. options.TaskRules.Select(rule => new Rule(Selector.Of(rule.Match), PlanOf(rule)))];
 
-    /// <summary>Gives a task that was just launched its plan, if there is one.</summary>
+    /// <summary>Gives a newly launched task its planned behaviour, if that differs from the usual
+    /// lifecycle.</summary>
     public void Apply(ClusterTask task, Simulator simulator)
     {
         task.Plan = FindPlan(task);

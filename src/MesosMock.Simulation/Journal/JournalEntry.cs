@@ -19,17 +19,18 @@ public readonly record struct JournalEntry
     /// <summary>The entry's number, starting at 1.</summary>
     public long Sequence { get; init; }
 
-    /// <summary>The simulated time.</summary>
+    /// <summary>The simulated time of the journal entry.</summary>
     public Instant Time { get; init; }
 
-    /// <summary>The kind of entry.</summary>
+    /// <summary>The kind of journal entry.</summary>
     public JournalKind Kind { get; init; }
 
     /// <summary>The number of the entry that caused this entry; 0 for none in the
     /// journal.</summary>
     public long Cause { get; init; }
 
-    /// <summary>The type of the call or event, or the name of the timer, rule or fault.</summary>
+    /// <summary>The journal entry's call or event type, or the name of its timer, rule or
+    /// fault.</summary>
     public string Type { get; init; }
 
     /// <summary>The framework's name; null without one.</summary>
@@ -112,7 +113,7 @@ internal enum StreamChange
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum JournalKind
 {
-    /// <summary>A scheduler made a call.</summary>
+    /// <summary>A journal entry for a scheduler's call.</summary>
     Call,
 
     /// <summary>
@@ -127,16 +128,16 @@ public enum JournalKind
     /// <summary>An operator made a call, or other input came from outside.</summary>
     Operator,
 
-    /// <summary>A line of the action language was run.</summary>
+    /// <summary>A journal entry for an action line that was run.</summary>
     Action,
 
     /// <summary>A timer fired. Only journalled if it had an effect.</summary>
     Timer,
 
-    /// <summary>A random draw decided something.</summary>
+    /// <summary>A journal entry for a random draw that decided an outcome.</summary>
     Draw,
 
-    /// <summary>A fault fired.</summary>
+    /// <summary>A journal entry about a fault rule, such as its firing.</summary>
     Fault,
 
     /// <summary>An event was sent to a scheduler.</summary>

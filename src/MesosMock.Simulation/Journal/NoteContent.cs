@@ -33,7 +33,8 @@ internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, A
     public string ToNoteText() => IsRefusal ? $"{Line}: refused: {Text}" : $"{Line}: {Text}";
 }
 
-/// <summary>What an action did, as far as stories, the export and clients depend on it.</summary>
+/// <summary>The facts about an action's result that recovery stories, the scenario export and
+/// clients need.</summary>
 internal sealed record ActionFacts
 {
     public static ActionFacts None { get; } = new();

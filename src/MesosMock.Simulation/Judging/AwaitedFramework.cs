@@ -63,7 +63,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// <param name="began">The real time at which the wait began.</param>
     public Observation Observe(TimeSpan began)
     {
-        // Update the stories first, so that they include this turn's events.
+        // Update the recovery stories first, so that they include this simulator turn's events.
         simulator.Observers.Stories.EndTurn();
         if (!_hasBaseline && !_hasHadBaseline && judges.FirstFailed is { } failed)
         {

@@ -14,7 +14,7 @@ internal sealed class CallRate
     private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();
     private TimeSpan _sampledAt;
 
-    /// <summary>Calls per second.</summary>
+    /// <summary>The framework's current number of calls per second.</summary>
     public double Current { get; private set; }
 
     /// <summary>Calls per second when the framework was steady.</summary>

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>How long something may take, in real time.</summary>
+/// <summary>The real-time limits within which an expectation must be met.</summary>
 /// <param name="Prompt">After this time the verdict is weak.</param>
 /// <param name="Timeout">After this time the verdict is a failure.</param>
 internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)

@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Follows the jobs that a framework has lost since its baseline, until they run again.
-/// </summary>
+/// <summary>Tracks the jobs that a framework has lost since its baseline workload was taken, until
+/// they run again.</summary>
 internal sealed class JobWatch
 {
     private const int UnverifiedMax = 1000;

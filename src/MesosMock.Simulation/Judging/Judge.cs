@@ -210,7 +210,7 @@ internal sealed class Judge
     public void CheckPrecondition() =>
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
-    /// <summary>Polls the cluster after a turn.</summary>
+    /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
     public void Look(HostFacts host)
     {
         var absence = Refresh(host);
@@ -397,7 +397,8 @@ internal sealed class Judge
         return hasLaunched && _wasUnhealthyAfterKill ? harm : null;
     }
 
-    /// <summary>Why the steady state cannot be learned yet; null if it can.</summary>
+    /// <summary>Why the framework's steady workload cannot be learned yet; null if it
+    /// can.</summary>
     private Problem? ExamineStart()
     {
         _jobsAreReplicas = MayCountJobsAsReplicas();

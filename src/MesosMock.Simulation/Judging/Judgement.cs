@@ -54,7 +54,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>The state of a task that is starting or being killed.</summary>
     public TaskState State { get; init; }
 
-    /// <summary>Whether waiting cannot resolve the problem.</summary>
+    /// <summary>Whether the framework's problem is permanent, so that waiting longer is
+    /// useless.</summary>
     public bool IsFinal { get; init; }
 
     /// <summary>Text that depends on the problem's kind, such as the unmet part of a
@@ -114,7 +115,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public string Text => JudgementText.Of(this);
 }
 
-/// <summary><see cref="JudgementText"/> has the sentence for each kind of problem.</summary>
+/// <summary>The kinds of reasons why a framework is not steady. <see cref="JudgementText"/> has the
+/// sentence for each.</summary>
 internal enum ProblemKind
 {
     ProcessEnded,

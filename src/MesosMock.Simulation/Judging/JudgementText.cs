@@ -108,8 +108,8 @@ internal static class JudgementText
         };
     }
 
-    /// <summary>The text of a problem that lasts, short enough for the last line of a
-    /// story.</summary>
+    /// <summary>Describes a framework's persistent problem, briefly enough for the last line of a
+    /// recovery story.</summary>
     /// <param name="problem">The problem.</param>
     /// <param name="time">Such as <c> after 5 s</c>; may be empty.</param>
     public static string Still(Problem problem, string time = "")

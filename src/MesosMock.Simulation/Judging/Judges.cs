@@ -93,7 +93,7 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
-    /// <summary>Polls all frameworks.</summary>
+    /// <summary>Lets the judges inspect the current state of all frameworks.</summary>
     /// <returns>The judgement on the framework that does worst.</returns>
     public Judgement Look()
     {

@@ -9,7 +9,7 @@ internal sealed record ProbeResult(long Number, ProbeState State)
     /// <summary>The timeout after which the <c>--probe</c> command is killed.</summary>
     public static readonly TimeSpan TimeMax = TimeSpan.FromSeconds(10);
 
-    /// <summary>There is a probe, and its first run has not ended.</summary>
+    /// <summary>The result while the health probe's first execution has not ended.</summary>
     public static ProbeResult Pending { get; } = new(Number: 0, ProbeState.Pending);
 
     /// <summary>The exit code of a probe that has found the framework unhealthy.</summary>

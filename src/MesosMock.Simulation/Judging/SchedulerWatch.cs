@@ -19,8 +19,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// null for none.</summary>
     public SeenReplicas? Replicas { get; private set; }
 
-    /// <summary>Notes the framework's replica count once the stories' judges have taken their
-    /// baseline for an action.</summary>
+    /// <summary>Records the framework's replica count once the judges have taken the baseline
+    /// workload for an action.</summary>
     public void NoteBaseline()
     {
         var judge = judges.All.FirstOrDefault(one => one.Framework.Info.Name == Name);

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The tasks of a framework at one poll.</summary>
+/// <summary>A framework's tasks as the judge saw them at one poll.</summary>
 internal sealed class TaskSurvey
 {
     /// <param name="framework">The framework.</param>
@@ -43,7 +43,7 @@ internal sealed class TaskSurvey
     /// <summary>A task that the mock is killing, as in a drain; null for none.</summary>
     public ClusterTask? Evicted { get; private set; }
 
-    /// <summary>Changes when the set of running services changes.</summary>
+    /// <summary>A hash that changes when the set of running service tasks changes.</summary>
     public int RunningFingerprint { get; private set; }
 
     /// <summary>A hash that changes when any of the framework's tasks does.</summary>

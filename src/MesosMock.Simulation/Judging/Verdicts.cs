@@ -12,7 +12,7 @@ internal static class Verdicts
         Verdict.NotApplicable, Verdict.Fail,
     ];
 
-    /// <summary>A worse verdict has a higher rank.</summary>
+    /// <summary>Ranks a verdict; a worse verdict has a higher rank.</summary>
     public static int RankOf(Verdict verdict) => Array.IndexOf(BestFirst, verdict);
 
     public static Verdict Worst(params IEnumerable<Verdict> verdicts) => verdicts.MaxBy(RankOf);

@@ -22,7 +22,7 @@ internal sealed class WorkComparison
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
 
-    /// <summary>Takes the present tasks as the baseline.</summary>
+    /// <summary>Takes the framework's present tasks as its baseline workload.</summary>
     /// <param name="presence">The framework.</param>
     /// <param name="simulator">The cluster.</param>
     /// <param name="tasks">The framework's tasks.</param>
@@ -58,7 +58,7 @@ internal sealed class WorkComparison
         }
     }
 
-    /// <summary>How many services the framework keeps running.</summary>
+    /// <summary>How many long-running tasks the framework keeps running.</summary>
     public int Replicas { get; set; }
 
     /// <summary>How the framework's tasks were grouped into work when it was steady; null if that
@@ -77,7 +77,8 @@ internal sealed class WorkComparison
     /// runs.</summary>
     public bool IsByNumber { get; private set; }
 
-    /// <summary>The ids of the largest group of services that do the same work, or none.</summary>
+    /// <summary>The ids of the largest group of long-running tasks that do the same work, or
+    /// none.</summary>
     public IReadOnlyList<string> Copies { get; private set; } = [];
 
     /// <summary>The tasks that have ended against the framework's will since it was steady.
@@ -86,7 +87,8 @@ internal sealed class WorkComparison
 
     private Framework Framework => _presence.Framework;
 
-    /// <summary>A problem of a task that is starting or being killed.</summary>
+    /// <summary>The problem that a framework is not steady because a task is starting or being
+    /// killed.</summary>
     public static Problem Changing(ClusterTask task) =>
         new(ProblemKind.TaskChanging, task.Framework.Info.Name)
         {

@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>How bad a finding is.</summary>
+/// <summary>The severity of a lint finding.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Severity
 {
@@ -15,14 +15,14 @@ public enum Severity
     Error,
 }
 
-/// <summary>The words for severities.</summary>
+/// <summary>The names of the lint severities.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Severities
 {
     /// <summary>The names of all lint severities, the mildest first.</summary>
     public static IReadOnlyList<string> Names { get; } = ["hint", "warning", "error"];
 
-    /// <summary>The word for a severity.</summary>
+    /// <summary>The name of a lint severity.</summary>
     public static string NameOf(Severity severity) => Names[(int)severity];
 
     /// <summary>Parses a lint severity's name, ignoring case; null if it is unknown.</summary>
@@ -112,7 +112,8 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
     /// <summary>The empty findings of a cluster whose linter is off.</summary>
     public static LintView Off { get; } = new([], 0, IsEnabled: false);
 
-    /// <summary>The findings of a severity or worse that are not ignored.</summary>
+    /// <summary>The lint findings that have at least the given severity and are not
+    /// ignored.</summary>
     public IEnumerable<Finding> From(Severity least) =>
         Findings.Where(finding => !finding.IsIgnored && finding.Severity >= least);
 

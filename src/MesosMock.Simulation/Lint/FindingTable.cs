@@ -111,7 +111,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return (new Glob(parts[0]), new Glob(framework));
     }
 
-    /// <summary>The beginning that is left of a truncated text; null for a whole text.</summary>
+    /// <summary>The part of a truncated text that was kept; null if the text was not
+    /// truncated.</summary>
     public static string? StartOfTruncated(string text)
     {
         var isTruncated = text.Length >= TextLengthMax && text.EndsWith(TruncationMark);

@@ -61,7 +61,7 @@ internal abstract class FrameworkRule : LintRule
     /// for.</summary>
     public virtual Traffic Watches => Traffic.None;
 
-    /// <summary>Real time.</summary>
+    /// <summary>The linter's current time, which is real, not simulated.</summary>
     protected TimeSpan Now => Framework.Now;
 
     protected string Name => Framework.Name;

@@ -39,7 +39,8 @@ internal sealed class LintTurn(Linter linter)
         }
     }
 
-    /// <summary>The master has made an event; faults may yet change it.</summary>
+    /// <summary>Tells the linter that the master has created an event; faults may yet change
+    /// it.</summary>
     public void OnMade(Event message) => _original = message;
 
     /// <summary>Notes that an event waits at a breakpoint. That does not make the linter treat it

@@ -116,7 +116,8 @@ public sealed class Linter
         }
     }
 
-    /// <summary>Takes the findings that are not logged and journalled yet.</summary>
+    /// <summary>Removes and returns the lint findings that are not logged and journalled
+    /// yet.</summary>
     public IReadOnlyList<LintNews> TakeNews() => Findings.TakeNews();
 
     /// <summary>The obligations that frameworks still have time to meet before they become
@@ -402,7 +403,8 @@ public sealed class Linter
         }
     }
 
-    /// <summary>The framework with the call's id, or else the one that has its stream.</summary>
+    /// <summary>Finds the calling framework by the call's framework id, or else by its stream
+    /// id.</summary>
     private WatchedFramework? FindCaller(in SeenCall seen)
     {
         var streamOwner = FindByStream(seen.StreamId);

@@ -10,7 +10,7 @@ internal enum Traffic
 {
     None = 0,
 
-    /// <summary>Any call whose answer is no success.</summary>
+    /// <summary>Any call that was answered with a non-success HTTP status.</summary>
     Refusal = 1 << 0,
 
     /// <summary>An ACCEPT with operations.</summary>
@@ -24,7 +24,7 @@ internal enum Traffic
     Acknowledgement = 1 << 6,
     OperationAcknowledgement = 1 << 7,
 
-    /// <summary>The update of a task.</summary>
+    /// <summary>An UPDATE event with a task's status.</summary>
     Update = 1 << 8,
     OtherEvent = 1 << 9,
 }
@@ -205,7 +205,7 @@ internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
     /// <summary>The ERROR that the master itself answered with; null without one.</summary>
     public string? Error { get; init; }
 
-    /// <summary>The cause of <see cref="Error"/>.</summary>
+    /// <summary>Why the master refused the SUBSCRIBE with <see cref="Error"/>.</summary>
     public RefusalKind RefusalKind { get; init; }
 
     public bool HasStreamId { get; init; }
@@ -214,7 +214,7 @@ internal sealed record Attempt(FrameworkInfo Info, TimeSpan At, long Entry)
     /// leader.</summary>
     public SeenRequest.AtFollower? Follower { get; init; }
 
-    /// <summary>The journal number of the answer to the SUBSCRIBE; 0 if the answer has
-    /// none.</summary>
+    /// <summary>The number of the journal entry for the answer to the SUBSCRIBE; 0 if there is no
+    /// such entry.</summary>
     public long AnswerEntry { get; init; }
 }

@@ -86,7 +86,8 @@ internal sealed class SeenTasks(WatchedFramework framework)
                 continue;
             }
 
-            // Tasks in a row mostly have equal names. They share one string to save memory.
+            // Consecutively launched tasks mostly have equal names. They share one string to save
+            // memory.
             if (_sharedName != info.Name)
             {
                 _sharedName = info.Name;

@@ -58,7 +58,8 @@ internal sealed class WatchedFramework
 
     public SeenOffers Offers { get; }
 
-    /// <summary>Whether the framework has a past that the linter did not see.</summary>
+    /// <summary>Whether the framework may have acted earlier without the linter seeing
+    /// it.</summary>
     public bool HasUnseenHistory { get; set; }
 
     /// <summary>The framework's last streams, the newest last; never empty.</summary>

@@ -78,8 +78,8 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         Path = WireNames.OfferUrlPath,
     };
 
-    /// <summary>Notified when the agent's process starts or stops; null if the agent does not
-    /// listen.</summary>
+    /// <summary>The tracker that is notified when the agent's process starts or stops; null if the
+    /// agent does not listen.</summary>
     public AgentProcesses? Processes { get; init; }
 
     public AgentStatus Status

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.State;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum AgentStatus
 {
-    /// <summary>Registered and connected.</summary>
+    /// <summary>The agent is registered and connected.</summary>
     Registered,
 
     /// <summary>The agent is registered, but its connection broke and the master waits for
@@ -15,13 +15,16 @@ public enum AgentStatus
     /// re-registered yet.</summary>
     Awaited,
 
-    /// <summary>Marked unreachable by the master. The agent may re-register under its id.</summary>
+    /// <summary>The master has marked the agent unreachable. The agent may re-register under its
+    /// id.</summary>
     Unreachable,
 
-    /// <summary>Marked gone by an operator. The agent may never re-register under its id.</summary>
+    /// <summary>An operator has marked the agent gone. The agent may never re-register under its
+    /// id.</summary>
     Gone,
 
-    /// <summary>Unregistered or replaced; in none of the master's lists.</summary>
+    /// <summary>The agent has unregistered or was replaced, and is in none of the master's
+    /// lists.</summary>
     Removed,
 }
 

@@ -162,7 +162,8 @@ internal sealed class ClusterTask
 
     // ---- the task's emulated lifecycle ----
 
-    /// <summary>The key of the task's random draws: framework name and task id.</summary>
+    /// <summary>The key that seeds the task's random draws, made from framework name and task
+    /// id.</summary>
     public required ulong Subject { get; init; }
 
     /// <summary>How often the task's id was used before; each use gets new random draws.</summary>
@@ -332,10 +333,8 @@ internal sealed class TaskCounts
     /// <summary>The number of the framework's tasks in the master's unreachable list.</summary>
     public int Unreachable { get; private set; }
 
-    /// <summary>
-    /// The unreachable tasks in TASK_UNREACHABLE; without PARTITION_AWARE they are in TASK_LOST
-    /// (src/master/master.cpp, Master::_tasks_unreachable).
-    /// </summary>
+    /// <summary>The number of unreachable tasks in TASK_UNREACHABLE; without PARTITION_AWARE they
+    /// are in TASK_LOST (src/master/master.cpp, Master::_tasks_unreachable).</summary>
     public int InUnreachableState { get; private set; }
 
     /// <summary>The number of non-terminal tasks on registered agents.</summary>
@@ -375,7 +374,8 @@ internal sealed class TaskOutcomeCounts
 
     public long Launched { get; set; }
 
-    /// <summary>Launches that were answered with TASK_ERROR and never became tasks.</summary>
+    /// <summary>The number of launches that were answered with TASK_ERROR and never became
+    /// tasks.</summary>
     public long Refused { get; set; }
 
     /// <summary>The number of tasks in each terminal or unreachable state.</summary>

@@ -83,8 +83,8 @@ internal sealed class Executor
     /// first idle.</summary>
     public IdleExit? Idle { get; set; }
 
-    /// <summary>The timer of the executor's planned exit, whatever tasks run; null for
-    /// none.</summary>
+    /// <summary>The timer for the executor's planned exit, which happens even if tasks still run;
+    /// null for none.</summary>
     public PlannedExit? End { get; set; }
 
     /// <summary>

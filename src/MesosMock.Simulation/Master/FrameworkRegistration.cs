@@ -58,7 +58,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         }
     }
 
-    /// <summary>UPDATE_FRAMEWORK (src/master/master.cpp, Master::updateFramework).</summary>
+    /// <summary>Handles an UPDATE_FRAMEWORK call (src/master/master.cpp,
+    /// Master::updateFramework).</summary>
     public CallReply Update(Framework framework, UpdateFrameworkCall call)
     {
         var info = call.FrameworkInfo;

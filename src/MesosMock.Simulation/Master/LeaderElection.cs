@@ -110,7 +110,8 @@ internal sealed class LeaderElection(Simulator simulator)
     /// <summary>Publishes the masters' current state to readers of the cluster.</summary>
     public void Show() => simulator.Master = Group.View(IsRecovering);
 
-    /// <summary>A scheduler's call that has reached a deposed master.</summary>
+    /// <summary>Handles a scheduler's call that has reached a master which has lost the
+    /// leadership.</summary>
     public CallReply Handle(Command.AtDeposed command)
     {
         var master = Group.All.ElementAtOrDefault(command.Master - 1);

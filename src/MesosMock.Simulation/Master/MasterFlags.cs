@@ -50,7 +50,7 @@ public static class MasterFlags
         ("zk_session_timeout", "10secs"),
     ];
 
-    /// <summary>All flags with a value, by name.</summary>
+    /// <summary>All of the master's flags that have a value, by name.</summary>
     public static IReadOnlyDictionary<string, string> Of(ClusterOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -79,7 +79,7 @@ public static class MasterFlags
     /// <summary>A duration as a flag shows it, such as <c>15secs</c>.</summary>
     public static string Print(TimeSpan duration) => DurationFlag.Print(duration);
 
-    /// <summary>The weight of a role as the flag has it, such as <c>dev=2</c>.</summary>
+    /// <summary>Formats a role's weight as in <c>--weights</c>, such as <c>dev=2</c>.</summary>
     internal static string Print(KeyValuePair<string, double> weight) =>
         string.Create(CultureInfo.InvariantCulture, $"{weight.Key}={weight.Value}");
 

@@ -57,10 +57,11 @@ internal enum OfferOutcome
     Declined,
     Rescinded,
 
-    /// <summary>Rescinded, because the offer was not answered in time.</summary>
+    /// <summary>The offer was rescinded because it was not answered in time.</summary>
     Expired,
 
-    /// <summary>Taken back without a RESCIND, as when the offer's framework disconnects.</summary>
+    /// <summary>The offer was withdrawn without a RESCIND, as when its framework
+    /// disconnects.</summary>
     Discarded,
 }
 

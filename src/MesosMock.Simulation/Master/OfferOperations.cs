@@ -21,8 +21,8 @@ internal sealed class OfferOperations(Simulator simulator)
         simulator.Metrics.CountOperation(type, OperationState.Finished);
         if (info.Id is not { } id)
         {
-            // Without an id the master acknowledges for the framework: the operation is complete at
-            // once.
+            // The master itself acknowledges an operation that has no id, so the operation is
+            // complete at once.
             return;
         }
 

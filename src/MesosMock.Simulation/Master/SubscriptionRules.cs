@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Master;
 /// (src/master/master.cpp, Master::validateFramework and Master::subscribe).</summary>
 internal static class SubscriptionRules
 {
-    /// <summary>The ERROR for an id that the master has removed.</summary>
+    /// <summary>The ERROR message for a framework id that the master has removed.</summary>
     public const string Removed = "Framework has been removed";
 
     /// <summary>The ERROR for a stream whose framework has subscribed on another one.</summary>

@@ -15,7 +15,7 @@ internal sealed class TaskTable(Simulator simulator)
 
     public TaskOutcomeCounts Ends { get; } = new();
 
-    /// <summary>A valid launch: the task is staging, and its scheduler gets no update.</summary>
+    /// <summary>Adds a validly launched task as staging; its scheduler gets no update.</summary>
     public void Add(ClusterTask task)
     {
         CountAsUsed(task);

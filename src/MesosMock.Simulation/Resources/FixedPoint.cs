@@ -30,7 +30,7 @@ internal static class FixedPoint
         return whole + (fraction / 1000.0);
     }
 
-    /// <summary>The sum, limited to the 64-bit range.</summary>
+    /// <summary>Adds two resource amounts; the sum is clamped to the 64-bit range.</summary>
     public static long Add(long left, long right)
     {
         if (right > 0 && left > long.MaxValue - right)

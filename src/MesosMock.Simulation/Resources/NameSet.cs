@@ -24,7 +24,8 @@ internal sealed class NameSet : IEquatable<NameSet>
 
     public bool IsEmpty => Items.IsEmpty;
 
-    /// <summary>Takes names as they are; duplicates must have been refused before.</summary>
+    /// <summary>Creates a set from names without checking them; duplicates must have been refused
+    /// before.</summary>
     public static NameSet Of(Repeated<string> names) => names.IsEmpty ? Empty : new(names);
 
     /// <summary>The union of two sets of names, with the new names after the existing

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Resources;
 
 /// <summary>
-/// The reservation fields of a resource: <c>role</c> and <c>reservation</c>, or
+/// Validates the reservation fields of a resource: <c>role</c> and <c>reservation</c>, or
 /// <c>reservations</c> (src/common/resources.cpp, <c>Resources::validate</c>, second half).
 /// </summary>
 internal static class ReservationValidation

@@ -22,7 +22,8 @@ internal readonly record struct ResourceItem(
     NameSet? Names,
     int Copies)
 {
-    /// <summary>True if nothing is left; a negative amount counts as nothing.</summary>
+    /// <summary>True if the resource item has no amount left; a negative amount counts as
+    /// empty.</summary>
     public bool IsEmpty => Copies <= 0 || Key.Kind switch
     {
         ValueKind.Scalar => Amount <= 0,
@@ -55,7 +56,7 @@ internal readonly record struct ResourceItem(
     public bool IsLike(in ResourceItem other) =>
         Key.Equals(other.Key) && (!Key.IsExclusive || HasSameValue(other));
 
-    /// <summary>The sum with an item of the same kind.</summary>
+    /// <summary>The sum of this resource item and another of the same kind.</summary>
     public ResourceItem Add(in ResourceItem other)
     {
         if (Key.Details.IsShared)
@@ -147,16 +148,16 @@ internal sealed class ResourceKey : IEquatable<ResourceKey>
     /// <summary>The name of the CPU resource; its unit is one CPU.</summary>
     public const string CpusName = "cpus";
 
-    /// <summary>Memory; the unit is a megabyte.</summary>
+    /// <summary>The name of the memory resource; its unit is a megabyte.</summary>
     public const string MemName = "mem";
 
-    /// <summary>Disk space; the unit is a megabyte.</summary>
+    /// <summary>The name of the disk resource; its unit is a megabyte.</summary>
     public const string DiskName = "disk";
 
-    /// <summary>Network ports, as ranges.</summary>
+    /// <summary>The name of the network ports resource, whose values are ranges.</summary>
     public const string PortsName = "ports";
 
-    /// <summary>Graphics processors; whole numbers.</summary>
+    /// <summary>The name of the GPU resource, whose amounts are whole numbers.</summary>
     public const string GpusName = "gpus";
 
     // Most resources are plain and have one of these names. They share one key object per name.

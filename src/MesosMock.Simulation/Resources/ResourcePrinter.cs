@@ -10,7 +10,8 @@ namespace MesosMock.Simulation.Resources;
 /// </summary>
 internal static class ResourcePrinter
 {
-    /// <summary>All items with <c>; </c> between them, or <c>{}</c>.</summary>
+    /// <summary>Prints resources with <c>; </c> between them, or <c>{}</c> if there are
+    /// none.</summary>
     public static string Print(ReadOnlySpan<ResourceItem> items, string? allocatedRole)
     {
         if (items.IsEmpty)

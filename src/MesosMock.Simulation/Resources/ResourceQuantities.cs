@@ -115,7 +115,7 @@ internal sealed class ResourceQuantities : IEquatable<ResourceQuantities>
             "; ", items.Select(item => $"{item.Name}:{FixedPoint.Print(item.Thousandths)}"));
 }
 
-/// <summary>How much of one scalar resource.</summary>
+/// <summary>The name and amount of one scalar resource.</summary>
 /// <param name="Name">The resource's name.</param>
 /// <param name="Thousandths">The amount in thousandths of the resource's unit.</param>
 internal readonly record struct ResourceQuantity(string Name, long Thousandths);

@@ -238,7 +238,8 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     /// <summary>Whether the two sets have any resource in common.</summary>
     public bool Overlaps(ResourceSet other) => !Subtract(other).Equals(this);
 
-    /// <summary>The items in the order that another set has for them; new ones are last.</summary>
+    /// <summary>Reorders the resources to match another set; those that it lacks come
+    /// last.</summary>
     public ResourceSet InOrderOf(ResourceSet example)
     {
         if (ReferenceEquals(this, example) || IsOrderedAs(example))

@@ -3,13 +3,11 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Resources;
 
-/// <summary>
-/// The shape of single resources: what makes one valid in either reservation format
-/// (src/common/resources.cpp, <c>Resources::validate</c>).
-/// </summary>
+/// <summary>Validates the shape of single resources, in either reservation format
+/// (src/common/resources.cpp, <c>Resources::validate</c>).</summary>
 internal static class ResourceValidation
 {
-    /// <summary>Checks resources in their order; the first invalid one decides.</summary>
+    /// <summary>Validates resources in order, and reports the first invalid one.</summary>
     /// <returns><c>Resource '&lt;r&gt;' is invalid: &lt;why&gt;</c>, or null.</returns>
     public static string? Validate(Repeated<Resource> resources)
     {

@@ -4,18 +4,18 @@ namespace MesosMock.Simulation.Targets;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum TargetKind
 {
-    /// <summary>An agent.</summary>
+    /// <summary>An agent as the target of a selector or an action.</summary>
     Agent,
 
-    /// <summary>A task.</summary>
+    /// <summary>A task as the target of a selector or an action.</summary>
     Task,
 
-    /// <summary>An outstanding offer.</summary>
+    /// <summary>An outstanding offer as the target of a selector or an action.</summary>
     Offer,
 
-    /// <summary>A framework.</summary>
+    /// <summary>A framework as the target of a selector or an action.</summary>
     Framework,
 
-    /// <summary>A framework's event stream.</summary>
+    /// <summary>A framework's event stream as the target of a selector or an action.</summary>
     Stream,
 }

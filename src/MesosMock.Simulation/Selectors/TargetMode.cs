@@ -2,7 +2,8 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Targets;
 
-/// <summary>How many of the selected targets are taken: one, all, a count or a share.</summary>
+/// <summary>How many of the selected targets an action or fault affects: one, all, a count or a
+/// share.</summary>
 /// <param name="Count">The count; null for all or a share.</param>
 /// <param name="Percent">The share in percent, rounded up; null for all or a count.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -11,10 +12,10 @@ public readonly record struct TargetMode(int? Count, int? Percent)
     /// <summary>The allowed text forms of a target mode, for error messages.</summary>
     public const string Allowed = "one, all, a count such as 3, or a share such as 30%";
 
-    /// <summary>Every selected target.</summary>
+    /// <summary>The target mode that affects every selected target.</summary>
     public static TargetMode All => default;
 
-    /// <summary>Any one of the selected targets.</summary>
+    /// <summary>The target mode that affects any one of the selected targets.</summary>
     public static TargetMode One => new(Count: 1, Percent: null);
 
     /// <summary>Parses a target mode: one, all, a count or a percentage.</summary>
@@ -55,7 +56,8 @@ public readonly record struct TargetMode(int? Count, int? Percent)
         return Count is { } count ? $"{count}" : "all";
     }
 
-    /// <summary>Whether all targets are taken, without a random draw.</summary>
+    /// <summary>Whether the target mode affects all selected targets, so that no random draw is
+    /// needed.</summary>
     internal bool TakesAll(int count) => Wanted(count) >= count;
 
     /// <summary>

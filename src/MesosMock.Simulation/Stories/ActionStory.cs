@@ -92,10 +92,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 /// none.</param>
 internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended);
 
-/// <summary>A rule of the linter, and when it was broken.</summary>
+/// <summary>A lint rule that a framework violated during a story, and when.</summary>
 internal sealed record StoryFinding(string Rule, Instant Time);
 
-/// <summary>One line of a story.</summary>
+/// <summary>One line of a story, the account of what followed an action.</summary>
 /// <param name="After">Simulated time since the action.</param>
 /// <param name="Kind">Who acted.</param>
 /// <param name="Text">What happened.</param>
@@ -120,10 +120,11 @@ internal enum StoryStepKind
     /// <summary>A story step in which a framework made a call.</summary>
     Did,
 
-    /// <summary>The frameworks recovered before the next disturbance.</summary>
+    /// <summary>A story step in which the frameworks recovered before the next
+    /// disturbance.</summary>
     Recovered,
 
-    /// <summary>The linter found a mistake.</summary>
+    /// <summary>A story step in which the linter found a mistake.</summary>
     Finding,
 
     /// <summary>One of the last lines that the framework's process wrote before it exited.
@@ -137,7 +138,7 @@ internal enum StoryOutcome
     /// doubt.</summary>
     Open,
 
-    /// <summary>A framework is not steady.</summary>
+    /// <summary>The story's outcome while a framework is not steady.</summary>
     Disturbed,
 
     /// <summary>The framework is recovering: it only remains for tasks to start or end, or for the
@@ -146,14 +147,15 @@ internal enum StoryOutcome
 
     Recovered,
 
-    /// <summary>The frameworks stayed steady.</summary>
+    /// <summary>The story's outcome if the frameworks stayed steady after the action.</summary>
     Unharmed,
 
-    /// <summary>A framework did not recover, or the linter found a warning or an error.</summary>
+    /// <summary>The story's outcome if a framework did not recover, or the linter found a warning
+    /// or an error.</summary>
     Failed,
 }
 
-/// <summary>An action that is suggested because the user's action hits nothing.</summary>
+/// <summary>An action that is suggested because the user's action affects nothing.</summary>
 /// <param name="Reason">Why the first action hits nothing.</param>
 /// <param name="Text">What the suggested action does, such as <c>fails 30% of them now</c>.</param>
 /// <param name="Line">The suggested action's line.</param>

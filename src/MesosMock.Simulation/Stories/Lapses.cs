@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>A mistake of a framework that counts although it recovers afterwards.</summary>
+/// <summary>A framework's mistake that fails the story even if the framework recovers
+/// afterwards.</summary>
 /// <param name="After">The time since the action.</param>
 /// <param name="Text">What the framework did.</param>
 /// <param name="Never">A scenario expression that is true at the moment of the mistake.</param>

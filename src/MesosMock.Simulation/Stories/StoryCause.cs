@@ -80,7 +80,8 @@ internal sealed class StoryCause(Simulator simulator)
     public bool WillFail(ClusterTask task) =>
         Rules.Any(rule => rule.Fault is AgentBlackHole hole && hole.FailsLaunchesAt(task.Agent));
 
-    /// <summary>The fault or the ratio that will hit again; null for none.</summary>
+    /// <summary>The action's fault or ratio that will cause further failures; null for
+    /// none.</summary>
     public Doubt? FindLasting()
     {
         if (Rules.FirstOrDefault(rule => rule.GoesOn) is { } lasting)

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>The last line of a story.</summary>
+/// <summary>The last line of an action's story, which states the outcome.</summary>
 internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement);
 
-/// <summary>Follows the judgements after an action, and writes the last line of its
+/// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
 /// story.</summary>
 /// <param name="start">When the action ran.</param>
 /// <param name="cause">The effects that the action has started.</param>

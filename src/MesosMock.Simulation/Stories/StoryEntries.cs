@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>What an entry of the journal means for stories.</summary>
+/// <summary>Classifies journal entries for the stories that record what followed each
+/// action.</summary>
 internal static class StoryEntries
 {
     /// <summary>Whether a journal entry may mean that tasks or event streams have

@@ -46,7 +46,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => _stories.Count > 0 || _entriesOfRunningAction is not null;
 
-    /// <summary>The stories, the oldest first.</summary>
+    /// <summary>Snapshots of the actions' stories, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Views
     {
         get

@@ -53,7 +53,7 @@ internal sealed class ByteBuffer
 
     public void Add(ReadOnlySpan<byte> bytes) => _bytes.Write(bytes);
 
-    /// <summary>Adds a text with its length before it.</summary>
+    /// <summary>Appends a length-prefixed text to the buffer.</summary>
     public void Add(string text)
     {
         Add((long)Encoding.UTF8.GetByteCount(text));

@@ -47,10 +47,11 @@ public static class SnapshotHeaders
     /// <summary>The media type of the answer's body.</summary>
     public const string MediaType = "application/vnd.mesosmock.snapshots";
 
-    /// <summary>The version of the program: <see cref="ProgramVersion"/>.</summary>
+    /// <summary>The header with the program's version: <see cref="ProgramVersion"/>.</summary>
     public const string Version = "MesosMock-Version";
 
-    /// <summary>The version of the format: <see cref="SnapshotWriter.Format"/>.</summary>
+    /// <summary>The header with the snapshot format's version:
+    /// <see cref="SnapshotWriter.Format"/>.</summary>
     public const string Format = "MesosMock-Format";
 
     /// <summary>The header that identifies the mock's run, within which journal entries, calls and

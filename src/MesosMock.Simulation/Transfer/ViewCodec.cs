@@ -77,7 +77,8 @@ internal abstract class ViewCodec
         return isPresent ? CopyText(value ?? "") : null;
     }
 
-    /// <summary>A text that occurs often, such as the id of an agent: it is sent once.</summary>
+    /// <summary>Serializes or deserializes a frequent text, such as an agent's id, which is sent
+    /// only once.</summary>
     public string Name(string? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
         SharedOrNull(Shapes.Name, value, name) ?? "";
 
@@ -213,7 +214,8 @@ internal abstract class ViewCodec
         where T : class =>
         SharedOrNull(shape, value, name) ?? (T)Default(shape);
 
-    /// <summary>A shared object, which is sent only once; null if missing.</summary>
+    /// <summary>Serializes or deserializes a shared object, which is sent only once; null if
+    /// missing.</summary>
     public T? SharedOrNull<T>(
         Shape<T> shape, T? value, [CallerArgumentExpression(nameof(value))] string name = "")
         where T : class
@@ -315,12 +317,14 @@ internal abstract class ViewCodec
     {
     }
 
-    /// <summary>Begins a value that has properties of its own.</summary>
+    /// <summary>Begins to serialize or deserialize a nested value that has properties of its
+    /// own.</summary>
     protected virtual void Enter()
     {
     }
 
-    /// <summary>Ends a value that has properties of its own.</summary>
+    /// <summary>Finishes serializing or deserializing a nested value that has properties of its
+    /// own.</summary>
     protected virtual void Leave()
     {
     }
@@ -329,7 +333,8 @@ internal abstract class ViewCodec
     // and returns the stored one.
     protected virtual long CopyBits(long value) => value;
 
-    /// <summary>The number of items that follow; each takes at least one byte.</summary>
+    /// <summary>Serializes or deserializes the number of items that follow; each takes at least one
+    /// byte.</summary>
     protected virtual int CopySize(int value) => value;
 
     protected virtual double CopyReal(double value) => value;

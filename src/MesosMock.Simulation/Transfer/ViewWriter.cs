@@ -26,7 +26,7 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
         }
     }
 
-    /// <summary>Writes an object that no other refers to.</summary>
+    /// <summary>Serializes a root snapshot object, to which no other object refers.</summary>
     public void Write(Shape shape, object value) =>
         TransferRecord.Write(shape.Number, SharedObjects.NoObject, Encode(shape, value), output);
 

@@ -187,7 +187,7 @@ public sealed class AgentExecutorView
         _isAlive = true;
     }
 
-    /// <summary>The executor's id; that of the task for a command task.</summary>
+    /// <summary>The executor's id; for a command task it equals the task id.</summary>
     public ExecutorId Id => Info.ExecutorId;
 
     /// <summary>The ExecutorInfo that the executor was launched with.</summary>
@@ -276,7 +276,7 @@ public sealed class AgentTaskView
     /// <summary>Whether the task runs, or its last update is not acknowledged yet.</summary>
     public bool IsKept { get; }
 
-    /// <summary>Whether the task's executor does not have it yet.</summary>
+    /// <summary>Whether the task has not been delivered to its executor yet.</summary>
     public bool IsQueued { get; }
 
     /// <summary>The fraction of its CPUs that the task uses: 0 to 1, drawn from the seed.</summary>

@@ -58,7 +58,8 @@ public sealed partial class AgentView : HolderView
         }
     }
 
-    /// <summary>How many tasks run on although no master knows them, as after a failover.</summary>
+    /// <summary>How many of the agent's tasks still run although no master knows them, as after a
+    /// failover.</summary>
     internal int UnknownTaskCount { get; }
 
     /// <summary>The first few of the agent's running tasks that no master knows, as a master last

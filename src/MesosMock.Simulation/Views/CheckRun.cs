@@ -108,7 +108,8 @@ internal enum StepState
     Pending,
     Current,
 
-    /// <summary>A <c>never</c> or a <c>repeat</c> that goes on while later steps play.</summary>
+    /// <summary>A scenario's <c>never</c> or <c>repeat</c> step that stays active while later steps
+    /// run.</summary>
     Active,
     Pass,
     Weak,

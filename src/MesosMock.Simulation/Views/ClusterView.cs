@@ -66,7 +66,8 @@ public sealed partial class ClusterView
     /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
     internal BreakView? Breaks { get; }
 
-    /// <summary>The ratios that can apply to services; none from an older mock.</summary>
+    /// <summary>The failure ratios that can apply to long-running tasks; empty if an older mock
+    /// sent the snapshot.</summary>
     internal IReadOnlyList<ServiceRatio> ServiceRatios { get; }
 
     /// <summary>The names of frameworks that a new master has yet to learn of.</summary>
@@ -82,14 +83,15 @@ public sealed partial class ClusterView
 
     private HashSet<TaskView> UnknownTaskSet => field ??= [.. UnknownTasks];
 
-    /// <summary>How many tasks run on although no master knows them.</summary>
+    /// <summary>How many tasks still run although no master knows them.</summary>
     internal int UnknownTaskCount => AgentsWithUnknownTasks.Sum(agent => agent.UnknownTaskCount);
 
     /// <summary>The agents that a console lists: all but the removed ones.</summary>
     internal IReadOnlyList<AgentView> ListedAgents =>
         field ??= [.. AllAgents.Where(agent => agent.Status != AgentStatus.Removed)];
 
-    /// <summary>The stories; the one that the user has begun or ended last comes last.</summary>
+    /// <summary>The actions' stories, ordered by when the user last began or ended each, the most
+    /// recent last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
         field ??= [.. Stories.OrderBy(story => story.LastAction)];
 
@@ -121,7 +123,8 @@ public sealed partial class ClusterView
     /// <summary>The master itself: id, address, version, start and election.</summary>
     public MasterView Master { get; private set; }
 
-    /// <summary>Whether a master answers calls; false between two masters.</summary>
+    /// <summary>Whether a master answers calls; false during a failover, until the next master
+    /// leads.</summary>
     public bool HasLeader { get; }
 
     /// <summary>
@@ -222,8 +225,8 @@ public sealed partial class ClusterView
     /// </summary>
     public IReadOnlyList<FrameworkWait> Waits => LongWaits.Longest;
 
-    /// <summary>The number of unusually long waits of the cluster for frameworks, listed or
-    /// not.</summary>
+    /// <summary>How many calls from frameworks are unusually late, whether or not the snapshot
+    /// lists them.</summary>
     public int WaitCount => LongWaits.Count;
 
     private FrameworkWaits LongWaits => field ??= new(this);

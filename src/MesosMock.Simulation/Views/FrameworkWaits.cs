@@ -22,11 +22,11 @@ internal sealed class FrameworkWaits
         Longest = [.. oldestFirst.Take(FrameworkWait.ListedMax)];
     }
 
-    /// <summary>The cluster's longest waits for frameworks, in order.</summary>
+    /// <summary>The framework calls that the cluster has awaited longest, in order.</summary>
     public IReadOnlyList<FrameworkWait> Longest { get; } = [];
 
-    /// <summary>The number of unusually long waits of the cluster for frameworks, listed or
-    /// not.</summary>
+    /// <summary>How many calls from frameworks are unusually late, whether or not the snapshot
+    /// lists them.</summary>
     public int Count { get; }
 
     /// <summary>Counts the statuses whose acknowledgement is overdue, by binary search, since they

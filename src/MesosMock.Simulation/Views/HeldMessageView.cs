@@ -19,7 +19,8 @@ public sealed record HeldMessageView(
     Instant Since,
     TrafficMessage Message)
 {
-    /// <summary>The most calls and events that are held in transit; further ones pass.</summary>
+    /// <summary>The most calls and events that are held in transit; further ones are delivered
+    /// without being held.</summary>
     public const int CountMax = 1000;
 
     internal const int NoRule = 0;

@@ -70,7 +70,8 @@ public sealed partial class OfferView
     };
 }
 
-/// <summary>An outstanding inverse offer: a request to leave an agent. Immutable.</summary>
+/// <summary>An outstanding inverse offer: a request that a framework vacate an agent.
+/// Immutable.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class InverseOfferView
 {
@@ -97,10 +98,11 @@ public sealed partial class InverseOfferView
     /// field.</summary>
     public FrameworkId? FrameworkId => Record.FrameworkId;
 
-    /// <summary>The agent to leave; a master always sets it.</summary>
+    /// <summary>The agent that the framework is asked to vacate; a master always sets this
+    /// field.</summary>
     public AgentId? AgentId => Record.AgentId;
 
-    /// <summary>The scheduled maintenance.</summary>
+    /// <summary>The maintenance window that the inverse offer announces.</summary>
     public Unavailability Unavailability => Record.Unavailability;
 
     /// <summary>The inverse offer as a v1 message, as its framework received it.</summary>

@@ -10,7 +10,7 @@ public abstract record RatioValue
     {
     }
 
-    /// <summary>A fraction from 0 to 1.</summary>
+    /// <summary>A setting's value that is a fraction from 0 to 1.</summary>
     /// <param name="Value">The fraction.</param>
     public sealed record Share(double Value) : RatioValue
     {
@@ -35,7 +35,7 @@ public abstract record RatioValue
         public override string ToString() => IsOn ? "true" : "false";
     }
 
-    /// <summary>A count, or an amount of a resource.</summary>
+    /// <summary>A setting's value that is a count, or an amount of a resource.</summary>
     /// <param name="Value">The number.</param>
     /// <param name="IsWhole">Whether the setting takes only whole numbers.</param>
     internal sealed record Amount(double Value, bool IsWhole) : RatioValue
@@ -60,7 +60,7 @@ public sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
 
-/// <summary>A ratio that can end running services.</summary>
+/// <summary>A failure ratio that can end long-running tasks.</summary>
 /// <param name="Name">The ratio's name in actions, such as <c>task_failed</c>.</param>
 /// <param name="Every">How often the ratio applies to running services; null if it does
 /// not.</param>

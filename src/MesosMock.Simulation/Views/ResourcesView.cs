@@ -16,22 +16,22 @@ public sealed class ResourcesView
     /// <summary>Whether there are no resources.</summary>
     public bool IsEmpty => Set.IsEmpty;
 
-    /// <summary>CPUs, over all reservations.</summary>
+    /// <summary>The number of CPUs, reserved or not.</summary>
     public double Cpus => Scalar(ResourceKey.CpusName);
 
-    /// <summary>GPUs, over all reservations.</summary>
+    /// <summary>The number of GPUs, reserved or not.</summary>
     public double Gpus => Scalar(ResourceKey.GpusName);
 
-    /// <summary>Memory in megabytes, over all reservations.</summary>
+    /// <summary>The memory in megabytes, reserved or not.</summary>
     public double Mem => Scalar(ResourceKey.MemName);
 
-    /// <summary>Disk in megabytes, over all reservations and volumes.</summary>
+    /// <summary>The disk space in megabytes, reserved or not, including volumes.</summary>
     public double Disk => Scalar(ResourceKey.DiskName);
 
-    /// <summary>The part that no role has reserved.</summary>
+    /// <summary>The resources that no role has reserved.</summary>
     public ResourcesView Unreserved => new(Set.Unreserved);
 
-    /// <summary>The part that roles have reserved.</summary>
+    /// <summary>The resources that roles have reserved.</summary>
     public ResourcesView Reserved => new(Set.Reserved);
 
     /// <summary>The revocable resources, which the agent may take back from tasks.</summary>

@@ -55,7 +55,8 @@ internal sealed record FrameworkFlags(
     }
 }
 
-/// <summary>Snapshots store these values by number, so add new values at the end.</summary>
+/// <summary>The states of the framework's process. Snapshots store them by number, so add new
+/// values at the end.</summary>
 internal enum SchedulerState
 {
     Starting,

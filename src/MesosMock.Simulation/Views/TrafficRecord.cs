@@ -51,7 +51,7 @@ public sealed record TrafficRecord
     /// <summary>The text of the reply to a call; may be empty.</summary>
     public string Answer { get; init; } = "";
 
-    /// <summary>Time from a call's body to its reply; zero for events.</summary>
+    /// <summary>Time from receiving a call's body to replying; zero for events.</summary>
     public TimeSpan Latency { get; init; }
 
     /// <summary>The headers of a call's request.</summary>
@@ -81,14 +81,14 @@ public readonly record struct TrafficTotals(long Calls, long Acknowledgements, l
     /// <summary>The total number of calls and events.</summary>
     public long Messages => Calls + Events;
 
-    /// <summary>Adds two counts.</summary>
+    /// <summary>Adds two totals of calls and events.</summary>
     public static TrafficTotals operator +(TrafficTotals one, TrafficTotals other) => new(
         one.Calls + other.Calls,
         one.Acknowledgements + other.Acknowledgements,
         one.Events + other.Events);
 }
 
-/// <summary>A message of the traffic, of any type: a closed set of cases.</summary>
+/// <summary>A captured call or event of any type: a closed set of cases.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class TrafficMessage
 {

@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Views;
 /// </summary>
 internal sealed class ViewPreparation(Simulator simulator)
 {
-    // The tasks whose snapshots are created in one batch: about a millisecond of work.
+    // The number of tasks whose snapshots are created in one batch: about a millisecond of work.
     private const int TasksPerStep = 2000;
 
     // The cost of an agent's snapshot, counted in task snapshots: it also lists the agent's tasks

@@ -22,7 +22,7 @@ internal sealed class SteadyCondition : StateCondition
     /// <summary>The judgement of the last evaluation. Not set in a scenario.</summary>
     public Judgement Judgement { get; private set; } = new(Verdict.Open);
 
-    /// <summary>The error of the linter that has decided the verdict; null for none.</summary>
+    /// <summary>The error-level lint finding that has decided the verdict; null for none.</summary>
     public Finding? Mistake { get; private set; }
 
     public override Doubt? Doubt => _recovery?.FindExcuseAtTimeout(Judgement);

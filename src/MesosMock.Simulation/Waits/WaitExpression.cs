@@ -48,7 +48,8 @@ public sealed class WaitExpression
     /// such reason.</summary>
     internal Doubt? Doubt => _root.Doubt;
 
-    /// <summary>Whether the expression is only <c>steady</c>, and can no longer hold.</summary>
+    /// <summary>Whether the wait expression is just <c>steady</c>, and the framework has finally
+    /// failed to recover.</summary>
     internal bool HasFailed => _root is SteadyCondition { HasFailed: true };
 
     /// <summary>Parses a wait expression.</summary>

@@ -58,7 +58,7 @@ internal abstract class WaitNode(params WaitNode[] parts)
     }
 }
 
-/// <summary>Whether a condition holds.</summary>
+/// <summary>The result of evaluating a wait condition: true, false or unknown.</summary>
 internal enum Truth
 {
     False,
@@ -101,7 +101,7 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
     }
 }
 
-/// <summary>A condition that must not hold.</summary>
+/// <summary>The <c>not</c> of a wait expression: its condition must be false.</summary>
 internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 {
     private Truth _truthOfPart = Truth.False;

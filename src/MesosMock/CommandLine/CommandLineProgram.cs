@@ -283,7 +283,7 @@ internal sealed class ShutdownSignals : IDisposable
         ];
     }
 
-    /// <summary>Cancelled by the first signal.</summary>
+    /// <summary>A token that is cancelled by the first signal to the process.</summary>
     public CancellationToken Token => _source.Token;
 
     /// <summary>Ends the process with an exit code.</summary>
@@ -300,7 +300,8 @@ internal sealed class ShutdownSignals : IDisposable
         _source.Dispose();
     }
 
-    /// <summary>Handles a signal. Only the first one is kept from ending the process.</summary>
+    /// <summary>Handles a signal: the first one requests a clean shutdown, and a later one ends the
+    /// process.</summary>
     public void Handle(PosixSignalContext context)
     {
         var now = _time.GetTimestamp();

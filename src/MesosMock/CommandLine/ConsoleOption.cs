@@ -3,7 +3,8 @@ using Serilog.Core;
 
 namespace MesosMock.CommandLine;
 
-/// <summary><c>--console</c> of <c>scenario run</c> and <c>grade</c>.</summary>
+/// <summary>The option <c>--console</c> of the commands <c>scenario run</c> and
+/// <c>grade</c>.</summary>
 /// <param name="noun">The noun for the kind of test that the console plays.</param>
 internal sealed class ConsoleOption(string noun)
 {

@@ -186,9 +186,9 @@ internal enum Diagnosis
 {
     Ok,
 
-    /// <summary>The mock can run, but with restrictions.</summary>
+    /// <summary>A <c>doctor</c> result: the mock can run, but with restrictions.</summary>
     Warn,
 
-    /// <summary>The mock cannot start.</summary>
+    /// <summary>A <c>doctor</c> result: the mock cannot start.</summary>
     Problem,
 }

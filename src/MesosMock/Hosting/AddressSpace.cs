@@ -31,7 +31,7 @@ internal static partial class AddressSpace
 
     private const long BytesPerMegabyte = 1024 * 1024;
 
-    /// <summary>The limits of this process on Linux.</summary>
+    /// <summary>The Linux file that lists this process's resource limits.</summary>
     public const string Limits = "/proc/self/limits";
 
     private const string Row = "Max address space";

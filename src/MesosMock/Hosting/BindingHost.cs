@@ -16,7 +16,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     private static readonly TimeSpan SubscribeTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The file of <c>--scenario</c>; null without one.</summary>
+    /// <summary>The scenario loaded from the file that <c>--scenario</c> names; null without
+    /// one.</summary>
     public Scenario? Scenario { get; set; }
 
     /// <summary>

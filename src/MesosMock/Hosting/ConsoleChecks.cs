@@ -98,7 +98,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         return await played.Task;
     }
 
-    /// <summary>Plays a story again, on a cluster that has just started.</summary>
+    /// <summary>Replays the actions of a story on a cluster that has just started.</summary>
     /// <param name="title">Names the story.</param>
     /// <param name="play">Plays the story, and returns its verdict.</param>
     /// <param name="onEnd">Receives the run with the story's verdict.</param>

@@ -5,7 +5,8 @@ namespace MesosMock.Hosting;
 /// <summary>Opens the console if there is a terminal.</summary>
 internal static class ConsoleSession
 {
-    /// <summary>Refuses <c>--read-only</c> where it would protect nothing; else null.</summary>
+    /// <summary>The error for using <c>--read-only</c> where it would protect nothing; otherwise
+    /// null.</summary>
     public static string? FindReadOnlyProblem(Settings settings)
     {
         if (!settings.Console.IsReadOnly || settings.Server.IsControlReadOnly)

@@ -127,7 +127,7 @@ internal static class DemoCluster
         Resources = "cpus:4;mem:8192;disk:100000;ports:[31000-32000]",
     };
 
-    /// <summary>How long the tasks of the demo framework run.</summary>
+    /// <summary>The task rules that set how long the demo framework's tasks run.</summary>
     public static IEnumerable<TaskRuleOptions> Rules()
     {
         var services = string.Join(",", DemoOptions.ServicesDefault);

@@ -65,7 +65,7 @@ internal static class RemoteConsole
         }
         catch (IOException error)
         {
-            // An error in the theme file.
+            // The theme file has an error, which is reported to the user.
             errors.WriteLine(error.Message);
             return ExitCodes.Usage;
         }

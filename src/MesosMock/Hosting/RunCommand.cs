@@ -68,7 +68,7 @@ internal static class RunCommand
         }
         catch (OperationCanceledException)
         {
-            // A signal has ended the command of --reset.
+            // A signal has interrupted the command given with --reset.
             return ExitCodes.Interrupted;
         }
         catch (CryptographicException error)

@@ -207,7 +207,8 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         var off = Encoding.ASCII.GetBytes(TerminalModes.Off);
         if (!WriteAll(off, LeaveTimeMax))
         {
-            // The terminal does not read. Unsent data would block the change of the settings.
+            // The terminal is not reading its output. Unsent data would block the change of its
+            // settings.
             _ = NativeTerminal.Flush(_file, NativeTerminal.FlushOutput);
             WriteAll(off, LeaveTimeMax);
         }

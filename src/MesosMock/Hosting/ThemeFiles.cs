@@ -1,11 +1,11 @@
 namespace MesosMock.Hosting;
 
-/// <summary>
-/// Themes by name or path: built-in ones, and files that are reloaded when they change.
-/// </summary>
+/// <summary>Loads console themes by name or path: built-in ones, and files that are reloaded when
+/// they change.</summary>
 internal sealed class ThemeFiles
 {
-    /// <summary>Maximum depth of base themes, for themes that refer to themselves.</summary>
+    /// <summary>The maximum length of a chain of base themes, which stops themes that refer to
+    /// themselves.</summary>
     private const int BasesMax = 8;
 
     private string? _path;

@@ -16,7 +16,7 @@ internal sealed class BenchCluster
     private readonly Cluster _cluster;
     private FrameworkId _framework;
 
-    /// <summary>Builds the cluster and subscribes.</summary>
+    /// <summary>Builds the benchmark cluster and subscribes its framework.</summary>
     /// <param name="agents">The number of agents.</param>
     /// <param name="journal">The journal to write to; none by default.</param>
     /// <param name="running">How long tasks run; not at all by default.</param>

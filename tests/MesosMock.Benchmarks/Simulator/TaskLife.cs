@@ -2,9 +2,8 @@ using BenchmarkDotNet.Attributes;
 
 namespace MesosMock.Benchmarks.Simulator;
 
-/// <summary>
-/// A task's whole life in the simulator alone: launch, three updates, three acknowledgements.
-/// </summary>
+/// <summary>Benchmarks a task's whole life in the simulator alone: launch, three updates, three
+/// acknowledgements.</summary>
 [MemoryDiagnoser]
 public class TaskLife
 {

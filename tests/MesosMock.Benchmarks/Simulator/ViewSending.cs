@@ -12,7 +12,7 @@ public class ViewSending
     private readonly SnapshotWriter _writer = new();
     private BenchCluster _cluster = new(1);
 
-    /// <summary>How many tasks run.</summary>
+    /// <summary>The number of running tasks in the benchmark's cluster.</summary>
     [Params(1000, 200_000)]
     public int Tasks { get; set; }
 

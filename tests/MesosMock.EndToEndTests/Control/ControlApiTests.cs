@@ -182,7 +182,7 @@ public sealed class ControlApiTests
     }
 
     [Fact]
-    public async Task Simulated_time_can_be_paused_stepped_and_resumed()
+    public async Task The_control_API_can_pause_step_and_resume_simulated_time()
     {
         await using var master = await OwnMaster.StartAsync();
 
@@ -236,7 +236,7 @@ public sealed class ControlApiTests
     }
 
     [LinuxFact(Linux.Addresses)]
-    public async Task The_control_API_can_have_a_listener_of_its_own()
+    public async Task The_control_API_can_listen_on_a_different_address_than_the_master()
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlAddress = IPAddress.Parse("127.0.0.2") });

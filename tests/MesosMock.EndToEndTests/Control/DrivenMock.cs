@@ -43,7 +43,7 @@ internal sealed class DrivenMock(Process process, JsonNode started) : IAsyncDisp
         return new DrivenMock(process, JsonNode.Parse(line)!) { Folder = folder };
     }
 
-    /// <summary>A client with connections of its own.</summary>
+    /// <summary>Creates a control API client with connections of its own.</summary>
     public ControlClient Connect() => new(ControlUrl, (string?)started["control_token"]);
 
     /// <summary>The answer to a GET, or to the POST of a body, whatever its status.</summary>

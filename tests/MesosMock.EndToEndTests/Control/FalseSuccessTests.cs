@@ -19,7 +19,7 @@ public sealed class FalseSuccessTests
     }
 
     [Fact]
-    public async Task A_timed_out_wait_tells_the_client_not_to_retry_at_once()
+    public async Task A_timed_out_control_API_wait_tells_the_client_not_to_retry_at_once()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();
 

@@ -23,12 +23,13 @@ public sealed class LockOutTests
         ["master failover --gap 24h --down 24h", "break call(KILL)", "time stop"];
 
     [Fact]
-    public void The_lockout_tests_cover_every_action_on_the_master() => Assert.All(
-        ActionCatalogue.Infos.Where(info => info.Noun == "master"),
-        info => Assert.Contains(Actions, line => line.Contains(info.Name)));
+    public void The_tests_of_control_API_access_during_faults_cover_every_master_action() =>
+        Assert.All(
+            ActionCatalogue.Infos.Where(info => info.Noun == "master"),
+            info => Assert.Contains(Actions, line => line.Contains(info.Name)));
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_language_binding_keeps_control_access_in_each_fault_and_others_get_401()
+    public async Task In_each_fault_a_binding_can_use_the_control_API_and_strangers_get_401()
     {
         await using var mock = await DrivenMock.StartAsync("", "--config", Protected);
         using var stranger = ControlClient.Create(mock.ControlUrl, new());

@@ -57,7 +57,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
-    public async Task ExpectRecovery_fails_with_a_full_report_if_its_action_hits_nothing()
+    public async Task ExpectRecovery_fails_with_a_report_if_its_action_affects_no_framework()
     {
         await using var cluster = await StartAsync();
         await cluster.ExpectSteadyAsync(Patience.Max);

@@ -6,7 +6,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The data sources of a remote console, read over a socket.</summary>
+/// <summary>Tests the data sources of a remote console, read over a socket.</summary>
 /// <remarks>This class runs alone: another test could take the port of a mock that
 /// restarts.</remarks>
 [CollectionDefinition(nameof(RemoteClusterTests), DisableParallelization = true)]

@@ -43,7 +43,7 @@ public sealed class RunCheckTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task With_a_health_expression_configured_a_finished_service_must_be_replaced()
+    public async Task With_a_health_expression_grading_requires_a_finished_task_to_be_replaced()
     {
         const string Stated = "healthy = 'count(task(state=RUNNING)) >= 8'";
 

@@ -16,12 +16,12 @@ public sealed class SentTextTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
-    public Task Text_in_ctl_arguments_arrives_unchanged() => CheckAsync(
+    public Task Special_characters_in_ctl_arguments_reach_their_recipient_unchanged() => CheckAsync(
         AwkwardTexts.Generate(),
         (mock, sent) => RunCtlAsync(mock, [.. sent.Words, sent.Text]));
 
     [Fact]
-    public Task Text_in_a_ctl_file_arrives_unchanged() =>
+    public Task Special_characters_in_a_ctl_script_reach_their_recipient_unchanged() =>
         CheckAsync(AwkwardTexts.GenerateLines(), (mock, sent) =>
         {
             var file = _folder.PathOf("lines");
@@ -30,11 +30,11 @@ public sealed class SentTextTests : IDisposable
         });
 
     [Fact]
-    public Task Text_in_an_action_line_of_the_control_API_arrives_unchanged() =>
+    public Task Text_in_an_action_sent_to_the_control_API_reaches_its_target_unchanged() =>
         CheckAsync(AwkwardTexts.Generate(), (mock, sent) => mock.Control.DoAsync(sent.Line));
 
     [Fact]
-    public Task Text_in_a_parameter_of_the_control_API_arrives_unchanged() =>
+    public Task Text_in_a_JSON_parameter_of_a_control_action_reaches_its_target_as_sent() =>
         CheckAsync(AwkwardTexts.Generate(), async (mock, sent) =>
         {
             var parameters = new Dictionary<string, string> { [sent.Parameter] = sent.Text };

@@ -2,7 +2,8 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary><c>steady</c> over the control API, with the demo framework.</summary>
+/// <summary>Tests the wait condition <c>steady</c> over the control API, with the demo
+/// framework.</summary>
 public sealed class SteadyTests
 {
     [Fact]

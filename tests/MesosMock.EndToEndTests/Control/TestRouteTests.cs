@@ -2,7 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.EndToEndTests.Control;
 
-/// <summary>The routes that the program has for the test libraries of other languages.</summary>
+/// <summary>Tests the routes that the program has for the test libraries of other
+/// languages.</summary>
 public sealed class TestRouteTests
 {
     internal const string Stated = "framework = { replicas = 8, calm_time = '1s' }\n";
@@ -64,7 +65,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_grading_check_of_framework_startup_leaves_the_mock_of_the_test_running()
+    public async Task A_startup_grading_check_leaves_the_cluster_that_the_test_uses_untouched()
     {
         await using var mock = await StartDemoAsync();
 
@@ -108,7 +109,7 @@ public sealed class TestRouteTests
     [InlineData("process(EXITED, code=3)", 3, true)]
     [InlineData("process(STARTED)", 0, true)]
     [InlineData("process(STARTED)", 3, false)]
-    public async Task A_scenario_excuses_a_framework_exit_only_if_the_exit_is_not_a_crash(
+    public async Task After_a_scenario_only_an_unexpected_nonzero_framework_exit_is_a_crash(
         string expected, int code, bool isCovered)
     {
         using var file = new TemporaryFile($$"""
@@ -146,7 +147,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_failed_startup_check_has_a_remedy_and_the_evidence_of_its_cluster()
+    public async Task A_failed_startup_grading_check_reports_a_fix_and_the_framework_output()
     {
         var script = "mkdir first || mkdir second || { seq 4200 4220; exit 3; }; "
             + $"exec '{MockProgram.Path}' demo-framework $0";
@@ -161,7 +162,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Failure_evidence_repeats_short_framework_output_only_if_the_test_went_on()
+    public async Task Failure_evidence_omits_output_that_the_preceding_failed_wait_has_shown()
     {
         await using var mock = await DrivenMock.StartAsync("", "--", "sh", "-c", "echo 42; exit 3");
 

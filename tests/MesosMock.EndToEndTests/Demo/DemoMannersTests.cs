@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>The demo framework's behaviour, apart from surviving faults.</summary>
+/// <summary>Tests the demo framework's behaviour, apart from surviving faults.</summary>
 public sealed class DemoMannersTests
 {
     [Fact]

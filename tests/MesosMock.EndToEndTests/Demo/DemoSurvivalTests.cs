@@ -44,7 +44,7 @@ public sealed class DemoSurvivalTests
     }
 
     [Fact]
-    public async Task A_heartbeat_split_across_two_reads_is_still_detected()
+    public async Task The_stream_tap_of_the_demo_tests_finds_a_heartbeat_split_over_two_reads()
     {
         var record = """{"type":"HEARTBEAT"}"""u8.ToArray();
         await using var stream = new TappedStream(new MemoryStream(record));

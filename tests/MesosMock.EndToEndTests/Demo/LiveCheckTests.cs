@@ -5,7 +5,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>The console's checks on the demo, whose batch jobs come and go all the time.</summary>
+/// <summary>Tests the console's <c>grade</c> checks on the demo framework, whose batch jobs start
+/// and end all the time.</summary>
 public sealed class LiveCheckTests
 {
     private const double Speed = 10;
@@ -24,7 +25,7 @@ public sealed class LiveCheckTests
     }
 
     [Fact]
-    public async Task Live_checks_see_that_a_framework_uses_operations_once_it_gets_their_status()
+    public async Task Live_grading_detects_use_of_offer_operations_from_their_status_updates()
     {
         var options = new MasterServerOptions { Address = IPAddress.Loopback, Port = 0 };
         await using var server =

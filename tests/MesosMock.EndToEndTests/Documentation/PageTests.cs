@@ -45,7 +45,7 @@ public sealed partial class PageTests
     /// <summary>Tests run only the manual's code blocks, so the README's copies must be identical
     /// to them.</summary>
     [Fact]
-    public void Parts_of_the_manual_repeated_in_the_readme_are_identical()
+    public void Code_blocks_that_the_readme_copies_from_the_manual_match_the_originals()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest
                 is not (null or "FirstCommandTests" or "ReadmeScriptTests"))

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Endpoints;
 
-/// <summary>The master's log, as the <c>/files</c> endpoints show it.</summary>
+/// <summary>Tests the master's log, as the <c>/files</c> endpoints show it.</summary>
 public sealed class FilesTests : IAsyncLifetime, IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -67,7 +67,7 @@ public sealed class FilesTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task The_files_endpoints_download_the_whole_log_and_browse_a_file_as_empty()
+    public async Task The_master_log_can_be_downloaded_and_browsing_it_returns_an_empty_list()
     {
         var download = await AskAsync("/files/download?path=/master/log");
         var browse = await AskAsync("/files/browse?path=/master/log&jsonp=cb");

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Endpoints;
 
-/// <summary>A master's metrics, and the mock's own.</summary>
+/// <summary>Tests A master's metrics, and the mock's own.</summary>
 public sealed class MetricsEndpointTests(RunningMaster master) : IClassFixture<RunningMaster>
 {
     [Fact]

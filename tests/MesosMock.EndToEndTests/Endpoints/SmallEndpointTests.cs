@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Endpoints;
 
-/// <summary>The endpoints that a master serves without reading its cluster's state.</summary>
+/// <summary>Tests the endpoints that a master serves without reading its cluster's state.</summary>
 public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<RunningMaster>
 {
     private const string NotFound = "404 Not Found.";

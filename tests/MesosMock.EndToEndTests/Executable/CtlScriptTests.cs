@@ -3,7 +3,7 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary><c>mesosmock ctl</c> with lines from a file or from standard input.</summary>
+/// <summary>Tests <c>mesosmock ctl</c> with lines from a file or from standard input.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class CtlScriptTests
 {
@@ -98,7 +98,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_ctl_script_without_commands_does_not_pass()
+    public async Task A_ctl_script_without_commands_is_an_error_with_exit_code_2()
     {
         using var file = new TemporaryFile("# nothing\n");
 

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary><c>mesosmock ctl</c> and <c>console</c> against the executable.</summary>
+/// <summary>Tests <c>mesosmock ctl</c> and <c>console</c> against the executable.</summary>
 public sealed class CtlTests
 {
     [LinuxFact(Linux.Processes)]

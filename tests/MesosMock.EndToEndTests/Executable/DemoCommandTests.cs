@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The demo as a user starts it without a terminal.</summary>
+/// <summary>Tests the demo as a user starts it without a terminal.</summary>
 public sealed class DemoCommandTests
 {
     private const string ServicesRun = "count(task(state=RUNNING,name=web-*)) == 3";

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>Actions that write files, through the executable.</summary>
+/// <summary>Tests actions that write files, through the executable.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class FileActionTests
 {
@@ -108,7 +108,7 @@ public sealed class FileActionTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Two_mocks_with_one_configuration_lose_no_line_of_journal_or_log()
+    public async Task Two_mocks_that_share_a_journal_file_and_a_log_file_lose_no_lines()
     {
         using var folder = new TemporaryFolder();
         using var file = new TemporaryFile(

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The executable with the flags of a real master.</summary>
+/// <summary>Tests the executable with the flags of a real master.</summary>
 public sealed class FlagsFromTests
 {
     [LinuxFact(Linux.Processes)]

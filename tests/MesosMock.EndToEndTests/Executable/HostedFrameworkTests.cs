@@ -38,7 +38,7 @@ public sealed class HostedFrameworkTests
     [LinuxTheory(Linux.Processes)]
     [InlineData(0, 200)]
     [InlineData(7, 408)]
-    public async Task A_framework_exit_ends_only_the_waits_that_set_fail_on_exit(
+    public async Task A_framework_exit_fails_a_control_API_wait_only_if_fail_on_exit_is_set(
         int code, int statusIfMet)
     {
         await using var mock = await MockProcess.StartAsync("--", "sh", "-c", $"exit {code}");
@@ -78,7 +78,7 @@ public sealed class HostedFrameworkTests
     [InlineData("10m", true, 200)]
     [InlineData("2h", true, 408)]
     [InlineData("2h", false, 408)]
-    public async Task A_framework_process_may_exit_with_0_only_if_it_is_a_batch_job(
+    public async Task A_framework_exit_with_code_0_fails_a_wait_unless_it_is_a_batch_job(
         string runTime, bool isRemoved, int expected)
     {
         const string Script = """
@@ -240,7 +240,8 @@ public sealed class HostedFrameworkTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("--reset=echo locked; exit 3", "the command of --reset exited with code 3: locked")]
     [InlineData("--supervise", "--supervise: needs the framework's command after --")]
-    public async Task An_unusable_flag_aborts_startup(string flag, string expected)
+    public async Task A_flag_that_cannot_be_applied_aborts_startup_with_exit_code_2(
+        string flag, string expected)
     {
         var (code, _, errors) = await MockProcess.RunAsync("--headless", "--port", "0", flag);
 
@@ -249,7 +250,7 @@ public sealed class HostedFrameworkTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_scenario_can_pause_kill_and_restart_the_framework_without_a_false_crash()
+    public async Task A_scenario_that_pauses_kills_or_restarts_its_framework_reports_no_crash()
     {
         using var file = new TemporaryFile("""
             step = [

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>How the executable starts, stops and reports errors.</summary>
+/// <summary>Tests how the executable starts, stops and reports errors.</summary>
 public sealed class ProcessTests
 {
     [LinuxTheory(Linux.Processes)]

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The command log of a run: <c>--record FILE</c>.</summary>
+/// <summary>Tests the log of simulator commands that <c>--record FILE</c> writes.</summary>
 public sealed class RecordTests
 {
     [LinuxFact(Linux.Processes)]

@@ -1,6 +1,6 @@
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>A configuration file that is changed while the program runs.</summary>
+/// <summary>Tests A configuration file that is changed while the program runs.</summary>
 public sealed class ReloadTests
 {
     [LinuxFact(Linux.Processes)]

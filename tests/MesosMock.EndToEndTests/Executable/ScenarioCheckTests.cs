@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>What <c>mesosmock scenario</c> does before it starts a framework.</summary>
+/// <summary>Tests what <c>mesosmock scenario</c> does before it starts a framework.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class ScenarioCheckTests : IDisposable
 {

@@ -21,7 +21,7 @@ public sealed class ScenarioProcessTests
     }
 
     [Fact]
-    public void A_path_with_a_space_is_quoted_once_on_Windows()
+    public void A_path_with_a_space_in_a_Windows_shell_command_gets_one_pair_of_quotes()
     {
         var line = ProgramStart.Fill("x {file} \"{file}\"", _ => @"C:\a b", isOfWindows: true);
 
@@ -29,7 +29,7 @@ public sealed class ScenarioProcessTests
     }
 
     [Fact]
-    public void A_script_of_Windows_is_found_without_its_extension()
+    public void On_Windows_the_program_search_finds_a_cmd_script_without_its_extension()
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder.PathOf("npm"), "");

@@ -26,7 +26,7 @@ public sealed class ServedLogTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Framework_output_quoted_by_a_wait_or_scheduler_replay_is_not_served_as_log()
+    public async Task The_log_served_over_HTTP_omits_framework_output_quoted_by_wait_or_replay()
     {
         await using var mock = await StartWithFrameworkAsync();
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Executable;
 
-/// <summary>The mock as a test in another language starts it.</summary>
+/// <summary>Tests the mock as a test in another language starts it.</summary>
 [Trait(Tier.Name, Tier.Native)]
 public sealed class SurroundingsTests
 {

@@ -8,7 +8,7 @@ public sealed class AgentEndpointFaultTests
     private const string GetState = """{"type":"GET_STATE"}""";
 
     [Fact]
-    public async Task A_read_fault_for_agents_spares_the_other_agents_and_the_master()
+    public async Task A_fault_on_the_HTTP_reads_of_one_agent_spares_other_agents_and_master()
     {
         await using var own = await StartAsync(new());
         var (first, second) = await PortsAsync(own);
@@ -24,7 +24,7 @@ public sealed class AgentEndpointFaultTests
     }
 
     [Fact]
-    public async Task A_read_fault_for_the_masters_spares_agents()
+    public async Task A_fault_that_refuses_HTTP_reads_on_the_master_does_not_affect_agents()
     {
         await using var own = await StartAsync(new());
         var (first, _) = await PortsAsync(own);

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Faults;
 
-/// <summary>What service discovery and dashboards see when reads fail.</summary>
+/// <summary>Tests what service discovery and dashboards see when reads fail.</summary>
 public sealed class ReadFaultTests
 {
     private const string GetState = """{"type":"GET_STATE"}""";

@@ -16,7 +16,7 @@ public sealed class RefusedConnectionTests
     }
 
     [Fact]
-    public async Task New_connections_are_refused_until_the_fault_is_healed_over_an_open_one()
+    public async Task A_fault_refuses_new_connections_and_can_be_healed_over_an_existing_one()
     {
         await using var master = await OwnMaster.StartAsync();
 

@@ -5,7 +5,7 @@ using System.Text.Unicode;
 
 namespace MesosMock.EndToEndTests.Faults;
 
-/// <summary>What faults do to sockets, byte by byte.</summary>
+/// <summary>Tests what faults do to sockets, byte by byte.</summary>
 public sealed class WireFaultTests
 {
     private const string Json = Subscriber.Json;
@@ -20,7 +20,7 @@ public sealed class WireFaultTests
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(7);
 
     [Fact]
-    public async Task A_stream_silenced_by_a_fault_stays_open_and_later_sends_all_but_heartbeats()
+    public async Task A_silenced_stream_stays_open_and_later_sends_all_events_but_heartbeats()
     {
         await using var master = await StartAsync();
         using var framework = await SubscribeAsync(master);
@@ -294,7 +294,7 @@ public sealed class WireFaultTests
         return framework;
     }
 
-    /// <summary>Subscribes, and reads the head of the answer.</summary>
+    /// <summary>Sends a SUBSCRIBE, and reads the response's status line and headers.</summary>
     private static async Task<RawConnection> OpenAsync(int port)
     {
         var connection = Open(port);

@@ -5,7 +5,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Faults;
 
-/// <summary>The relay to ZooKeeper, in front of a socket that stands in for ZooKeeper.</summary>
+/// <summary>Tests the relay to ZooKeeper, in front of a socket that stands in for
+/// ZooKeeper.</summary>
 public sealed class ZooKeeperAwayTests
 {
     [Fact]
@@ -36,7 +37,7 @@ public sealed class ZooKeeperAwayTests
 
     [LinuxFact(Linux.Processes)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task The_mock_logs_the_address_of_its_ZooKeeper_relay_and_an_action_cuts_it_off()
+    public async Task The_mock_logs_its_ZooKeeper_relay_address_and_an_action_blocks_the_relay()
     {
         using var zooKeeper = new TcpListener(IPAddress.Loopback, 0);
         zooKeeper.Start();

@@ -98,7 +98,7 @@ public sealed class HostilePeerTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task A_hostile_peer_does_not_affect_other_clients(string misdeed)
+    public async Task A_client_that_abuses_HTTP_does_not_affect_other_clients(string misdeed)
     {
         await using var own = await OwnMaster.StartInRealTimeAsync(
             options => OwnMaster.WithShortLives(options) with { BodyBytesMax = BodyBytesMax });
@@ -115,7 +115,7 @@ public sealed class HostilePeerTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Hostile_peers_are_not_logged_as_errors_of_the_mock()
+    public async Task Clients_that_abuse_HTTP_cause_no_error_entries_in_the_log_of_the_mock()
     {
         using var file = new TemporaryFile($"[master]\nmax_body_bytes = {BodyBytesMax}\n");
         await using var mock = await MockProcess.StartAsync($"-config={file.Path}");

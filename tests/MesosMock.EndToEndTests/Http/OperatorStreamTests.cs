@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>The stream that an operator's SUBSCRIBE opens, byte by byte.</summary>
+/// <summary>Tests the stream that an operator's SUBSCRIBE opens, byte by byte.</summary>
 public sealed class OperatorStreamTests
 {
     private const string Subscribe = """{"type":"SUBSCRIBE"}""";

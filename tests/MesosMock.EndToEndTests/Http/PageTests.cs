@@ -79,7 +79,8 @@ public sealed class PageTests
     [InlineData(null, 401)]
     [InlineData("Bearer secre", 401)]
     [InlineData("Bearer secret", 200)]
-    public async Task The_control_api_asks_for_its_token(string? sent, int expected)
+    public async Task If_a_control_token_is_set_the_control_API_refuses_requests_without_it(
+        string? sent, int expected)
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlToken = "secret" });
@@ -95,7 +96,7 @@ public sealed class PageTests
     }
 
     [Fact]
-    public async Task The_test_library_sends_its_token()
+    public async Task The_test_library_sends_the_configured_token_to_the_control_API()
     {
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlToken = "secret" });

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>A client that sees every byte: one TCP connection and what came over it.</summary>
+/// <summary>A raw TCP client that exposes every byte received on its one connection.</summary>
 /// <remarks>Texts are Latin-1, in which each byte is one character.</remarks>
 internal sealed class RawConnection : IDisposable
 {

@@ -204,7 +204,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
     [InlineData("KILL", ""","kill":{"task_id":{"value":"t"}} """, "Framework cannot be found")]
     [InlineData(
         "KILL", "", "Failed to validate scheduler::Call: Expecting 'kill' to be present")]
-    public async Task A_call_is_validated_before_its_unknown_framework_is_refused_with_400(
+    public async Task A_call_for_an_unknown_framework_reports_its_validation_errors_first(
         string type, string rest, string error)
     {
         var call = $$$"""{"type":"{{{type}}}","framework_id":{"value":"nobody"}{{{rest}}}}""";
@@ -283,7 +283,7 @@ public sealed class RequestTests(RunningMaster master) : IClassFixture<RunningMa
 
     [Fact]
     [Trait("Fact", "S-043")]
-    public async Task A_gzipped_body_is_read()
+    public async Task A_gzipped_scheduler_call_is_decompressed_before_it_is_parsed()
     {
         using var connection = new RawConnection(master.Port);
         var body = Packed.Gzip(Encoding.UTF8.GetBytes(Unsubscribable));

@@ -127,7 +127,7 @@ public sealed class SlowReaderTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    public async Task A_scheduler_over_the_buffer_limit_is_dropped_if_it_would_miss_its_ERROR()
+    public async Task A_replaced_scheduler_stream_over_the_buffer_limit_gets_no_last_chunk()
     {
         await using var own = await OwnMaster.StartAsync(options => Bounded(options, SmallBound));
         using var stream = RawConnection.WithSmallBuffer(own.Port);

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>The stream that SUBSCRIBE opens, and the calls beside it, byte by byte.</summary>
+/// <summary>Tests the stream that SUBSCRIBE opens, and the calls beside it, byte by byte.</summary>
 public sealed partial class StreamTests(RunningMaster master) : IClassFixture<RunningMaster>
 {
     private const string Json = Subscriber.Json;
@@ -164,7 +164,7 @@ public sealed partial class StreamTests(RunningMaster master) : IClassFixture<Ru
 
     [Fact]
     [Trait("Fact", "S-029")]
-    public async Task A_client_that_closes_its_sending_side_is_disconnected()
+    public async Task A_scheduler_that_half_closes_its_event_stream_connection_is_disconnected()
     {
         using var framework = await Subscriber.SubscribeAsync(master.Port);
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.EndToEndTests.Lint;
 
-/// <summary>The linter behind real sockets, and the ways in which its findings are
+/// <summary>Tests the linter behind real sockets, and the ways in which its findings are
 /// reported.</summary>
 public sealed class LintTests
 {

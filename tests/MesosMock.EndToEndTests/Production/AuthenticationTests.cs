@@ -84,7 +84,7 @@ public sealed class AuthenticationTests
     [Trait("Fact", "P-009")]
     [Trait("Fact", "O-029")]
     [Trait("Fact", "E-018")]
-    public async Task Each_endpoint_has_its_realm_and_authenticates_before_the_method_check()
+    public async Task Each_endpoint_authenticates_in_its_realm_before_checking_the_HTTP_method()
     {
         await using var master = await StartAsync(Everywhere);
         (string? Realm, string Paths)[] expected =

@@ -1,7 +1,7 @@
 
 namespace MesosMock.EndToEndTests.Production;
 
-/// <summary>The files in which a mock keeps its certificate authority.</summary>
+/// <summary>Tests the files in which a mock keeps its certificate authority.</summary>
 public sealed class AuthorityFileTests : IDisposable
 {
     private const string Authority = "mesosmock-ca.pem";

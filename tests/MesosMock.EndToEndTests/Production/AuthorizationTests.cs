@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Production;
 
-/// <summary>ACLs judge operators by the name that they authenticate with.</summary>
+/// <summary>Tests that ACLs authorize operators by their authenticated principal.</summary>
 public sealed class AuthorizationTests
 {
     private const string Acls = """

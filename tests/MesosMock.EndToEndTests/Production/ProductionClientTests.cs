@@ -4,7 +4,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Production;
 
-/// <summary>Our own clients against masters with TLS and credentials.</summary>
+/// <summary>Tests our own clients against masters with TLS and credentials.</summary>
 public sealed class ProductionClientTests
 {
     private const string Credential = "demo:hush";
@@ -44,7 +44,7 @@ public sealed class ProductionClientTests
     }
 
     [Fact]
-    public async Task The_demo_framework_leaves_a_deposed_master()
+    public async Task After_a_split_brain_the_demo_framework_switches_to_the_new_leader()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
         var demo = cluster.StartDemoFramework();
@@ -62,7 +62,8 @@ public sealed class ProductionClientTests
     [InlineData("tls.expire", "has a certificate that has expired")]
     [InlineData("master.bad-redirect", "the redirects do not end")]
     [InlineData("master.no-leader", "503 No leader elected")]
-    public async Task The_demo_framework_reports_a_fault_and_recovers(string fault, string line)
+    public async Task The_demo_framework_logs_an_injected_fault_and_recovers_once_it_is_healed(
+        string fault, string line)
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
         await cluster.ActAsync($"fault add {fault}");
@@ -100,7 +101,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Ctl_reports_what_is_missing_until_it_gets_access()
+    public async Task Ctl_names_each_TLS_file_or_credential_that_it_lacks_for_a_secured_mock()
     {
         await using var cluster =
             await MockCluster.StartAsync(Protected with { RequireClientCertificate = true });
@@ -151,7 +152,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_production_demo_runs_as_it_says_and_leaves_no_file()
+    public async Task The_production_demo_accepts_the_credential_it_names_and_leaves_no_file()
     {
         using var folder = new TemporaryFolder();
         using var mock = Process.Start(new ProcessStartInfo(

@@ -26,7 +26,8 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [InlineData("/api/v1", """{"type":"SUBSCRIBE"}""")]
     [InlineData("/teardown", "frameworkId=f")]
     [InlineData("/maintenance/schedule", "{}")]
-    public async Task A_request_that_spans_a_failover_gets_no_answer(string path, string body)
+    public async Task An_HTTP_request_in_flight_during_a_master_failover_gets_no_response(
+        string path, string body)
     {
         using var connection = new RawConnection(Ports[0]);
         connection.Send($"POST {path} HTTP/1.1\r\nHost: localhost\r\n{Subscriber.Json}\r\n"
@@ -118,7 +119,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     [Trait("Fact", "S-034")]
     [Trait("Fact", "O-024")]
     [Trait("Fact", "E-022")]
-    public async Task A_failover_goes_through_election_and_recovery_until_the_old_leader_follows()
+    public async Task After_election_and_recovery_in_a_failover_the_old_leader_is_a_follower()
     {
         var seen = new List<string>();
 
@@ -232,7 +233,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_deposed_master_accepts_calls_and_subscriptions_until_it_notices()
+    public async Task A_deposed_master_accepts_calls_and_subscriptions_during_a_split_brain()
     {
         using var old = await Subscriber.SubscribeAsync(Ports[0], Subscriber.IdleInfo);
         await ActAsync("fault add master.split-brain --for 30s");
@@ -253,7 +254,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_deposed_master_does_not_touch_the_streams_of_the_new_leader()
+    public async Task A_SUBSCRIBE_to_a_deposed_master_closes_no_stream_on_the_new_leader()
     {
         await ActAsync("fault add master.split-brain");
         using var framework = await Subscriber.SubscribeAsync(Ports[1], Subscriber.IdleInfo);

@@ -130,7 +130,7 @@ public sealed class TlsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Our_own_clients_accept_the_old_ciphers_of_a_master()
+    public async Task Our_own_clients_can_connect_to_a_mock_that_uses_the_Mesos_cipher_list()
     {
         await using var master = await TlsMaster.StartAsync(new() { Ciphers = TlsCiphers.OfMesos });
         using var authority = new TemporaryFile(master.Server.Authority!);
@@ -284,7 +284,7 @@ public sealed class TlsTests
 
     [Fact]
     [Trait("Fact", "P-075")]
-    public async Task A_client_certificate_does_not_count_as_a_credential()
+    public async Task A_client_with_a_TLS_certificate_still_needs_HTTP_credentials()
     {
         var authority = CertificateAuthority.Create();
         await using var master = await TlsMaster.StartAsync(

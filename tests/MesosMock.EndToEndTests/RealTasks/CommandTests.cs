@@ -5,7 +5,8 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>Commands that run as processes: their ends, kills and checks.</summary>
+/// <summary>Tests how command tasks that run as real processes exit, are killed and are
+/// checked.</summary>
 public sealed class CommandTests
 {
     /// <summary>A shell command that starts a child, a daemon, and an orphan with an empty

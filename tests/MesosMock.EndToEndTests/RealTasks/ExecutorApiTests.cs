@@ -60,7 +60,8 @@ public sealed class ExecutorApiTests
     [LinuxTheory(Linux.Processes)]
     [InlineData(WireFormat.Json)]
     [InlineData(WireFormat.Protobuf)]
-    public async Task An_executor_gets_its_task_and_speaks_with_its_scheduler(WireFormat format)
+    public async Task An_executor_gets_its_task_and_exchanges_messages_with_its_scheduler(
+        WireFormat format)
     {
         await using var scheduler = await LaunchAsync();
         using var stream = await SendAsync(scheduler, Subscribe, format, 200);

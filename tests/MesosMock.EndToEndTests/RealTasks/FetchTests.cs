@@ -174,7 +174,8 @@ public sealed class FetchTests : IDisposable
     [InlineData("202 Accepted\r\n\r\nlater", "/a", "HTTP return code 202")]
     [InlineData("200 OK\r\nContent-Length: 9\r\n\r\ncut", "/a", "Failed to fetch 'http")]
     [InlineData("200 OK\r\n\r\n", "", "missing path")]
-    public async Task A_bad_download_fails_the_launch(string response, string path, string cause)
+    public async Task A_failed_HTTP_download_of_a_task_URI_fails_the_launch(
+        string response, string path, string cause)
     {
         await using var server = new CannedServer(_ => response);
 

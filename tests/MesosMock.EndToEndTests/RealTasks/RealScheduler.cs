@@ -22,7 +22,7 @@ internal sealed class RealScheduler(Subscriber framework, RawControl control) : 
 
     public OwnMaster Master => _own!; // only tests that start one ask for it
 
-    /// <summary>The offer of the last launch.</summary>
+    /// <summary>The offer that the last launch used.</summary>
     public JsonElement Offer { get; private set; }
 
     public int AgentPort =>
@@ -145,7 +145,8 @@ internal sealed class RealScheduler(Subscriber framework, RawControl control) : 
     public async Task<int[]> WaitForIdsAsync() =>
         [.. (await WaitForOutputAsync()).Text("stdout").Trim().Split(' ').Select(int.Parse)];
 
-    /// <summary>The letter of a process's state in /proc; Z if it is gone, too.</summary>
+    /// <summary>A process's state letter from /proc; also Z if the process no longer
+    /// exists.</summary>
     public static char StateOf(int id)
     {
         try

@@ -5,7 +5,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>Who can make the mock run programs, and what is left when it ends.</summary>
+/// <summary>Tests who can make the mock run programs, and what is left when it ends.</summary>
 public sealed class SafetyTests
 {
     private static readonly MasterServerOptions Real =

@@ -7,7 +7,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;
 
-/// <summary>What gets into the sandboxes of real tasks, and what gets out.</summary>
+/// <summary>Tests what gets into the sandboxes of real tasks, and what gets out.</summary>
 public sealed class SandboxTests
 {
     [LinuxTheory(Linux.Processes)]
@@ -51,7 +51,7 @@ public sealed class SandboxTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task Output_beyond_the_limit_is_dropped_and_the_task_runs_on()
+    public async Task Task_output_beyond_the_size_limit_is_dropped_and_the_task_keeps_running()
     {
         await using var scheduler = await StartAsync(options => options with
         {

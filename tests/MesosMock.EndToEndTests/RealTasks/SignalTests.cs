@@ -11,7 +11,7 @@ public sealed class SignalTests
     private const string Idle = "echo $$; while :; do sleep 1 & wait; done";
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_task_inherits_neither_an_ignored_SIGCHLD_nor_a_descriptor()
+    public async Task A_real_task_inherits_no_ignored_SIGCHLD_and_no_extra_file_descriptor()
     {
         string[] parent = ["sh", "-c", "exec env --ignore-signal=CHLD \"$@\" 7>/dev/null", "sh"];
         await using var mock = await MockProcess.StartUnderAsync(parent, "--run-tasks");

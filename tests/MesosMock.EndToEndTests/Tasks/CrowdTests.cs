@@ -1,10 +1,10 @@
 namespace MesosMock.EndToEndTests.Tasks;
 
-/// <summary>Many frameworks and many tasks at a time.</summary>
+/// <summary>Tests many frameworks and many tasks at a time.</summary>
 public sealed class CrowdTests
 {
     [Fact]
-    public async Task Two_hundred_frameworks_at_once_run_their_tasks()
+    public async Task Two_hundred_concurrent_frameworks_all_run_their_tasks()
     {
         await using var own = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);
 

@@ -5,7 +5,7 @@ using Offer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.EndToEndTests.Tasks;
 
-/// <summary>Schedulers that speak protobuf, wholly or in one direction.</summary>
+/// <summary>Tests schedulers that speak protobuf, wholly or in one direction.</summary>
 public sealed class FormatTests
 {
     // The protobuf field numbers come from include/mesos/v1/scheduler/scheduler.proto and

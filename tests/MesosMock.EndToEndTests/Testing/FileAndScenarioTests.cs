@@ -3,7 +3,8 @@ using TaskState = MesosMock.Testing.TaskState;
 
 namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>Configuration files, scenario files, steady and findings in the test library.</summary>
+/// <summary>Tests configuration files, scenario files, steady and findings in the test
+/// library.</summary>
 public sealed class FileAndScenarioTests : IDisposable
 {
     private const string Runs = "count(task(state=RUNNING)) == 3";

@@ -4,7 +4,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>Frameworks that a cluster of the test library starts.</summary>
+/// <summary>Tests frameworks that a cluster of the test library starts.</summary>
 public sealed class RunningFrameworkTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

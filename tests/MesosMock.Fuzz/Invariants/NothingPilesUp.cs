@@ -4,19 +4,19 @@ namespace MesosMock.Fuzz.Invariants;
 /// left over, so that a run costs as much at its end as at its beginning.</summary>
 internal sealed class NothingPilesUp(World world) : Rule(world)
 {
-    /// <summary>Timers for the allocator's run, an operator's temporary setting, and the two
-    /// emulations.</summary>
+    /// <summary>The number of timers allowed for the allocator's run, an operator's temporary
+    /// setting, and the two emulations.</summary>
     private const int OwnTimers = 4;
 
-    /// <summary>Timers for failover or reregistration, the detection of an outage, and the outage's
-    /// end.</summary>
+    /// <summary>The number of timers allowed per agent: failover or reregistration, outage
+    /// detection, and the outage's end.</summary>
     private const int TimersPerAgent = 3;
 
-    /// <summary>Timers for a task's lifetime, kill, resend, check, health check and time
-    /// limit.</summary>
+    /// <summary>The number of timers allowed per task: lifetime, kill, resend, check, health check
+    /// and time limit.</summary>
     private const int TimersPerTask = 6;
 
-    /// <summary>Timers for an executor's shutdown, its exit when idle, and its planned
+    /// <summary>The number of timers allowed per executor: shutdown, exit when idle, and planned
     /// end.</summary>
     private const int TimersPerExecutor = 3;
 

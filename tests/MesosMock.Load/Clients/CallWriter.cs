@@ -15,7 +15,7 @@ internal sealed class CallWriter
     private readonly byte[] _beginning;
     private readonly byte[] _taskName;
 
-    /// <summary>Makes the writer of a subscribed framework.</summary>
+    /// <summary>Creates the call encoder for a subscribed framework.</summary>
     public CallWriter(string frameworkId, string streamId, string taskName)
     {
         _head = Encoding.ASCII.GetBytes(Connection.HeadOf("/api/v1/scheduler", streamId));

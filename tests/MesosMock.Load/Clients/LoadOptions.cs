@@ -27,7 +27,8 @@ internal sealed record LoadOptions
     /// <see cref="RunningName"/> running.</summary>
     public string TaskName { get; init; } = "brief";
 
-    /// <summary>Tasks that a framework launches before it wants no more offers.</summary>
+    /// <summary>The number of tasks that a framework launches before it wants no more
+    /// offers.</summary>
     public long TasksMax { get; init; } = long.MaxValue;
 
     public double TasksPerSecond { get; init; } = double.PositiveInfinity;
@@ -36,9 +37,8 @@ internal sealed record LoadOptions
     /// tasks.</summary>
     public TimeSpan Pace { get; init; } = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>
-    /// Whether connections repeat a DECLINE of no offer instead of launching tasks.
-    /// </summary>
+    /// <summary>Whether connections repeat a DECLINE that names no offer, instead of launching
+    /// tasks.</summary>
     public bool RepeatsCall { get; init; }
 
     /// <summary>Prefix of the ids of tasks that run for days.</summary>

@@ -23,7 +23,7 @@ internal sealed class LoadSession : IAsyncDisposable
         _server = server;
     }
 
-    /// <summary>Calls that have had no answer for a second.</summary>
+    /// <summary>The number of calls that have had no answer for a second.</summary>
     public int HungCalls => _callers.Count(caller => caller.Waiting > Hung);
 
     /// <summary>The load test's total counts so far.</summary>

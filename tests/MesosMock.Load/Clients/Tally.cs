@@ -4,7 +4,7 @@ namespace MesosMock.Load.Clients;
 /// read.</summary>
 internal sealed class Tally
 {
-    /// <summary>Tasks whose last expected update came.</summary>
+    /// <summary>The number of tasks whose last expected update has arrived.</summary>
     public long Tasks { get; set; }
 
     public long Updates { get; set; }
@@ -13,10 +13,10 @@ internal sealed class Tally
 
     public long Calls { get; set; }
 
-    /// <summary>Events about tasks that subscribers of the operator API received.</summary>
+    /// <summary>The number of task events that subscribers of the operator API received.</summary>
     public long WatcherEvents { get; set; }
 
-    /// <summary>Refused calls, ERROR events and broken connections.</summary>
+    /// <summary>The number of refused calls, ERROR events and broken connections.</summary>
     public long Errors { get; set; }
 
     /// <summary>What the first error was; null if there was none.</summary>

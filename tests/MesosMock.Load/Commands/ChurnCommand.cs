@@ -4,7 +4,8 @@ using MesosMock.Load.Targets;
 
 namespace MesosMock.Load.Commands;
 
-/// <summary>Lets millions of tasks run and end, and prints the memory on the way.</summary>
+/// <summary>Runs millions of tasks to completion, and prints the mock's memory use as they
+/// run.</summary>
 internal static class ChurnCommand
 {
     private const int Steps = 4;

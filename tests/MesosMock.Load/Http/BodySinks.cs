@@ -6,7 +6,8 @@ namespace MesosMock.Load.Http;
 /// <summary>Takes a response's body piece by piece, as it arrives.</summary>
 internal interface IBodySink
 {
-    /// <summary>Takes the next bytes; they are valid during the call only.</summary>
+    /// <summary>Receives the next bytes of a response body; they are valid only during the
+    /// call.</summary>
     void Take(ReadOnlySpan<byte> piece);
 }
 
@@ -32,7 +33,7 @@ internal sealed class CountingSink : IBodySink
     }
 }
 
-/// <summary>Hands on the RecordIO records of a body.</summary>
+/// <summary>Splits a response body into RecordIO records, and passes each to a handler.</summary>
 internal sealed class RecordSink(RecordSink.RecordHandler handler) : IBodySink
 {
     private readonly RecordIoReader _reader = new();

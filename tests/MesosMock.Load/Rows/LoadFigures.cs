@@ -54,6 +54,6 @@ internal readonly record struct Spread(double Median, double Least, double Most)
         return new(sorted[sorted.Length / 2], sorted[0], sorted[^1]);
     }
 
-    /// <summary>Median and, in brackets, the range.</summary>
+    /// <summary>Formats the median, followed by the minimum and maximum in parentheses.</summary>
     public override string ToString() => $"{Median:N0} ({Least:N0}-{Most:N0})";
 }

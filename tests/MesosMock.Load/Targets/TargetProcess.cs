@@ -27,7 +27,7 @@ internal sealed class TargetProcess : ITarget
     /// <inheritdoc/>
     public IPEndPoint EndPoint { get; private set; } = new(IPAddress.Loopback, 0);
 
-    /// <summary>From the start of the process until it listens.</summary>
+    /// <summary>The time from the start of the server's process until it listens.</summary>
     public TimeSpan StartTime { get; private set; }
 
     /// <inheritdoc/>

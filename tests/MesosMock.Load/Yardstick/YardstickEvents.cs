@@ -133,7 +133,7 @@ internal abstract class YardstickEvents
     /// <summary>Writes the members of an offer. Its id ends with the agent's number.</summary>
     protected abstract void WriteOffer(ReadOnlySpan<byte> frameworkId, int agent);
 
-    /// <summary>Writes the members of a status.</summary>
+    /// <summary>Writes the JSON members of a task status.</summary>
     protected abstract void WriteStatus(
         ReadOnlySpan<byte> taskId, ReadOnlySpan<byte> agentId, int state);
 

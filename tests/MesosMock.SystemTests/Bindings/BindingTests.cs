@@ -137,7 +137,7 @@ public sealed class BindingTests
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // The process has ended, or it is of another user.
+                // The process has ended, or it belongs to another user.
             }
         }
 

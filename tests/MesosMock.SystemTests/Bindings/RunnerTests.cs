@@ -61,7 +61,7 @@ public sealed class RunnerTests
     }
 
     [FactAfterPacking]
-    public async Task A_framework_change_voids_the_Go_test_cache_and_the_Go_module_is_importable()
+    public async Task A_framework_edit_invalidates_the_Go_test_cache_and_the_module_imports()
     {
         using var project = await InstallAsync("go");
 
@@ -92,7 +92,7 @@ public sealed class RunnerTests
     }
 
     [FactAfterPacking]
-    public async Task The_Go_test_cache_is_voided_by_a_change_to_an_input_file_relative_to_Dir()
+    public async Task Editing_an_input_file_relative_to_Dir_invalidates_the_Go_test_cache()
     {
         using var project = await InstallAsync("go");
         const string Test = """

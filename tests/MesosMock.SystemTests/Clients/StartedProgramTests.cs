@@ -4,7 +4,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.SystemTests.Clients;
 
-/// <summary>Other programs that a cluster of the test library starts as frameworks.</summary>
+/// <summary>Tests other programs that a cluster of the test library starts as frameworks.</summary>
 public sealed class StartedProgramTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

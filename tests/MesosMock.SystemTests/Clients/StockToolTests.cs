@@ -41,7 +41,7 @@ public sealed class StockToolTests
     }
 
     [FactWith("sh", "curl")]
-    public async Task A_scenario_tells_its_programs_how_to_reach_its_mock()
+    public async Task A_scenario_passes_the_connection_settings_of_its_mock_to_its_programs()
     {
         using var scenario = new TemporaryFile("""
             timeout = "60s"

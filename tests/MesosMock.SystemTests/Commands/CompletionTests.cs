@@ -7,10 +7,10 @@ namespace MesosMock.SystemTests.Commands;
 public sealed class CompletionTests
 {
     [FactWith("tmux", "bash")]
-    public Task Bash_completes_on_Tab() => PressTabAsync("", "bash");
+    public Task Bash_completes_mesosmock_commands_on_Tab() => PressTabAsync("", "bash");
 
     [FactWith("tmux", "zsh")]
-    public Task Zsh_completes_on_Tab() => PressTabAsync("zsh -f", "zsh");
+    public Task Zsh_completes_mesosmock_commands_on_Tab() => PressTabAsync("zsh -f", "zsh");
 
     [FactWith("fish")]
     public async Task Fish_completes_mesosmock_commands_and_file_names()

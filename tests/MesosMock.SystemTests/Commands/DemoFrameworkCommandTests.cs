@@ -10,7 +10,7 @@ public sealed class DemoFrameworkCommandTests
     [InlineData("--profile quick --jobs 11", "", 0)]
     [InlineData("--only task-failed --timeout 10s", "--bug no-relaunch", 1)]
     [InlineData("--only stream-closed --timeout 10s", "--bug forgets-id", 1)]
-    public async Task The_demo_framework_fails_its_grade_only_with_a_bug(
+    public async Task The_demo_framework_passes_grading_unless_a_deliberate_bug_is_enabled(
         string checks, string bug, int expected)
     {
         using var folder = new TemporaryFolder();

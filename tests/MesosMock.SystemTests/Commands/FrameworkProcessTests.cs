@@ -33,7 +33,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("bash", "setsid", "python3")]
-    public async Task The_mock_exits_when_its_owner_process_becomes_a_zombie()
+    public async Task The_mock_exits_when_the_process_named_by_exit_with_becomes_a_zombie()
     {
         const string Script = """
             import subprocess, sys

@@ -4,7 +4,7 @@ using MesosMock.SystemTests.Page;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary><c>mesosmock grade</c> with real processes.</summary>
+/// <summary>Tests <c>mesosmock grade</c> with real processes.</summary>
 public sealed class GradeRunTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new("samples/python/framework.py");
@@ -43,7 +43,7 @@ public sealed class GradeRunTests : IDisposable
     }
 
     [FactWith("python3", "sh")]
-    public async Task A_framework_process_keeps_its_state_through_a_scenario_crash_and_a_pause()
+    public async Task A_framework_keeps_its_saved_state_when_a_scenario_crashes_or_pauses_it()
     {
         await File.WriteAllTextAsync(PathOf("a.toml"), """
             step = [

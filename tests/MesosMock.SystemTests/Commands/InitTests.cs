@@ -2,7 +2,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>The mock as process 1, as in a container without an init process.</summary>
+/// <summary>Tests the mock as process 1, as in a container without an init process.</summary>
 public sealed class InitTests
 {
     private static readonly string[] Unshare =

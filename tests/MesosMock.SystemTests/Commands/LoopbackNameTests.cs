@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>The program in a network namespace that has only 127.0.0.1, as macOS does.</summary>
+/// <summary>Tests the program in a network namespace that has only 127.0.0.1, as macOS
+/// does.</summary>
 public sealed class LoopbackNameTests
 {
     private const string Script = """

@@ -39,7 +39,8 @@ public sealed class MountTests : IDisposable
     [TheoryWith("unshare", "mount")]
     [InlineData("TERM")]
     [InlineData("KILL")]
-    public async Task The_end_of_the_mock_unmounts_and_then_deletes_the_sandboxes(string signal)
+    public async Task On_exit_the_mock_removes_mounts_in_sandboxes_before_deleting_them(
+        string signal)
     {
         await using var mock = await MockProcess.StartUnderAsync(Wrapper, "--run-tasks");
         await using var scheduler = await SubscribeAsync(mock.Port, mock.Control);

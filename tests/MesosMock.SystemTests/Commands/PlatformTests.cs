@@ -2,7 +2,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.SystemTests.Commands;
 
-/// <summary>The native program with glibc 2.28. A program for arm64 runs in QEMU.</summary>
+/// <summary>Tests the native program with glibc 2.28. A program for arm64 runs in QEMU.</summary>
 public sealed class PlatformTests
 {
     [FactAfterPacking]

@@ -205,7 +205,7 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3", "sh")]
-    public async Task A_stall_of_the_mock_is_not_blamed_on_the_framework()
+    public async Task A_scenario_verdict_is_unclear_if_the_mock_process_itself_was_suspended()
     {
         var file = Write("stall.toml", """
             cluster.master.heartbeat_interval = "1s"

@@ -48,7 +48,7 @@ public sealed class StandInTests : IAsyncLifetime, IDisposable
     }
 
     [FactWith("bash", "setsid")]
-    public async Task The_mesos_master_command_gives_distinct_ids_despite_a_fixed_seed()
+    public async Task Two_runs_of_the_mesos_master_stand_in_give_distinct_ids_with_one_seed()
     {
         File.WriteAllText(_folder.PathOf("seed.toml"), "seed = 7");
         await WriteAsync("--config", _folder.PathOf("seed.toml"));

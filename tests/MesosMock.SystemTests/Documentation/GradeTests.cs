@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>The command of docs/GRADE.md, in real time.</summary>
+/// <summary>Runs the example command in docs/GRADE.md, in real time.</summary>
 public sealed class GradeTests
 {
     /// <summary>The code block of docs/GRADE.md in a given language.</summary>
@@ -9,7 +9,7 @@ public sealed class GradeTests
         && block.Language == language).Text;
 
     [FactWith("python3", "sh")]
-    public Task Quick_grading_passes_the_sample_framework_but_not_one_that_forgets_its_id() =>
+    public Task Quick_grading_fails_the_sample_framework_only_if_it_forgets_its_id() =>
         RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, GradeAsync);
 
     private static async Task<(int ExitCode, string Output)> GradeAsync(RecipeRun run)

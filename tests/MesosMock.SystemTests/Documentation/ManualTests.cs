@@ -29,7 +29,7 @@ public sealed class ManualTests : IDisposable
             Pages.Blocks.Where(IsOurs).Select(block => block.Page).Except(PagesOfTests));
 
     [FactWith("bash", "node", "npm")]
-    public async Task The_scheduler_of_the_walkthrough_sees_tasks_finish_fail_and_finish()
+    public async Task In_the_walkthrough_tasks_first_finish_then_fail_and_then_finish_again()
     {
         var blocks = BlocksOf("docs/WALKTHROUGH.md", count: 2);
         var copy = Directory.CreateDirectory(

@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>The scripts of docs/CONTAINERS.md and docs/CONTROL.md, in a plain shell.</summary>
+/// <summary>Tests the scripts of docs/CONTAINERS.md and docs/CONTROL.md, in a plain
+/// shell.</summary>
 public sealed class ReadmeScriptTests
 {
     private static readonly CodeBlock[] Blocks =

@@ -6,7 +6,7 @@ namespace MesosMock.SystemTests.Documentation;
 public sealed class TutorialTests
 {
     [FactWith("tmux", "bash", "python3")]
-    public async Task The_planted_bug_fails_and_the_fix_passes_the_replay_and_the_export()
+    public async Task The_tutorial_exposes_a_bug_and_its_fix_passes_the_replay_and_the_export()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest == nameof(TutorialTests))
             .Select(block => block.Text).ToArray();

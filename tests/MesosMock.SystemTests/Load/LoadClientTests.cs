@@ -8,7 +8,7 @@ public sealed class LoadClientTests
     private const int TasksEnough = 20;
 
     [Fact]
-    public async Task Tasks_of_a_load_run_end_without_an_error()
+    public async Task The_load_test_client_runs_tasks_to_completion_without_an_error()
     {
         var tally = await RunAsync(
             new() { Frameworks = 2, TasksPerOffer = 2, InFlightMax = 4, Connections = 2 },

@@ -20,7 +20,7 @@ internal sealed partial class ReaderFolder : IDisposable
     /// nothing.</summary>
     public PackedLibrary? Library { get; init; }
 
-    /// <summary>The blocks of the manual that a test class runs.</summary>
+    /// <summary>The manual's code blocks that a given test class runs.</summary>
     public static CodeBlock[] BlocksOf(string test, string language) =>
     [
         .. Pages.Blocks.Where(block =>

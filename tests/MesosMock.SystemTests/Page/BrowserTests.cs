@@ -14,8 +14,8 @@ public sealed class BrowserTests
     public Task The_web_page_of_the_mock_works_in_a_browser(string script) =>
         RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
 
-    /// <summary>Runs a script with a variable of the environment, and asserts that it passes.
-    /// </summary>
+    /// <summary>Runs a browser test script with an environment variable set, and asserts that it
+    /// passes.</summary>
     internal static async Task RunAsync(string script, (string Name, string Value) variable)
     {
         var start = new ProcessStartInfo("node", ["--test-reporter=tap", script])

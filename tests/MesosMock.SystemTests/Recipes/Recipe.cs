@@ -22,7 +22,7 @@ internal static class Recipe
         return string.Join(replacement, parts);
     }
 
-    /// <summary>A YAML file; every scalar is a string.</summary>
+    /// <summary>Reads a YAML file as JSON, with every scalar as a string.</summary>
     public static JsonNode Read(string file) => JsonSerializer.SerializeToNode(
         new DeserializerBuilder().WithDuplicateKeyChecking().Build()
             .Deserialize<object>(TextOf(file)))!; // no recipe is empty
@@ -41,7 +41,7 @@ internal static class Recipe
             .Where(line => line.StartsWith(name + " ", StringComparison.Ordinal))
             .Select(line => line[(name.Length + 1)..]);
 
-    /// <summary>The program and arguments of an instruction in the exec form.</summary>
+    /// <summary>The program and arguments of a Dockerfile instruction in exec form.</summary>
     public static string[] CommandOf(string instruction)
     {
         var text = Instructions(instruction).Single();

@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Samples;
 
-/// <summary>The sample executor as a process, by the commands of docs/REAL_TASKS.md.</summary>
+/// <summary>Runs the sample executor as a real process, with the commands in
+/// docs/REAL_TASKS.md.</summary>
 public sealed class RealTaskTests
 {
     private const string ThreeRun = "count(task(state=RUNNING)) == 3";

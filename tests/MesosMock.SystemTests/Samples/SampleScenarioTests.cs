@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Samples;
 
-/// <summary>The files in samples/scenarios, with fewer repetitions and shorter outages.</summary>
+/// <summary>Tests the files in samples/scenarios, with fewer repetitions and shorter
+/// outages.</summary>
 public sealed class SampleScenarioTests
 {
     // A variant of the sample framework that runs one task for each line of the file "jobs".

@@ -4,7 +4,7 @@ using Xunit.Sdk;
 
 namespace MesosMock.SystemTests.Samples;
 
-/// <summary>The sample frameworks, by the commands of docs/SAMPLES.md.</summary>
+/// <summary>Runs the sample frameworks with the commands in docs/SAMPLES.md.</summary>
 public sealed class SampleTests
 {
     private const string Master = "http://127.0.0.1:5050";

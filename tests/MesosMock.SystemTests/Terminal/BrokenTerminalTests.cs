@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Terminals and runs that break while the console is open.</summary>
+/// <summary>Tests terminals and runs that break while the console is open.</summary>
 public sealed class BrokenTerminalTests
 {
     [TheoryWith("tmux")]

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>A one-minute user session, with a stock framework connected.</summary>
+/// <summary>Tests A one-minute user session, with a stock framework connected.</summary>
 public sealed class ConsoleSessionTests
 {
     private const string LongLives =

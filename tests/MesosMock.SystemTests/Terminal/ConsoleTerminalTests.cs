@@ -49,7 +49,8 @@ public sealed class ConsoleTerminalTests
     [TheoryWith("tmux")]
     [InlineData("q")]
     [InlineData("C-c")]
-    public async Task The_quit_keys_leave_a_clean_prompt(string key)
+    public async Task Each_quit_key_of_the_console_restores_the_terminal_and_the_shell_prompt(
+        string key)
     {
         await using var screen = await TmuxScreen.OpenMockAsync();
 

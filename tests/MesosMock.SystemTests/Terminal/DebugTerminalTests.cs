@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Failing tests and debuggers in the console, with the Python sample at 80x24.</summary>
+/// <summary>Tests how the console handles failing tests and debuggers, with the Python sample at
+/// 80x24.</summary>
 public sealed class DebugTerminalTests
 {
     private const string Sample = "-- python3 framework.py {url}";
@@ -69,7 +70,7 @@ public sealed class DebugTerminalTests
     }
 
     [FactWith("tmux", "python3")]
-    public async Task The_cluster_is_paused_while_the_user_is_in_pdb()
+    public async Task The_cluster_is_paused_while_the_framework_is_stopped_in_the_pdb_debugger()
     {
         var source = Mended.ReplaceOnce(AtEnd, $"breakpoint(); {AtEnd}");
         await using var screen = await OpenAsync(source);

@@ -1,10 +1,10 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Exporting a scenario file from the console.</summary>
+/// <summary>Tests exporting a scenario file from the console.</summary>
 public sealed class ExportTerminalTests
 {
     [FactWith("tmux")]
-    public async Task A_scenario_exported_from_the_demo_has_the_command_of_the_demo_framework()
+    public async Task A_scenario_exported_from_the_demo_includes_the_command_to_start_the_demo()
     {
         await using var screen = await TmuxScreen.OpenAsync();
         await screen.EnterAsync($"cd {screen.Folder}");

@@ -2,11 +2,12 @@ using MesosMock.SystemTests.Packages;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>The README's first command, with the key presses that the README suggests.</summary>
+/// <summary>Tests the README's first command, with the key presses that the README
+/// suggests.</summary>
 public sealed class FirstCommandTests
 {
     [FactWith("tmux")]
-    public async Task The_first_command_of_the_readme_shows_a_recovery()
+    public async Task The_first_readme_command_opens_a_console_that_shows_a_framework_recover()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 26);
         var command = Pages.Blocks.Single(block => block.OtherTest == nameof(FirstCommandTests))

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Several masters, as the console shows them.</summary>
+/// <summary>Tests several masters, as the console shows them.</summary>
 public sealed class MastersTerminalTests
 {
     [FactWith("tmux")]

@@ -19,7 +19,7 @@ public sealed class ReplayTerminalTests
     private readonly List<(string Screen, string Caption)> _scenes = [];
 
     [FactWith("tmux", "python3")]
-    public async Task A_crash_is_red_until_the_framework_is_fixed_and_its_scenario_export_agrees()
+    public async Task A_crash_is_red_in_the_console_and_fails_the_scenario_export_until_fixed()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 32);
         var framework = await StartAsync(screen, CrashesAtDrop.BrokenSource);

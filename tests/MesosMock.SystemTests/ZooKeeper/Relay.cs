@@ -56,7 +56,7 @@ internal sealed class Relay : IAsyncDisposable
             }
             catch (Exception error) when (error is IOException or OperationCanceledException)
             {
-                // One side has gone, and now the other is closed too.
+                // One side of the relayed connection has closed, so the other is closed too.
             }
         }
     }

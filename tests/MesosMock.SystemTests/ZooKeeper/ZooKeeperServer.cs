@@ -119,7 +119,8 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
         _ = await AskAsync("nodes", "/none");
     }
 
-    /// <summary>Has Kazoo do something: nodes, leader, join or delete.</summary>
+    /// <summary>Runs a command in the ZooKeeper client Kazoo: nodes, leader, join or
+    /// delete.</summary>
     public async Task<Node[]> AskAsync(string command, string path)
     {
         Assert.True(_client is not null, "ZooKeeper or Kazoo is not installed");

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.SystemTests.ZooKeeper;
 
-/// <summary>The masters in a real ZooKeeper, as a stock client reads them.</summary>
+/// <summary>Tests the masters in a real ZooKeeper, as a stock client reads them.</summary>
 public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKeeperServer>
 {
     private readonly string _path = $"/tests/{Guid.NewGuid():N}/mesos";
@@ -337,7 +337,8 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     private Task UntilAsync(string ids) => Patience.UntilAsync(async () =>
         await MastersAsync() is var found && found == ids ? null : $"'{ids}', not '{found}'");
 
-    /// <summary>Waits until Kazoo's watch has found a leader at such a port.</summary>
+    /// <summary>Waits until Kazoo's watch has found a leader whose port matches the
+    /// predicate.</summary>
     private async Task<JsonNode> UntilLeaderAsync(Func<int?, bool> isWanted)
     {
         JsonNode? leader = null;

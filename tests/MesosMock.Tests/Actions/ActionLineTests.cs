@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Lines of the action language: their meaning, and the error messages for invalid
+/// <summary>Tests lines of the action language: their meaning, and the error messages for invalid
 /// ones.</summary>
 public sealed class ActionLineTests
 {

@@ -49,7 +49,8 @@ public sealed class FaultDurationTests
     [InlineData("tasks stick task(web-*) --for 3s then=failed", "write parameters.for=3s")]
     [InlineData("tasks stick all at=8s for=9s parameters.for=3s then=failed", "for=3s without")]
     [InlineData("fault add conn.silent at=1m for=30s", "before it fires")]
-    public void A_fault_rule_that_would_heal_too_early_is_refused(string line, string expected)
+    public void A_fault_rule_that_would_expire_before_its_fault_takes_effect_is_refused(
+        string line, string expected)
     {
         var reply = _cluster.Apply(new Command.Act(line));
 

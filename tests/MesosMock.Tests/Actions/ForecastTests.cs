@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>Forecasts of what an action line will do.</summary>
+/// <summary>Tests forecasts of what an action line will do.</summary>
 public sealed class ForecastTests
 {
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 2) with
@@ -81,7 +81,8 @@ public sealed class ForecastTests
         "frameworks no-offers framework:web", "offers web nothing new; outstanding offers stay")]
     [InlineData("tasks kill task:web-1", "ends web-1 as TASK_KILLED")]
     [InlineData("tasks force task:web-* FAILED", "tells that 4 tasks are TASK_FAILED")]
-    public void A_forecast_describes_an_action_before_it_runs(string line, string expected) =>
+    public void The_mock_predicts_the_effect_of_a_control_action_before_it_runs(
+        string line, string expected) =>
         Assert.Equal(expected, Forecast(line));
 
     [Theory]
@@ -91,11 +92,12 @@ public sealed class ForecastTests
     [InlineData("agents kill all --mode 1")]
     [InlineData("agents reactivate agent:S0")]
     [InlineData("panic")]
-    public void Refused_and_random_actions_have_no_forecast(string line) =>
+    public void No_effect_is_predicted_for_a_control_action_that_is_refused_or_random(
+        string line) =>
         Assert.Null(Forecast(line));
 
     [Fact]
-    public void The_forecast_of_a_kill_action_counts_tasks_governed_by_a_task_rule()
+    public void The_predicted_effect_of_tasks_kill_counts_tasks_that_match_a_task_rule()
     {
         var cluster = new Stories.HandRun().Cluster;
 
@@ -103,7 +105,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void An_agent_partition_forecast_does_not_predict_a_random_detection_delay()
+    public void No_effect_is_predicted_for_a_partition_with_a_random_detection_delay()
     {
         _cluster.Simulator.AgentRatios = _cluster.Simulator.AgentRatios with
         {
@@ -118,7 +120,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void The_forecast_of_forcing_a_task_state_names_a_pending_acknowledgement()
+    public void The_predicted_effect_of_tasks_force_mentions_a_pending_acknowledgement()
     {
         _web.Acknowledges = false;
         Launch(_web, 1, "late");
@@ -131,7 +133,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void The_forecast_of_an_agent_partition_matches_its_effect()
+    public void The_predicted_effect_of_an_agent_partition_matches_its_actual_effect()
     {
         var words = Forecast("agents partition agent:S0");
         _cluster.Act("agents partition agent:S0");
@@ -145,7 +147,7 @@ public sealed class ForecastTests
     }
 
     [Fact]
-    public void A_console_without_forecast_support_returns_no_forecasts()
+    public void By_default_IClusterConsole_predicts_no_effect_for_any_action()
     {
         IClusterConsole console = new OlderConsole();
         IReadOnlyList<string?> said = [];

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Actions;
 
-/// <summary><c>agents partition --return-after</c> with a distribution.</summary>
+/// <summary>Tests <c>agents partition --return-after</c> with a distribution.</summary>
 public sealed class PartitionTimeTests
 {
     private const string Line = "agents partition all --detect 1s --return-after uniform(10s,30s)";
@@ -24,6 +24,6 @@ public sealed class PartitionTimeTests
     }
 
     [Fact]
-    public void An_agent_partition_with_a_random_return_time_has_no_forecast() =>
+    public void No_effect_is_predicted_for_an_agent_partition_with_a_random_return_time() =>
         Assert.Null(Assert.Single(_cluster.Cluster.Forecast([Line])));
 }

@@ -10,7 +10,8 @@ public sealed class RatioUndoTests
     [InlineData("ratio set failed=0.5 for 30s", 10)]
     [InlineData("ratio set failed=0.5 for 30s then=0", 10)]
     [InlineData("ratio set failed=0.5 for 30s then=0", 60)]
-    public void Undo_restores_the_previous_permanent_ratio(string line, double seconds)
+    public void Undo_restores_the_last_permanent_value_of_a_task_failure_ratio(
+        string line, double seconds)
     {
         _cluster.Act("ratio set failed=0.2");
         _cluster.Act(line);

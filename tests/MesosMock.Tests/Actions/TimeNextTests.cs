@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Actions;
 public sealed class TimeNextTests
 {
     [Fact]
-    public void The_time_next_action_does_not_jump_a_year_to_the_end_of_a_long_task()
+    public void The_time_next_action_does_not_skip_to_a_timer_more_than_a_day_away()
     {
         var world = new WorkWorld();
         world.Launch("a.1", "a");

@@ -7,7 +7,7 @@ public sealed class UndoTests
     private readonly TestCluster _cluster = new(TestCluster.Options(agents: 3));
 
     [Fact]
-    public void A_conditional_undo_succeeds_while_its_action_is_the_latest()
+    public void Undo_with_the_if_last_option_succeeds_if_no_other_action_has_followed()
     {
         var first = Do("agents deactivate agent:S0");
 
@@ -18,7 +18,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void A_conditional_undo_is_refused_after_a_later_action()
+    public void Undo_with_the_if_last_option_is_refused_after_a_later_action()
     {
         var first = Do("agents deactivate agent:S0");
         var second = Do("agents deactivate agent:S1");
@@ -35,7 +35,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void A_conditional_undo_ignores_later_actions_that_were_undone()
+    public void Undo_with_the_if_last_option_ignores_later_actions_that_were_undone()
     {
         var first = Do("agents deactivate agent:S0");
         var second = Do("agents deactivate agent:S1");
@@ -58,7 +58,7 @@ public sealed class UndoTests
     }
 
     [Fact]
-    public void A_conditional_undo_needs_an_action_number()
+    public void Undo_with_the_if_last_option_is_refused_without_an_action_number()
     {
         Do("agents deactivate agent:S0");
 

@@ -238,7 +238,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task Shells_may_ask_for_completions()
+    public async Task The_suggest_directive_completes_a_partial_command_line_flag()
     {
         var answer = await CommandLineHarness.InvokeAsync(["[suggest]", "--spe"]);
 

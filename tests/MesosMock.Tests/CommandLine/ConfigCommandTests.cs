@@ -93,7 +93,7 @@ public sealed class ConfigCommandTests
     }
 
     [Fact]
-    public async Task The_first_signal_ends_a_command_that_waits_for_its_input()
+    public async Task A_single_shutdown_signal_ends_a_CLI_command_that_is_waiting_for_stdin()
     {
         using var signal = new CancellationTokenSource();
         using var input = new ManualResetEventSlim();

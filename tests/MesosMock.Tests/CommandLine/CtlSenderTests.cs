@@ -4,7 +4,7 @@ using MesosMock.Testing;
 
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary><c>ctl wait</c> and a mock that does not listen yet.</summary>
+/// <summary>Tests <c>ctl wait</c> against a mock that does not listen yet.</summary>
 public sealed class CtlSenderTests : IDisposable
 {
     private const string Wait = "wait call(SUBSCRIBE)";
@@ -37,7 +37,7 @@ public sealed class CtlSenderTests : IDisposable
     [Theory]
     [InlineData("wait steady", null)]
     [InlineData("wait steady --timeout 2", 1.5)]
-    public async Task By_default_ctl_wait_steady_leaves_the_timeout_to_a_mock_that_starts_late(
+    public async Task By_default_ctl_wait_steady_sends_no_timeout_even_if_the_mock_starts_late(
         string line, double? seconds)
     {
         _mock.Refusals = 5;

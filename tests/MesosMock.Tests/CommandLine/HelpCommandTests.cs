@@ -2,11 +2,11 @@ using MesosMock.Manual;
 
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary><c>mesosmock help</c> and <c>completion</c>.</summary>
+/// <summary>Tests <c>mesosmock help</c> and <c>completion</c>.</summary>
 public sealed class HelpCommandTests
 {
     [Fact]
-    public async Task Help_for_a_verb_names_its_action()
+    public async Task Help_for_the_word_maintenance_points_to_the_agents_maintenance_action()
     {
         var help = await InvokeAsync("help maintenance");
 
@@ -31,7 +31,7 @@ public sealed class HelpCommandTests
     }
 
     [Fact]
-    public async Task Topics_are_grouped_as_in_the_table_of_contents()
+    public async Task The_help_command_groups_its_topics_like_the_contents_page_of_the_manual()
     {
         var list = await InvokeAsync("help");
 

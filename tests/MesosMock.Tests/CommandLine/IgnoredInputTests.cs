@@ -22,7 +22,7 @@ public sealed class IgnoredInputTests
     [InlineData("fault add update.duplicate --mode one --max 1", false)]
     [InlineData("fault add update.duplicate --mode 2", false)]
     [InlineData("fault add conn.silent --mode one", false)]
-    public void An_action_reports_a_mode_option_that_does_not_limit_its_targets(
+    public void Adding_a_fault_says_so_if_its_mode_option_does_not_limit_what_it_affects(
         string line, bool isTold)
     {
         var effect = new TestCluster().Act(line);
@@ -31,7 +31,7 @@ public sealed class IgnoredInputTests
     }
 
     [Fact]
-    public async Task The_read_only_flag_needs_a_console()
+    public async Task The_read_only_flag_is_refused_in_headless_mode()
     {
         var answer = await CommandLineHarness.InvokeAsync(["--headless", "--read-only"]);
 

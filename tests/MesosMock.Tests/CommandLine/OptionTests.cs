@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.CommandLine;
 
-/// <summary>The options of all commands, and how the help shows them.</summary>
+/// <summary>Tests the options of all commands, and how the help shows them.</summary>
 public sealed class OptionTests
 {
     [Fact]

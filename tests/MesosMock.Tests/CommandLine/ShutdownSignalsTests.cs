@@ -9,7 +9,7 @@ public sealed class ShutdownSignalsTests
     [Theory]
     [InlineData(0.1, false)]
     [InlineData(1, true)]
-    public void A_second_shutdown_signal_ends_the_process_unless_it_comes_with_the_first(
+    public void A_second_shutdown_signal_forces_an_exit_unless_both_arrive_together(
         double seconds, bool endsProcess)
     {
         var time = new FakeTimeProvider();

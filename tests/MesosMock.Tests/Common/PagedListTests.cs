@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Common;
 
-/// <summary>Lists whose snapshots cost only as much as the changes.</summary>
+/// <summary>Tests lists whose snapshots cost only as much as the changes.</summary>
 public sealed class PagedListTests
 {
     private int _viewsAsked;

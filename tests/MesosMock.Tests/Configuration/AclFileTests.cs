@@ -16,7 +16,8 @@ public sealed class AclFileTests : IDisposable
     [Trait("Fact", "P-023")]
     [InlineData("acls.json", "utf-8")]
     [InlineData("file://acls.json", "utf-16")]
-    public void An_ACL_file_is_found_beside_the_configuration(string name, string encoding)
+    public void The_path_of_an_ACL_file_is_relative_to_the_configuration_file(
+        string name, string encoding)
     {
         const string Text = "{\r\n  \"permissive\": true\r\n}\r\n\r\n";
         File.WriteAllText(
@@ -73,7 +74,8 @@ public sealed class AclFileTests : IDisposable
     [InlineData(
         """{"get_endpoints":[{"principals":{},"paths":{"values":["/state"]}}]}""",
         "\"/state\" is not an authorizable path")]
-    public void ACLs_that_would_stop_a_real_master_are_an_error(string acls, string words)
+    public void ACLs_that_a_real_master_rejects_at_startup_are_a_configuration_error(
+        string acls, string words)
     {
         var loaded = Load($"acls = '{acls}'");
         var error = Assert.Throws<ArgumentException>(() => new TestCluster(new() { Acls = acls }));

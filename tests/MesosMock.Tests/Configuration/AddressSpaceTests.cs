@@ -25,7 +25,8 @@ public sealed class AddressSpaceTests
     [InlineData("Max address space         4294967296           unlimited            bytes", null)]
     [InlineData("Max address space         1024000000           unlimited  bytes", "976 MB")]
     [InlineData("Max open files            1024                 4096                 files", null)]
-    public void A_start_with_too_little_address_space_says_why(string line, string? expected)
+    public void A_virtual_address_space_limit_that_is_too_low_is_reported_at_startup(
+        string line, string? expected)
     {
         var problem = AddressSpace.FindProblem(["Limit  Soft Limit  Hard Limit  Units", line]);
 

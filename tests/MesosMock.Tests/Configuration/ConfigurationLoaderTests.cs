@@ -211,7 +211,7 @@ public sealed class ConfigurationLoaderTests
     }
 
     [Fact]
-    public void The_output_of_explain_loads_as_the_same_configuration()
+    public void The_output_of_config_explain_loads_as_the_same_configuration()
     {
         var loaded = Read(
             OriginalToolsFile + "\n[[agents]]\nzone = \"z\"\nregion = \"r\"\n[[agents]]\n"

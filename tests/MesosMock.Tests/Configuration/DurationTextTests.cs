@@ -15,7 +15,8 @@ public sealed class DurationTextTests
     [InlineData("1w", 604800)]
     [InlineData("1h30m", 5400)]
     [InlineData("1h 1m 500ms", 3660.5)]
-    public void A_duration_has_a_number_and_a_unit(string text, double seconds)
+    public void Duration_text_with_a_number_and_a_unit_is_parsed_to_the_right_time_span(
+        string text, double seconds)
     {
         Assert.True(DurationText.TryParse(text, out TimeSpan value, out _));
 

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>The switch that makes the defaults those of Mesos.</summary>
+/// <summary>Tests the switch that makes the defaults those of Mesos.</summary>
 public sealed class LikeMesosTests
 {
     [Theory]

@@ -16,7 +16,8 @@ public sealed class MasterKeysTests : IDisposable
     [InlineData("ports = [6000, 7000]", null, "6000 7000")]
     [InlineData("ports = [6000, 7000]", "5000", "5000 7000")]
     [InlineData("ports = [6000, 7000]", "0", "0 0")]
-    public void Each_master_gets_a_port(string line, string? flag, string expected)
+    public void The_port_settings_and_the_port_flag_determine_the_port_of_each_master(
+        string line, string? flag, string expected)
     {
         var server = Load(line, flag is null ? [] : [new("port", "--port", flag, true)])
             .Settings!.Server;

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Configuration;
 
-/// <summary>The table [tls], and the files that it names.</summary>
+/// <summary>Tests the table [tls], and the files that it names.</summary>
 public sealed class TlsReaderTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

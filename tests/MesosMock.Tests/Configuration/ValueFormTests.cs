@@ -141,7 +141,7 @@ public sealed class ValueFormTests
     }
 
     [Fact]
-    public void A_selector_finds_a_framework_in_a_cluster_snapshot_by_the_host_of_a_task()
+    public void A_selector_finds_a_framework_by_the_agent_host_that_runs_its_task()
     {
         var console = new Console.DrivenConsole();
         var view = console.Cluster.Cluster.View;

@@ -30,7 +30,7 @@ public sealed class BoardTests
     }
 
     [Fact]
-    public void The_rescind_key_hits_an_outstanding_offer_or_suggests_the_next_one()
+    public void The_rescind_key_rescinds_an_open_offer_or_proposes_to_rescind_the_next()
     {
         var holding = new PlayedConsole(bug: Bug.HoldsOffers).Press("r");
         var declining = new PlayedConsole().Press("r");

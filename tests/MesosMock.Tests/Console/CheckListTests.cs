@@ -24,7 +24,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_console_shows_a_grading_check_as_learning_and_then_as_playing()
+    public void The_console_shows_a_grading_check_observing_the_framework_then_running()
     {
         var console = Open().Press("X Enter");
         Assert.Contains("◐ check task-failed, learning: it waits until", console.Screen);
@@ -35,7 +35,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_console_shows_the_steps_around_the_failed_step_of_a_command_line_test()
+    public void The_console_shows_the_steps_before_and_after_a_failed_scenario_step()
     {
         var console = new PlayedConsole(width: 80, height: 24);
         console.Terminal.App.Context.Sources.CheckRunner = _runner;
@@ -71,7 +71,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void The_console_ends_a_story_with_the_check_verdict_and_offers_the_next_check()
+    public void The_console_shows_the_verdict_of_a_grading_check_and_suggests_the_next()
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Pass);
 
@@ -174,7 +174,7 @@ public sealed class CheckListTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_console_shows_all_actions_of_a_grading_check_as_one_story_with_one_end(
+    public void The_console_shows_all_actions_of_a_grading_check_under_a_single_verdict(
         bool isOver)
     {
         var console = Open().Press("X Enter");
@@ -191,7 +191,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
-    public void A_user_action_during_a_grading_check_gets_its_own_story_in_the_console()
+    public void The_console_reports_a_user_action_during_a_grading_check_separately()
     {
         var console = Open().Press("X Enter f f").Wait(12);
         _runner.Run = _runner.Run! with { OtherActions = [Assert.Single(_runner.UserActions)] };

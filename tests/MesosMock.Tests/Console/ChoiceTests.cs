@@ -63,7 +63,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void The_word_selected_expands_to_the_current_row_except_in_quotes()
+    public void In_a_typed_action_the_unquoted_word_selected_expands_to_the_current_row()
     {
         using var console = new DrivenConsole().Press("4", ":");
 
@@ -89,7 +89,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    public void A_click_on_a_hint_of_the_footer_presses_its_key()
+    public void Clicking_a_hint_in_the_console_footer_acts_like_pressing_that_key()
     {
         var console = Headless().Press("3");
         var footer = console.Screen().TrimEnd('\n').Split('\n')[^1];

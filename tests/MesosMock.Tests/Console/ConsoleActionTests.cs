@@ -149,7 +149,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void A_console_menu_explains_that_entries_with_an_exclamation_mark_ask_first()
+    public void A_console_menu_explains_that_an_exclamation_mark_means_a_confirmation()
     {
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
@@ -172,7 +172,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
-    public void The_offers_pane_can_withhold_the_agent_of_the_selected_offer()
+    public void The_Offers_pane_can_stop_offers_from_the_agent_of_the_selected_offer()
     {
         using var console = new DrivenConsole().Press("5", "x", "w");
 
@@ -224,7 +224,7 @@ public sealed class ConsoleActionTests
     [InlineData("f", "f")]
     [InlineData("x", "k")]
     [InlineData("x", "u")]
-    public void A_console_action_stays_on_the_selected_task_even_if_that_task_just_ended(
+    public void A_console_action_targets_the_selected_task_even_if_that_task_just_ended(
         string key, string letter)
     {
         using var console = new DrivenConsole();
@@ -328,7 +328,7 @@ public sealed class ConsoleActionTests
         Assert.Contains(action.Sequence, CausesOf(done, console.Journal));
     }
 
-    /// <summary>The chain of causes of an entry.</summary>
+    /// <summary>The chain of journal entries that caused a given entry.</summary>
     private static IEnumerable<long> CausesOf(
         JournalEntry entry, IReadOnlyList<JournalEntry> journal)
     {

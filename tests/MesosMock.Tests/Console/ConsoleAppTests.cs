@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console's keys and their effects.</summary>
+/// <summary>Tests the console's keys and their effects.</summary>
 public sealed class ConsoleAppTests
 {
     [Fact]
@@ -118,7 +118,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void The_console_shows_the_reason_for_a_refusal()
+    public void The_console_shows_why_an_action_was_refused()
     {
         var console = WithCluster(out var cluster);
 
@@ -248,7 +248,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void Esc_stays_in_the_pane_in_which_the_palette_found_something()
+    public void After_a_command_palette_search_Esc_clears_it_but_keeps_the_pane_open()
     {
         using var console = new DrivenConsole().Press("3", "4", ":").Type("web-1");
 
@@ -258,7 +258,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void A_second_q_answers_the_quit_confirmation()
+    public void Pressing_q_again_closes_the_quit_confirmation_dialog()
     {
         using var console = new DrivenConsole().Press("q");
         Assert.NotNull(console.App.Context.Dialog);

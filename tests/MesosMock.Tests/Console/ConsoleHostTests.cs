@@ -50,7 +50,7 @@ public sealed class ConsoleHostTests
     }
 
     [Fact]
-    public async Task Suspending_releases_the_terminal_and_resuming_takes_it_back()
+    public async Task The_console_releases_the_terminal_on_suspend_and_takes_it_back_on_resume()
     {
         var terminal = new NotedTerminal();
         using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Which panes are shown, and where.</summary>
+/// <summary>Tests which panes the console's dashboard shows, and where.</summary>
 public sealed class DashboardTests
 {
     [Theory]

@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console's menus and palette lead to each failure that the cluster can
-/// have.</summary>
+/// <summary>Tests that every failure that the cluster can have is reachable from the console's
+/// menus and palette.</summary>
 public sealed class FailureSearchTests
 {
     // These actions need an existing fault rule, held message or story, or break nothing.
@@ -97,7 +97,7 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
-    public void Every_action_title_names_its_object_and_no_form_label_is_just_a_short_word()
+    public void Each_action_title_names_what_it_acts_on_and_form_labels_are_descriptive()
     {
         using var console = new DrivenConsole();
         const string Objects = "agent|task|offer|framework|connection|master|update|message"

@@ -20,7 +20,7 @@ public sealed class HeldPageTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
-    public void Choosing_a_shortcut_in_the_help_over_the_held_messages_dialog_drops_none()
+    public void Running_a_shortcut_from_the_console_help_does_not_drop_a_held_message()
     {
         _console.Press("7", "b", "?").Type("enlarges").Press("Enter");
 

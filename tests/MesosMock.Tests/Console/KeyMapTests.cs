@@ -15,7 +15,7 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void A_rebound_key_keeps_its_default_where_the_new_binding_does_not_apply()
+    public void A_rebound_key_does_its_default_action_in_panes_without_the_new_command()
     {
         var console = With(("f", "key rescind"));
 
@@ -54,7 +54,7 @@ public sealed class KeyMapTests
     }
 
     [Fact]
-    public void A_console_that_was_started_read_only_stays_so()
+    public void A_console_that_was_started_read_only_cannot_be_made_writable()
     {
         var console = new HeadlessConsole();
         console.App.Context.Facts = new() { IsReadOnly = true };

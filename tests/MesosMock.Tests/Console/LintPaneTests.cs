@@ -3,7 +3,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The Lint pane, and the console's other places that show findings.</summary>
+/// <summary>Tests the Lint pane, and the console's other places that show findings.</summary>
 public sealed class LintPaneTests : IDisposable
 {
     private readonly KeptJournal _journal = new();
@@ -76,7 +76,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void If_lint_evidence_left_the_journal_the_pane_says_so_and_c_finds_the_finding()
+    public void If_lint_evidence_is_evicted_the_console_says_so_and_jumps_to_the_finding()
     {
         CallWithoutStreamId(_shop);
         var console = Open();

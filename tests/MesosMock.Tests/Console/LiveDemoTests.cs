@@ -73,7 +73,7 @@ public sealed class LiveDemoTests
         "2 agents have yet to return", new HandRun().Act("agents partition agent(S0,S1)", 30).End);
 
     [Fact]
-    public void A_failure_ratio_set_with_the_R_key_keeps_failing_services_after_an_edit()
+    public void A_failure_ratio_set_with_the_R_key_stays_periodic_after_it_is_edited()
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
         Assert.Contains("FAILED 30% every 10s", console.Screen);

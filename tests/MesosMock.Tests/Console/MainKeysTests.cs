@@ -2,13 +2,13 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>A console key means the same verb in every pane.</summary>
+/// <summary>Tests that a console key triggers the same kind of action in every pane.</summary>
 public sealed class MainKeysTests
 {
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
 
     [Fact]
-    public void Console_help_fits_36_shortcuts_on_a_small_screen_and_the_rest_under_more()
+    public void Console_help_fits_the_36_main_shortcuts_on_a_small_screen()
     {
         var console = new PlayedConsole(80, 24).Press("?");
 

@@ -38,7 +38,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
-    public void The_agent_card_shows_a_refused_launch_and_its_cause_until_one_succeeds()
+    public void The_agent_card_shows_why_a_launch_was_refused_until_a_launch_succeeds()
     {
         var world = new OfferWorld();
         var offer = world.Web.Offers.First();

@@ -15,7 +15,7 @@ public sealed class RatioSharesTests
     }
 
     [Fact]
-    public void Raising_a_failure_ratio_takes_from_TASK_FINISHED_before_other_outcomes()
+    public void Raising_a_failure_ratio_lowers_the_TASK_FINISHED_share_before_any_other()
     {
         var raised = RatioShares.Raise([0, 9_950, 0, 0, 0, 0], None, 0, 100);
 

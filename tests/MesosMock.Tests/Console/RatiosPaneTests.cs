@@ -210,7 +210,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
-    public void A_preset_sets_all_task_outcome_ratios_in_one_action_that_can_be_undone()
+    public void A_preset_in_the_Ratios_pane_sets_all_outcome_ratios_in_one_undoable_step()
     {
         using var console = new DrivenConsole().Press("6", "Right", "x", "p", "s");
 

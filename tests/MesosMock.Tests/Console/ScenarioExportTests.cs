@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console's keys and command that export a scenario file.</summary>
+/// <summary>Tests the console's keys and command that export a scenario file.</summary>
 public sealed class ScenarioExportTests : IDisposable
 {
     private readonly KeptJournal _journal = new();

@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>The console of a mock that runs the framework.</summary>
+/// <summary>Tests the console of a mock that runs the framework.</summary>
 public sealed class SchedulerConsoleTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -46,7 +46,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void An_exported_scenario_waits_for_a_scheduler_crash_long_after_the_last_story()
+    public void An_exported_scenario_waits_long_enough_to_see_a_late_scheduler_crash()
     {
         _console.Run.Act("agents add 1", 100);
         var simulator = _console.Run.Cluster.Simulator;
@@ -61,7 +61,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void The_verdict_is_unclear_if_the_user_killed_the_scheduler_process()
+    public void The_recovery_verdict_is_unclear_if_the_user_killed_the_scheduler_process()
     {
         _console.Run.Act(Fail, 0);
         Show(Running with { State = SchedulerState.Killed });
@@ -84,7 +84,7 @@ public sealed class SchedulerConsoleTests
     [Theory]
     [InlineData("", true)]
     [InlineData("all", false)]
-    public void The_scenario_export_form_exports_either_the_failed_story_or_all_actions(
+    public void The_scenario_export_form_exports_the_failed_recovery_or_all_actions(
         string typed, bool isOneStory)
     {
         Crash();
@@ -105,7 +105,7 @@ public sealed class SchedulerConsoleTests
         Assert.Equal([line], _console.Press(keys).Lines);
 
     [Fact]
-    public void The_story_list_of_the_console_starts_a_scheduler_replay_of_the_selection()
+    public void The_console_can_replay_a_selected_earlier_failure_against_the_scheduler()
     {
         var older = _console.Run.Act("frameworks disconnect all", 20);
         Crash();
@@ -133,7 +133,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
-    public void The_console_picks_an_unfinished_story_to_replay_over_the_one_last_replayed()
+    public void The_console_replays_a_new_unresolved_failure_instead_of_the_previous_one()
     {
         Show(Running with { Played = new("old", "") { LastEntry = 1 } });
         Assert.Equal("old", StoryChoice.FindFailed(_console.Run.Cluster.View)?.Title);

@@ -10,7 +10,7 @@ public sealed class ShortNameTests
     private const string Name = "db.3f2a9c1e.1";
 
     [Fact]
-    public void Each_id_has_a_distinct_short_name_alone_and_inside_a_text()
+    public void Ids_are_shortened_to_distinct_names_both_alone_and_inside_longer_text()
     {
         var path = Path.Combine(Checkout.Root, "tests/MesosMock.Tests/Console/short-names.json");
         using var names = JsonDocument.Parse(File.ReadAllText(path));

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Saving the console's lists as files.</summary>
+/// <summary>Tests saving the console's lists as files.</summary>
 public sealed class TableFileTests
 {
     [Fact]

@@ -112,7 +112,7 @@ public sealed class TableModelTests
     }
 
     [Fact]
-    public void If_marked_table_rows_vanish_their_marks_do_not_pass_to_the_selected_row()
+    public void If_all_marked_table_rows_are_removed_the_table_reports_the_marks_as_lost()
     {
         _table.Update([1, 2, 3]);
         _table.ToggleMark();

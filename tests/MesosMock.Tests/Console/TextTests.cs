@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>Texts that have to fit into their space in the console.</summary>
+/// <summary>Tests texts that have to fit into their space in the console.</summary>
 public sealed class TextTests
 {
     private const string Uuid = "0c5ec0de-1111-2222-3333-444455556666";

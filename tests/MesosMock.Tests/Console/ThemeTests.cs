@@ -61,7 +61,7 @@ public sealed class ThemeTests
     }
 
     [Fact]
-    public void Contrast_is_the_WCAG_ratio()
+    public void The_contrast_between_theme_colours_is_computed_as_the_WCAG_ratio()
     {
         Assert.Equal(21, Contrast(Black, White), 3);
         Assert.Equal(1, Contrast(White, White), 3);

@@ -86,7 +86,7 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
-    public void By_default_the_timeline_shows_agent_notes_but_no_calls()
+    public void By_default_the_timeline_shows_agent_changes_but_no_scheduler_calls()
     {
         Add(new JournalEntry { Kind = JournalKind.Call, Type = "ACCEPT", Framework = "demo" });
         Add(new JournalEntry { Kind = JournalKind.Note, Detail = "Ignoring decline" });

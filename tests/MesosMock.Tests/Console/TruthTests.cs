@@ -35,7 +35,7 @@ public sealed class TruthTests
     }
 
     [Fact]
-    public void The_Traffic_pane_folds_acknowledgements_marks_faults_and_can_hide_routine()
+    public void The_Traffic_pane_merges_acks_marks_faults_and_can_hide_heartbeats()
     {
         var console = new HeadlessConsole(140, 30);
         var traffic = new FakeTraffic();

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 public sealed class WaitTests
 {
     [Fact]
-    public void A_missing_acknowledgement_shows_on_the_board_and_with_its_task()
+    public void The_console_shows_a_missing_acknowledgement_on_the_board_and_at_the_task()
     {
         using var console = new DrivenConsole(120, 30);
         console.Framework.Acknowledges = false;

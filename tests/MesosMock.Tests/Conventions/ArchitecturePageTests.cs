@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>docs/ARCHITECTURE.md leads to files that exist.</summary>
+/// <summary>Tests that the files that docs/ARCHITECTURE.md refers to exist.</summary>
 public sealed partial class ArchitecturePageTests
 {
     [Fact]

@@ -106,7 +106,8 @@ public sealed partial class FolderEdgeTests
                select $"{file.PlaceOf(name)} names {name.Identifier}";
     }
 
-    /// <summary>False for a member or a parameter that only has the name of a type.</summary>
+    /// <summary>Whether an identifier may refer to a type; false for a member or parameter that
+    /// only shares a type's name.</summary>
     private static bool MayBeType(SimpleNameSyntax name, SourceFile file)
     {
         if (name.Parent is QualifiedNameSyntax outer)

@@ -63,7 +63,7 @@ public sealed partial class TidyTests
         file => Matching(WithoutComments(file), file, ThisMember()));
 
     [Fact]
-    public void No_statement_hides_a_branch_or_an_assignment() => Refuse(
+    public void No_product_code_nests_a_branch_or_assignment_inside_another_expression() => Refuse(
         file => file.IsTest ? [] : DenseStatements.Find(file));
 
     [Theory]
@@ -92,7 +92,7 @@ public sealed partial class TidyTests
     /// <summary>Tests must not measure elapsed time, which is for benchmarks, and must use constant
     /// random seeds.</summary>
     [Fact]
-    public void Tests_measure_no_time() => Refuse(
+    public void No_test_measures_elapsed_wall_clock_time() => Refuse(
         file => file.Path.Split('/')[1].EndsWith("Tests", StringComparison.Ordinal)
             && file.Name != nameof(TidyTests)
             ? Matching(file.Code, file, Measurement())

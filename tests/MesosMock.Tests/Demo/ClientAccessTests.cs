@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Demo;
 
-/// <summary>The credentials and files that a client is given.</summary>
+/// <summary>Tests the credentials and files that a client is given.</summary>
 public sealed class ClientAccessTests : IDisposable
 {
     private readonly TemporaryFile _file = new();

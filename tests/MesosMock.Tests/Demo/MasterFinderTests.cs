@@ -57,7 +57,7 @@ public sealed class MasterFinderTests
     }
 
     [Fact]
-    public async Task An_endless_redirect_chain_is_abandoned()
+    public async Task The_leader_search_fails_once_it_exceeds_the_redirect_limit()
     {
         var finder = new MasterFinder(Three with { OtherMasters = [] });
 

@@ -103,7 +103,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task Of_grading_checks_with_one_cause_only_the_simplest_is_rerun_and_is_first()
+    public async Task If_grading_checks_share_a_cause_the_simplest_is_rerun_and_listed_first()
     {
         var grade = await Grades[Bug.IgnoresLost].Value;
 
@@ -179,7 +179,7 @@ public sealed class CauseTests
     }
 
     [Fact]
-    public async Task A_stale_stream_id_fails_each_reconnect_check_and_shows_the_first_refusal()
+    public async Task Reusing_an_old_stream_id_fails_each_grade_check_that_forces_a_reconnect()
     {
         var plan = Only("stream-closed", "stream-silent", "master-refuses", "master-down");
         plan = plan with { Profile = Profile.Standard };
@@ -196,7 +196,7 @@ public sealed class CauseTests
     [InlineData(Bug.SavesOnlyLaunchedWork, "pending-offer-restart", true)]
     [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "pending-offer-reconnect", true)]
     [InlineData(Bug.IgnoresLost, "task-lost", false)]
-    public async Task A_single_grading_check_names_both_causes_that_it_cannot_tell_apart(
+    public async Task A_grading_check_that_cannot_tell_two_possible_causes_apart_names_both(
         Bug bug, string id, bool namesBoth)
     {
         var grade = await RunAsync(new(bug), Only(id));
@@ -253,7 +253,7 @@ public sealed class CauseTests
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 2)]
-    public async Task A_weak_grading_check_is_grouped_under_the_cause_of_its_lint_warning(
+    public async Task A_weak_verdict_is_grouped_with_other_checks_that_have_its_lint_warning(
         bool hasWarning, int causes)
     {
         var grade = await RunAsync(new(Bug.RelaunchesWithoutPause), Only("crash-loop"));

@@ -19,13 +19,14 @@ public enum Purpose
     /// <summary>The framework is never asked to do work.</summary>
     Idle,
 
-    /// <summary>The same three jobs every 20 s, without retries.</summary>
+    /// <summary>The framework runs the same three jobs every 20 s, without retries.</summary>
     Periodic,
 
-    /// <summary>Three or four executors; the demand changes every 30 s.</summary>
+    /// <summary>The framework runs three or four executors; its demand changes every 30
+    /// s.</summary>
     Autoscaler,
 
-    /// <summary>Three instances of web, two of api, and one of db.</summary>
+    /// <summary>The framework runs three instances of web, two of api, and one of db.</summary>
     Apps,
 }
 

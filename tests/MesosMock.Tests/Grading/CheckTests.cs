@@ -142,7 +142,7 @@ public sealed class CheckTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_correct_service_passes_the_quick_profile_with_twenty_seeds()
+    public async Task A_correct_service_passes_quick_grading_with_each_of_twenty_seeds()
     {
         foreach (var seed in Enumerable.Range(1, 20))
         {
@@ -164,7 +164,7 @@ public sealed class CheckTests
     [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "does not recover from task-failed")]
     [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
     [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]
-    public async Task A_batch_job_is_judged_by_the_work_that_has_finished(
+    public async Task Grading_judges_a_batch_job_by_which_tasks_finished_and_how_often(
         Bug bug, string id, string word, string sentence)
     {
         var check = (await RunAsync(new(bug, Purpose.Batch), Only(id))).Checks.Single();

@@ -40,7 +40,7 @@ public sealed class ConnectionCheckTests
     [Theory]
     [InlineData(false, "n/a")]
     [InlineData(true, "pass")]
-    public async Task The_redirect_check_applies_to_a_shared_mock_only_if_it_has_followers(
+    public async Task On_a_shared_mock_the_redirect_grading_check_needs_follower_masters(
         bool hasThem, string word)
     {
         var plan = Only("master-redirects");

@@ -14,7 +14,7 @@ public sealed class DesignLimitTests
     [InlineData(Design.Task, Purpose.Batch, 1)]
     [InlineData(Design.Gang, Purpose.Batch, 3)]
     [InlineData(Design.Gang, Purpose.Service, 3)]
-    public async Task Grading_learns_the_gang_size_of_a_framework_only_from_kills_of_live_tasks(
+    public async Task Grading_infers_gang_size_only_from_live_tasks_that_the_framework_kills(
         Design design, Purpose purpose, int size)
     {
         var grade = await RunAsync(
@@ -51,7 +51,7 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(Add, Cut, "pass")]
     [InlineData(Cut, Add, "twice")]
-    public async Task Grading_does_not_count_a_launch_as_scaling_up_while_a_task_is_missing(
+    public async Task Grading_counts_a_launch_as_a_duplicate_not_scale_up_if_a_task_is_cut_off(
         string first, string second, string word)
     {
         string[] lines = [first, second, "agents heal agent({agent})"];
@@ -65,7 +65,7 @@ public sealed class DesignLimitTests
     [InlineData(double.MaxValue, false, "pass")]
     [InlineData(double.MaxValue, true, "weak")]
     [InlineData(13, false, "weak")]
-    public async Task The_baseline_is_weak_for_needless_resubscriptions_or_kills(
+    public async Task Needless_resubscriptions_or_kills_give_the_baseline_check_a_weak_verdict(
         double streamLife, bool withdraws, string word)
     {
         var traits = new FrameworkTraits
@@ -81,7 +81,7 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(60, 1, "pass")]
     [InlineData(5, 60, "slow")]
-    public async Task Grading_excuses_a_late_relaunch_only_as_a_wait_for_an_unreachable_task(
+    public async Task A_late_relaunch_is_graded_slow_unless_the_task_was_unreachable(
         double wait, double lateness, string word)
     {
         var traits = new FrameworkTraits(Bug.RelaunchesLate) { Patience = wait };
@@ -109,7 +109,7 @@ public sealed class DesignLimitTests
     [Theory]
     [InlineData(true, "weak")]
     [InlineData(false, "lost")]
-    public async Task A_check_that_lets_a_framework_wait_for_unreachable_tasks_does_so_each_time(
+    public async Task Waiting_for_an_unreachable_task_is_graded_weak_if_allowed_and_else_fails(
         bool mayWait, string word)
     {
         var recovery = CheckCatalogue.Find("twice-cut").Steps.Single(step => step.AwaitsRecovery);

@@ -99,7 +99,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task A_batch_job_that_waits_for_an_unreachable_task_is_not_graded_as_slow()
+    public async Task A_batch_job_that_waits_for_an_unreachable_task_passes_grading()
     {
         var traits = Designs["patient"] with { Purpose = Purpose.Batch };
 
@@ -129,7 +129,7 @@ public sealed class DesignTests
     }
 
     [Fact]
-    public async Task Stale_framework_state_from_another_mock_is_blamed_for_an_unclear_check()
+    public async Task Grading_is_unclear_and_says_why_if_a_framework_kept_state_from_elsewhere()
     {
         var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };
 

@@ -9,7 +9,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Explore_reaches_every_fault_and_finds_nothing_in_a_correct_service()
+    public async Task Explore_injects_each_applicable_fault_and_finds_no_bug_in_a_good_service()
     {
         var result = await ExploreAsync(new(), minutes: 3, Plan);
 
@@ -63,7 +63,7 @@ public sealed class ExploreTests
     [InlineData("master-down")]
     [InlineData("conn.refused")]
     [InlineData("wire.corrupt")]
-    public void Explore_repeats_a_fault_after_the_recovery(string name)
+    public void Explore_injects_the_same_fault_again_after_the_framework_has_recovered(string name)
     {
         var generator = new FaultSequenceGenerator(1, _ => true, jobTime: TimeSpan.Zero);
 
@@ -99,7 +99,7 @@ public sealed class ExploreTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Explore_finds_nothing_in_a_correct_batch_job()
+    public async Task Explore_finds_no_bug_in_a_correct_batch_job()
     {
         var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 2, Plan);
 

@@ -8,22 +8,23 @@ public enum Design
 {
     Task,
 
-    /// <summary>A task group of two containers.</summary>
+    /// <summary>The framework launches task groups of two containers.</summary>
     Pod,
 
-    /// <summary>A task with a reservation and a persistent volume.</summary>
+    /// <summary>The framework launches each task with a reservation and a persistent
+    /// volume.</summary>
     Database,
 
-    /// <summary>A task that is restarted whenever another one fails.</summary>
+    /// <summary>The framework restarts its other tasks whenever one fails.</summary>
     Gang,
 
-    /// <summary>One task on each agent.</summary>
+    /// <summary>The framework launches one task on each agent.</summary>
     Daemon,
 
-    /// <summary>A task on a custom executor.</summary>
+    /// <summary>The framework launches its tasks on a custom executor.</summary>
     Executor,
 
-    /// <summary>A task that is launched once a RESERVE with an id has finished.</summary>
+    /// <summary>The framework launches a task once a RESERVE with an id has finished.</summary>
     Reserving,
 }
 

@@ -26,7 +26,8 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The one message that the framework does not handle; null for none.</summary>
     public Gap? Gap { get; init; }
 
-    /// <summary>Whether the framework asks for TASK_KILLING, and answers inverse offers.</summary>
+    /// <summary>Whether the framework has the TASK_KILLING_STATE capability, and answers inverse
+    /// offers.</summary>
     public bool HasExtras { get; init; }
 
     /// <summary>Whether the framework suppresses offers while it needs none.</summary>

@@ -3,7 +3,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>What <c>grade</c> and <c>explore</c> keep of a configuration.</summary>
+/// <summary>Tests what <c>grade</c> and <c>explore</c> keep of a configuration.</summary>
 public sealed class GradeClusterTests
 {
     private const string Configuration = """
@@ -26,7 +26,8 @@ public sealed class GradeClusterTests
     [Theory]
     [InlineData(Configuration, "allow_task_directives speed crash_after")]
     [InlineData("emulation.resources.competitors = 1", "competitors")]
-    public void The_warnings_name_only_the_settings_that_grade_drops(string text, string expected)
+    public void Grade_warns_only_about_the_configuration_settings_that_it_ignores(
+        string text, string expected)
     {
         var warnings = GradeCluster.WarnOfIgnored(Load(text));
 
@@ -35,7 +36,7 @@ public sealed class GradeClusterTests
     }
 
     [Fact]
-    public void Grade_and_its_scenarios_keep_the_configured_executor_but_not_its_crash()
+    public void Grade_and_its_scenarios_keep_an_executor_rule_but_drop_its_crash_setting()
     {
         var plan = Only("task-lost") with { Server = GradeCluster.ServerOf(Load(Configuration)) };
         var facts = FrameworkFacts.Typical;
@@ -58,7 +59,8 @@ public sealed class GradeClusterTests
     [Theory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.IgnoresLost, "agent-new-id lost")]
-    public async Task The_settings_that_grade_keeps_change_no_verdict(Bug bug, string expected)
+    public async Task Configuration_settings_that_grade_applies_do_not_change_its_verdicts(
+        Bug bug, string expected)
     {
         var plan = Only("agent-new-id", "agent-restarts", "offer-share", "master-failover");
 

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Grading;
 
-/// <summary>What <c>mesosmock grade</c> does before it starts anything.</summary>
+/// <summary>Tests what <c>mesosmock grade</c> does before it starts anything.</summary>
 public sealed class GradeCommandTests
 {
     [Theory]

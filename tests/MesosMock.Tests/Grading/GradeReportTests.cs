@@ -166,7 +166,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    public async Task A_rewritten_baseline_file_keeps_its_reasons_and_checks_that_did_not_run()
+    public async Task Rewriting_a_baseline_file_keeps_its_notes_and_entries_for_skipped_checks()
     {
         var grade = await Mixed.Value with
         {

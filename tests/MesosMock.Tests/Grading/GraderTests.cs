@@ -95,7 +95,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task Grade_does_not_blame_a_batch_job_for_the_checkpoint_of_an_earlier_check()
+    public async Task A_batch_job_that_resumes_work_saved_in_an_earlier_check_is_not_penalised()
     {
         var traits = new FrameworkTraits(Bug.IgnoresLost, Purpose.Batch) { Checkpoint = [] };
 
@@ -136,7 +136,7 @@ public sealed class GraderTests
     [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
     [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]
-    public async Task The_grade_timeout_fails_no_framework_that_may_be_correct(
+    public async Task A_grade_timeout_rates_a_possibly_correct_framework_at_worst_weak_or_slow(
         Bug bug, string id, int patience, string expected)
     {
         var plan = Only(id) with
@@ -154,7 +154,7 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Bug.NeverForgetsFailures, "task-lost", "")]
     [InlineData(Bug.CrashesAtSecondEnd, "task-lost", "task-lost dead")]
-    public async Task A_framework_may_be_slow_but_not_die_at_the_second_failure_of_a_grade_check(
+    public async Task Grading_tolerates_backoff_after_a_second_task_loss_but_fails_a_crash(
         Bug bug, string id, string expected)
     {
         var grade = await RunAsync(new(bug), Only(id).As(FrameworkKind.Service));
@@ -172,7 +172,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_lint_finding_after_its_grade_check_is_reported_but_fails_no_later_check()
+    public async Task A_late_lint_warning_caused_by_one_check_does_not_fail_the_next_check()
     {
         var plan = Only("stream-closed", "agent-restarts");
         Check[] checks =
@@ -186,7 +186,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_framework_below_its_stated_replicas_is_reported_as_never_steady()
+    public async Task A_framework_with_fewer_tasks_than_configured_is_graded_as_never_steady()
     {
         var grade = await RunAsync(
             new(), Only("task-lost").Stating(new() { Replicas = 5 }));
@@ -195,7 +195,7 @@ public sealed class GraderTests
     }
 
     [Fact]
-    public async Task A_framework_other_than_the_graded_one_is_ignored()
+    public async Task Grade_exits_with_3_if_only_a_framework_with_another_name_subscribes()
     {
         var grade = await RunAsync(new(), Only("baseline") with { Framework = "other" });
 

@@ -30,7 +30,7 @@ public sealed class OutsideStateTests
     }
 
     [Fact]
-    public async Task A_stateless_service_is_not_blamed_when_grade_restarts_it_to_look_for_state()
+    public async Task A_stateless_service_passes_although_grade_restarts_it_to_detect_state()
     {
         var grade = await GradeAsync(new(Bug.ForgetsItsId), Only("baseline", "task-lost"));
 
@@ -43,7 +43,7 @@ public sealed class OutsideStateTests
     [InlineData(Bug.None, 3, "")]
     [InlineData(Bug.IgnoresLost, 1, "task-lost lost")]
     [InlineData(Bug.IgnoresLost, 3, "task-lost lost")]
-    public async Task Grade_does_not_blame_a_batch_job_for_the_checkpoint_of_another_run(
+    public async Task A_batch_job_that_resumes_work_saved_before_grading_is_not_penalised(
         Bug bug, int jobs, string expected)
     {
         var traits = new FrameworkTraits(bug, Purpose.Batch) { Checkpoint = ["work-0"] };

@@ -24,7 +24,7 @@ public sealed class SafeResultTests : IDisposable
     }
 
     [Fact]
-    public void Explore_replaces_or_deletes_only_unedited_files_that_the_same_run_wrote()
+    public void Explore_overwrites_or_deletes_only_unedited_files_that_it_just_wrote()
     {
         File.WriteAllText(_folder.PathOf("burst-4.toml"), "older");
         var files = new FindingFolder(_folder.Path, TextWriter.Null);
@@ -42,7 +42,7 @@ public sealed class SafeResultTests : IDisposable
     }
 
     [Fact]
-    public async Task A_grade_reports_a_failure_before_the_next_check_starts()
+    public async Task Grading_reports_a_failed_check_before_the_next_check_starts()
     {
         List<GradeResult> interim = [];
         var plan = SimulatedGrade.Only("scheduler-restart", "stream-closed");

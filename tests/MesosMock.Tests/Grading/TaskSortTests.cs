@@ -18,7 +18,7 @@ public sealed class TaskSortTests
         "a.aaaaaaaa-bbbb-4ccc-addd-eeeeeeeeeeee", "a.12345678-1234-4234-8234-123456789012", true)]
     [InlineData("web1", "db1", false)]
     [InlineData("node-0-server", "node-0-backup", false)]
-    public void Tasks_whose_names_differ_only_in_numbers_or_ids_are_of_one_sort(
+    public void Grading_groups_tasks_whose_names_differ_only_in_numbers_or_ids(
         string one, string other, bool isSame) =>
         Assert.Equal(isSame, TaskSort.PatternOf(one) == TaskSort.PatternOf(other));
 
@@ -89,7 +89,7 @@ public sealed class TaskSortTests
     }
 
     [Fact]
-    public async Task Grade_lists_a_sort_of_task_that_is_not_launched_again_as_unverified()
+    public async Task Grade_lists_a_kind_of_task_that_ran_only_once_as_not_verified()
     {
         using var file = new TemporaryFile("framework.replicas = 3");
         var server = GradeCluster.ServerOf(GradeCluster.Load(file.Path, null));
@@ -117,7 +117,7 @@ public sealed class TaskSortTests
     [Theory]
     [InlineData("db", "task-failed lost")]
     [InlineData("web", "task-failed lost, offer-drought n/a")]
-    public async Task The_first_sort_of_task_that_grade_tries_decides_whether_later_checks_apply(
+    public async Task Dependent_grade_checks_are_skipped_only_if_the_first_kind_of_task_fails(
         string odd, string expected)
     {
         var traits = Apps with { OddWork = odd, Gap = new(TaskState.Failed) };

@@ -192,7 +192,7 @@ public sealed class FlagsFromTests
     }
 
     [Fact]
-    public async Task The_config_file_overrides_imported_flags_and_explain_names_their_line()
+    public async Task The_config_file_overrides_imported_flags_and_explain_shows_each_source()
     {
         using var flags = new TemporaryFile("--cluster=real\n--offer_timeout=1mins");
         using var file = new TemporaryFile("[master]\ncluster = 'mine'");

@@ -2,7 +2,7 @@ using MesosMock.Tests.Lint;
 
 namespace MesosMock.Tests.Journal;
 
-/// <summary>Wait conditions that count reservations, volumes and operations.</summary>
+/// <summary>Tests wait conditions that count reservations, volumes and operations.</summary>
 public sealed class InventoryConditionTests
 {
     private readonly LintStory _story = new("# with agents=2 capacity=finite", null);

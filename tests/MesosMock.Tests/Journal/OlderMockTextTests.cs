@@ -13,7 +13,7 @@ public sealed class OlderMockTextTests
     [InlineData("tasks duplicate all")]
     [InlineData("time step 90s")]
     [InlineData("undo")]
-    public void The_facts_for_a_scenario_export_are_read_from_action_text_of_an_older_mock(
+    public void Action_details_for_a_scenario_export_are_parsed_from_old_journal_text(
         string line)
     {
         _world.Act("agents partition agent(S0)");

@@ -52,7 +52,7 @@ public sealed class WorkConditionTests
     [Theory]
     [InlineData("web.1", "web.2", "web.3", "web.4")]
     [InlineData("1", "2", "3", "4")]
-    public void Of_tasks_with_one_name_only_a_returned_one_and_its_replacement_are_copies(
+    public void If_tasks_share_a_name_only_a_returned_one_and_its_replacement_are_copies(
         string lost, string other, string replacement, string newest)
     {
         _world.Launch(lost, "web");

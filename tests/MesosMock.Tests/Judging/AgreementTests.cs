@@ -110,7 +110,8 @@ public sealed partial class AgreementTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task All_five_ways_of_judging_give_the_same_verdict(string name)
+    public async Task All_five_ways_of_judging_a_framework_recovery_give_the_same_verdict(
+        string name)
     {
         var row = Rows[name];
 

@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>The verdicts on a correct and a broken framework under each fault.</summary>
+/// <summary>Tests the verdicts on a correct and a broken framework under each fault.</summary>
 public sealed class EveryFaultTests
 {
     // The verdict while the fault lasts, and then the verdict after healing if that differs.
@@ -126,10 +126,11 @@ public sealed class EveryFaultTests
         TaskLost,
         AgentReturns,
 
-        /// <summary>A task fails, and the stream breaks.</summary>
+        /// <summary>To trigger the fault, a task fails and the event stream breaks.</summary>
         Reconnect,
 
-        /// <summary>A task fails, and a client reads the master's state.</summary>
+        /// <summary>To trigger the fault, a task fails and a client reads the master's
+        /// state.</summary>
         Read,
     }
 
@@ -152,14 +153,15 @@ public sealed class EveryFaultTests
     }
 
     [Fact]
-    public void Every_fault_has_one_row_of_verdicts() => Assert.Equal(
-        FaultCatalogue.All.Select(fault => fault.Id).Order(),
-        Rows.Select(row => row.Fault).Order());
+    public void The_table_of_expected_recovery_verdicts_has_one_row_for_every_fault() =>
+        Assert.Equal(
+            FaultCatalogue.All.Select(fault => fault.Id).Order(),
+            Rows.Select(row => row.Fault).Order());
 
     [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void A_fault_fires_and_gives_a_correct_framework_its_verdict(string fault)
+    public void Each_fault_gives_a_correct_framework_the_expected_recovery_verdict(string fault)
     {
         var row = Rows.Single(row => row.Fault == fault);
         var mustFire = fault != "launch.duplicate-id";
@@ -170,7 +172,7 @@ public sealed class EveryFaultTests
     [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void A_fault_fires_and_gives_a_broken_framework_its_verdict(string fault)
+    public void Each_fault_gives_a_buggy_framework_the_expected_recovery_verdict(string fault)
     {
         var row = Rows.Single(row => row.Fault == fault);
 
@@ -196,10 +198,10 @@ public sealed class EveryFaultTests
         // A gang kills its other tasks when one fails.
         "kill.slow" or "kill.unknown" => new(bug) { Design = Design.Gang },
 
-        // Its last RESERVE comes after the fault has begun.
+        // The framework's last RESERVE comes after the fault has begun.
         "operation.dropped" => new(bug) { Design = Design.Reserving, Ramp = 14 },
 
-        // These fire when a task ends by itself.
+        // These faults fire when a task ends by itself.
         "task.result-lost" or "update.rare-states" => new(bug, Purpose.Queue),
         _ => new(bug),
     };

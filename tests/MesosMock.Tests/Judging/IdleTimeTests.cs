@@ -18,7 +18,7 @@ public sealed class IdleTimeTests
     [InlineData(Partition, 10, 16)]
     [InlineData(LateDetection, 15, 22)]
     [InlineData(Window, 65, 76)]
-    public void With_idle_time_skipped_judging_a_steady_framework_takes_only_calm_times(
+    public void With_idle_time_skipped_a_correct_framework_gets_its_pass_verdict_quickly(
         string line, int min, int max)
     {
         var (verdict, seconds) = Play(Bug.None, line, Replicas, skips: true);
@@ -38,7 +38,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void Skipping_idle_time_does_not_shorten_a_stated_wait_for_unreachable_tasks()
+    public void Skipping_idle_time_keeps_the_configured_wait_for_unreachable_tasks()
     {
         var design = Replicas with { UnreachableWait = TimeSpan.FromSeconds(30) };
 
@@ -59,7 +59,7 @@ public sealed class IdleTimeTests
     }
 
     [Fact]
-    public void With_stated_replicas_a_steady_wait_gets_no_extra_time_to_learn_them()
+    public void With_replicas_configured_a_steady_wait_adds_no_time_to_learn_their_count()
     {
         var options = SimulatedGrade.Quick().Stating(new() { Replicas = 4 }).Server;
         var run = new HandRun(new(Bug.None), options, seconds: 3);

@@ -12,7 +12,7 @@ public sealed class JudgeRuleTests
     private static readonly SteadyQuestion Steady = new() { Timeout = TimeSpan.FromMinutes(1) };
 
     [Fact]
-    public void A_new_task_count_becomes_the_baseline_only_after_the_learning_time()
+    public void A_new_task_count_becomes_the_expected_one_only_after_it_has_been_stable()
     {
         var run = new HandRun(new FrameworkTraits(Purpose: Purpose.Autoscaler), seconds: 0);
         Assert.True(run.Ask(Steady).HasRecovered);
@@ -28,7 +28,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void Duplicate_work_is_a_guess_unless_a_lost_task_has_returned()
+    public void A_duplicate_task_verdict_is_only_a_guess_unless_a_lost_task_returned()
     {
         var updating = new HandRun(new FrameworkTraits { UpdateEvery = 30, Overlap = 1000 });
         var keeping = new HandRun(Bug.KeepsReplacedTasks);
@@ -42,7 +42,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void A_queue_has_not_recovered_while_the_retry_of_a_job_is_staging()
+    public void A_job_queue_framework_is_not_judged_recovered_while_a_retry_is_staging()
     {
         var design = new FrameworkDesign { Kind = FrameworkKind.Queue, RetriesJobs = true };
         var options = SimulatedGrade.Quick().Stating(design).Server;
@@ -55,7 +55,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void An_agent_restart_is_no_reason_to_kill_healthy_tasks()
+    public void A_framework_that_kills_healthy_tasks_fails_even_after_an_agent_restart()
     {
         var run = new HandRun(Bug.KillsTasksWhenSubscribed);
         run.Act("agents restart agent({agent})", 0);
@@ -67,7 +67,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void A_missing_database_task_is_not_excused_while_the_agent_of_its_volume_has_room()
+    public void A_database_framework_fails_if_it_does_not_relaunch_where_its_volume_is()
     {
         var run = new HandRun(new FrameworkTraits(Bug.IgnoresFailed) { Design = Design.Database });
 
@@ -78,7 +78,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void Missing_work_is_named_although_the_framework_killed_its_tasks()
+    public void The_verdict_reports_tasks_as_missing_even_if_the_framework_killed_them()
     {
         var run = new HandRun(new FrameworkTraits { TimeLimit = 27 });
 
@@ -91,7 +91,8 @@ public sealed class JudgeRuleTests
     [Theory]
     [InlineData(3, false)]
     [InlineData(4, true)]
-    public void A_replica_count_stays_certain_only_while_it_is_unchanged(int count, bool mayGrow)
+    public void An_observed_replica_count_is_treated_as_final_only_until_it_changes(
+        int count, bool mayGrow)
     {
         var certain = new SeenReplicas(3, MayGrow: false);
 
@@ -101,7 +102,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void An_outage_is_not_skipped_while_the_probe_fails()
+    public void An_agent_outage_is_not_fast_forwarded_while_the_health_probe_fails()
     {
         Assert.True(SkipsPartition(new() { Probe = _ => ProbeState.Healthy }));
         Assert.False(SkipsPartition(new() { Probe = NeedsAllAgents }));
@@ -113,7 +114,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
-    public void An_outage_is_not_skipped_while_another_fault_is_armed()
+    public void An_agent_outage_is_not_fast_forwarded_while_another_fault_is_armed()
     {
         Assert.True(SkipsPartition(new()));
         Assert.False(SkipsPartition(new(), "fault add kill.lost"));

@@ -3,7 +3,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A story counts the failures from a fault or a ratio that keeps hitting.</summary>
+/// <summary>Tests that an action's story counts the failures that an ongoing fault or ratio keeps
+/// causing.</summary>
 public sealed class LastingCauseTests
 {
     private const string Loop = "tasks crash-loop task({task}) --for 100s";
@@ -13,7 +14,7 @@ public sealed class LastingCauseTests
     [InlineData($"{Loop} after=20s")]
     [InlineData("fault add conn.reset --every 12s --for 100s")]
     [InlineData("agents black-hole all --for 100s --mode all;tasks force task({task}) FAILED")]
-    public void The_story_of_a_lasting_fault_stays_open_and_ends_by_counting_its_failures(
+    public void A_lasting_fault_gets_a_verdict_with_a_failure_count_only_after_it_ends(
         string line)
     {
         var run = new HandRun();
@@ -34,7 +35,7 @@ public sealed class LastingCauseTests
     }
 
     [Fact]
-    public void The_story_of_a_task_failure_ratio_stays_open_and_counts_failures_and_fixes()
+    public void Under_a_failure_ratio_the_verdict_stays_open_and_counts_the_recoveries()
     {
         var options = GradeCluster.For(FrameworkKind.Batch, SimulatedGrade.Full().Server);
         var run = new HandRun(new(Purpose: Purpose.Queue), options);

@@ -60,7 +60,7 @@ public sealed class RandomActionTests
     [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 7)]
     [InlineData(Bug.RelaunchesWhenSubscribed, nameof(Damage.Twice), 19)]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void A_framework_that_loses_or_duplicates_work_fails_with_that_damage(
+    public void The_verdict_on_a_buggy_framework_says_if_it_lost_or_duplicated_tasks(
         Bug bug, string damage, int runsMin)
     {
         // Not every seed draws an action that meets the bug, and a later action may undo its harm.

@@ -57,14 +57,15 @@ public sealed class RecoveryTests
     [InlineData("Pass Weak", "Weak")]
     [InlineData("Weak Unclear", "Unclear")]
     [InlineData("Unclear Fail NotApplicable", "Fail")]
-    public void A_failure_outranks_every_other_verdict(string verdicts, string worst) =>
+    public void When_verdicts_are_combined_a_failure_outranks_all_others(
+        string verdicts, string worst) =>
         Assert.Equal(worst, $"{Verdicts.Worst(verdicts.Split(' ').Select(Enum.Parse<Verdict>))}");
 
     [Theory]
     [InlineData(false, false, true)]
     [InlineData(true, false, false)]
     [InlineData(false, true, false)]
-    public void An_unclear_verdict_hides_no_crash_and_no_lint_error(
+    public void A_failed_verdict_cannot_be_excused_if_there_was_a_crash_or_a_lint_error(
         bool crash, bool lint, bool isExcusable) =>
         Assert.Equal(isExcusable, Verdicts.IsExcusable(Verdict.Fail, crash, lint));
 
@@ -109,7 +110,7 @@ public sealed class RecoveryTests
     [Theory]
     [MemberData(nameof(Faults))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void No_fault_is_blamed_on_a_correct_framework(string fault)
+    public void No_injected_fault_gives_a_correct_framework_a_failed_verdict(string fault)
     {
         var run = new HandRun();
 

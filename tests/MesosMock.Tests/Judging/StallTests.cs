@@ -26,7 +26,7 @@ public sealed class StallTests
     [Theory]
     [InlineData(false, "fail broken: 1")]
     [InlineData(true, "fail fail: 1")]
-    public void A_stall_of_the_mock_voids_later_verdicts_except_for_a_framework_crash(
+    public void After_the_mock_stalls_a_failing_step_is_broken_unless_the_framework_died(
         bool crashes, string expected)
     {
         const string Step = "{ expect = 'call(KILL)', within = '5s' },";
@@ -42,7 +42,7 @@ public sealed class StallTests
     }
 
     [Fact]
-    public void A_framework_whose_first_subscription_timed_out_is_judged_under_its_second()
+    public void A_scenario_judges_the_second_subscription_if_the_first_one_is_abandoned()
     {
         var host = new TestHost("{ expect = 'steady' },");
         var first = host.World.Cluster.Subscribe("web");

@@ -89,7 +89,7 @@ public sealed partial class AgreementTests
     [Theory]
     [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
-    public async Task With_stated_health_or_a_probe_every_verdict_is_correct(
+    public async Task With_health_criteria_or_a_probe_every_recovery_verdict_is_correct(
         string name, Bug bug, string failure, int lasts)
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: true);
@@ -102,7 +102,7 @@ public sealed partial class AgreementTests
     [Theory]
     [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(DesignRows))]
-    public async Task Without_stated_health_or_a_probe_no_wrong_verdict_is_called_certain(
+    public async Task Without_health_criteria_or_a_probe_no_wrong_verdict_is_marked_as_certain(
         string name, Bug bug, string failure, int lasts)
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: false);
@@ -117,7 +117,7 @@ public sealed partial class AgreementTests
     [Theory]
     [MemberData(nameof(DesignNames))]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_correct_framework_with_stated_health_has_no_failed_or_unclear_check(
+    public async Task With_health_criteria_a_correct_framework_has_no_failed_or_unclear_check(
         string name)
     {
         var row = Designs[name].RowOf(new(Bug.None, Failover), isStated: true);

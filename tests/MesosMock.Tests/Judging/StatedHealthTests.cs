@@ -48,7 +48,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_health_probe_must_pass_before_the_failure_and_its_output_is_not_exported()
+    public void A_probe_failing_before_the_fault_is_noted_but_its_output_is_not_exported()
     {
         var run = new HandRun(new FrameworkTraits { Probe = _ => ProbeState.Unhealthy });
 
@@ -87,7 +87,7 @@ public sealed class StatedHealthTests
     [InlineData(Bug.KillsTasksWhenSubscribed, Purpose.Service, "frameworks disconnect all")]
     [InlineData(Bug.IgnoresFailed, Purpose.Periodic, "tasks force task(state=RUNNING) FAILED")]
     [InlineData(Bug.None, Purpose.Service, "agents kill agent({agent})")]
-    public void The_setting_suggested_by_a_failed_verdict_overrides_the_guessed_health(
+    public void Applying_the_setting_that_a_failed_verdict_suggests_makes_it_a_pass(
         Bug bug, Purpose purpose, string action)
     {
         var traits = new FrameworkTraits(bug, purpose) { Patience = 280 };
@@ -197,7 +197,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public async Task With_the_framework_settings_that_grade_prints_a_rerun_has_nothing_to_learn()
+    public async Task With_the_settings_that_grade_prints_a_rerun_need_not_learn_the_framework()
     {
         var gang = new FrameworkTraits { Design = Design.Gang };
         var plan = SimulatedGrade.Only("task-failed", "update-twice");

@@ -65,7 +65,7 @@ public sealed class SteadyWaitTests
     }
 
     [Fact]
-    public void A_steady_wait_learns_all_replicas_of_a_framework_that_is_starting()
+    public void A_steady_wait_lasts_until_a_starting_framework_has_launched_all_replicas()
     {
         var run = new HandRun(new() { Ramp = 8 }, seconds: 0);
 
@@ -89,7 +89,7 @@ public sealed class SteadyWaitTests
     [Theory]
     [InlineData(Bug.None, "^$")]
     [InlineData(Bug.RelaunchesWhenSubscribed, "the same work twice")]
-    public void A_steady_wait_counts_tasks_that_end_within_an_hour_if_there_are_no_others(
+    public void A_steady_wait_judges_short_lived_tasks_if_a_framework_has_no_other_tasks(
         Bug bug, string unmet)
     {
         var server = SimulatedGrade.Full().Server;

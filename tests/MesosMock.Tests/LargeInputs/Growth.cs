@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.LargeInputs;
 
-/// <summary>Tells linear from quadratic work by the bytes that it allocates.</summary>
+/// <summary>Distinguishes linear from quadratic cost by measuring allocated bytes.</summary>
 internal static class Growth
 {
     private const int Factor = 10;

@@ -72,7 +72,7 @@ public sealed class RepeatedFieldTests
     [InlineData(".launch.task_infos names", "M-O0")]
     [InlineData(".launch_group.task_group.tasks names", "M-O0")]
     [InlineData(".launch.task_infos names", null)]
-    public void Many_refused_tasks_of_one_ACCEPT_do_not_each_get_a_long_error_message(
+    public void The_error_messages_for_many_refused_tasks_in_one_ACCEPT_are_truncated(
         string name, string? offer)
     {
         var json = Find(Operations + name).Write(1_000);

@@ -4,7 +4,7 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Lint;
 
-/// <summary>Properties that hold for all lint rules.</summary>
+/// <summary>Tests properties that hold for all lint rules.</summary>
 public class LinterTests
 {
     private const string OwesAcknowledgement =
@@ -20,7 +20,7 @@ public class LinterTests
     [InlineData("ctl time speed 0.1")]
     [InlineData("ctl time pause")]
     [InlineData("ctl time pause; ctl time step 1h")]
-    public void Linter_time_limits_are_in_real_time(string clock)
+    public void Linter_time_limits_use_wall_clock_time_rather_than_simulated_time(string clock)
     {
         var story = Play(OwesAcknowledgement, clock, "10s pass");
         Assert.Empty(story.Findings);
@@ -34,7 +34,7 @@ public class LinterTests
     [InlineData("stream of F closes; 60s pass; F subscribes again")]
     [InlineData("the mock hangs for 60s")]
     [InlineData("F stops reading; 60s pass; F reads again")]
-    public void Linter_time_limits_restart_when_a_framework_could_not_answer(string gap)
+    public void Lint_time_limits_restart_after_a_disconnect_or_a_stalled_stream_or_mock(string gap)
     {
         var story = Play("F subscribes; F keeps offers; 50s pass", gap, "F keeps offers; 60s pass");
         Assert.Empty(story.Findings);
@@ -159,7 +159,7 @@ public class LinterTests
     }
 
     [Fact]
-    public void At_its_findings_limit_the_linter_still_keeps_the_first_of_another_rule()
+    public void A_full_linter_still_keeps_the_first_finding_for_a_new_lint_rule()
     {
         var story = Play("F subscribes", $"{LintView.FindingsMax} times: {UnknownAcknowledgement}");
 

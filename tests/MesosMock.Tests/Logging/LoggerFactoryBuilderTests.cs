@@ -31,7 +31,7 @@ public sealed class LoggerFactoryBuilderTests
     }
 
     [Fact]
-    public void With_a_console_the_log_lines_go_to_its_sink()
+    public void While_the_console_is_open_log_lines_are_sent_to_the_console_log_sink()
     {
         var sink = new ListSink();
         using (var factory = LoggerFactoryBuilder.Create(new(), Info, sink))
@@ -76,7 +76,7 @@ public sealed class LoggerFactoryBuilderTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_log_file_that_cannot_be_written_is_one_clear_error()
+    public void An_unwritable_log_file_gives_an_error_that_names_the_file()
     {
         var error = Assert.Throws<IOException>(() =>
             LoggerFactoryBuilder.Create(new() { File = "/dev/null/x.log" }, Info));

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Logging;
 public sealed class ServedLogTests
 {
     [Fact]
-    public void The_served_master_log_restarts_when_full_and_an_open_download_is_unchanged()
+    public void The_served_master_log_is_cleared_when_full_without_affecting_a_download()
     {
         var log = new ServedLog(bytesMax: 8);
         log.Append("one\n");

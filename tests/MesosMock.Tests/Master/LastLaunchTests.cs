@@ -24,7 +24,7 @@ public sealed class LastLaunchTests
     }
 
     [Fact]
-    public void Resources_that_suit_one_role_are_refused_on_the_offer_of_another()
+    public void Task_resources_allocated_to_one_role_are_refused_on_an_offer_for_another()
     {
         var framework = _cluster.Subscribe("demo", ["a", "b"]);
         var (first, second) = (OfferTo("a"), OfferTo("b"));

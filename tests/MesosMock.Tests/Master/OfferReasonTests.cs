@@ -17,7 +17,7 @@ public sealed class OfferReasonTests
     [InlineData("frameworks no-offers all", "an action has stopped all offers to web")]
     [InlineData("resources shortage", "a resource shortage takes 100% of S0 for 0:57")]
     [InlineData("fault add offer.drought", "fault 1 offer.drought withholds S0 from web")]
-    public void The_advised_action_removes_the_reason_for_getting_no_offers(
+    public void Running_the_action_that_the_mock_suggests_removes_the_obstacle_to_offers(
         string line, string reason)
     {
         var cluster = Start();

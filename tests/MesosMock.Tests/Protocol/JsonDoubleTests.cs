@@ -31,7 +31,8 @@ public sealed class JsonDoubleTests
     [InlineData(double.NegativeInfinity, "\"-Infinity\"")]
     [InlineData(double.NaN, "NaN")]
     [Trait("Fact", "S-070")]
-    public void Doubles_are_laid_out_as_rapidjson_does(double value, string expected)
+    public void Doubles_are_formatted_in_JSON_as_rapidjson_formats_them(
+        double value, string expected)
     {
         Assert.Equal(expected, Format(value));
     }

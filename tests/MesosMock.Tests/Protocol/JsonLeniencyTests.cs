@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Protocol;
 
-/// <summary>JSON that Mesos accepts although it is not how Mesos would write it.</summary>
+/// <summary>Tests JSON that Mesos accepts although it is not how Mesos would write it.</summary>
 public sealed class JsonLeniencyTests
 {
     [Theory]

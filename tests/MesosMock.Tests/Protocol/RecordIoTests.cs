@@ -65,7 +65,7 @@ public sealed class RecordIoTests
     [InlineData("12345678901")]
     [InlineData("9999999999\n")]
     [InlineData("33\n")]
-    public void The_RecordIO_reader_stops_for_good_at_an_invalid_length_prefix(string text)
+    public void The_RecordIO_reader_reads_nothing_more_after_an_invalid_length_prefix(string text)
     {
         var reader = new RecordIoReader(recordSizeMax: 32);
         reader.Feed(Encoding.UTF8.GetBytes("2\nok" + text));

@@ -13,7 +13,7 @@ public sealed class SchedulerEventTests
     [Trait("Fact", "S-069")]
     [Trait("Fact", "S-070")]
     [Trait("Fact", "S-071")]
-    public void Events_of_a_real_master_are_written_as_they_were_read()
+    public void Events_from_a_real_master_are_unchanged_by_parsing_and_serializing()
     {
         foreach (var line in Golden.Lines("Protocol/scheduler-events.txt"))
         {

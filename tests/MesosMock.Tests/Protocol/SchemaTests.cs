@@ -28,7 +28,7 @@ public sealed class SchemaTests
 
     [Theory]
     [MemberData(nameof(Unions))]
-    public void Each_type_of_a_union_message_that_has_a_payload_has_a_field_of_that_name(
+    public void Each_call_or_event_type_with_a_payload_has_a_field_named_after_the_type(
         string name)
     {
         var union = WireType.All.Single(type => type.Name == name).Descriptor;

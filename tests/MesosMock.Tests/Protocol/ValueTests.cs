@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Protocol;
 public sealed class ValueTests
 {
     [Fact]
-    public void Repeated_values_are_compared_item_by_item()
+    public void Repeated_protobuf_fields_are_compared_item_by_item()
     {
         Repeated<string> one = ["a", "b"];
         Repeated<string> same = ["a", "b"];
@@ -18,7 +18,7 @@ public sealed class ValueTests
     }
 
     [Fact]
-    public void The_default_of_a_repeated_value_is_empty()
+    public void A_repeated_protobuf_field_is_empty_by_default()
     {
         Repeated<int> empty = default;
 
@@ -29,7 +29,7 @@ public sealed class ValueTests
     }
 
     [Fact]
-    public void Bytes_are_compared_by_content()
+    public void Protobuf_bytes_fields_are_compared_by_content()
     {
         var one = new Bytes("abc"u8);
 

@@ -12,7 +12,7 @@ public abstract class WireType
 
     internal abstract MessageDescriptor Descriptor { get; }
 
-    /// <summary>The full name, package included.</summary>
+    /// <summary>The protobuf message type's full name, including its package.</summary>
     public string Name => Descriptor.Name;
 
     /// <summary>The protobuf package.</summary>

@@ -16,7 +16,8 @@ internal static class ReleasedFiles
     /// <summary>One case of a theory for each release.</summary>
     public static TheoryData<string> Releases => [.. All];
 
-    /// <summary>The first release had no grade, scenarios, linter or remote console.</summary>
+    /// <summary>All releases except the first, which had no grade, scenarios, linter or remote
+    /// console.</summary>
     public static TheoryData<string> ReleasesSinceSecond => [.. All.Skip(1)];
 
     public static string PathOf(string release, string file) => Path.Combine(Root, release, file);

@@ -46,7 +46,7 @@ public sealed class ReleasedSnapshotTests
     }
 
     [Fact]
-    public void Failure_stories_are_read_from_console_snapshots_of_releases_that_have_them()
+    public void Stories_are_read_from_old_console_snapshots_that_contain_them()
     {
         var before = Read(ReleasedFiles.Second)[^1].View.Stories;
         var stories = Read(ReleasedFiles.Third)[^1].View.Stories;

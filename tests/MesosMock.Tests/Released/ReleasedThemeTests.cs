@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Released;
 
-/// <summary>Console themes that people copied from earlier releases and changed.</summary>
+/// <summary>Tests console themes that people copied from earlier releases and changed.</summary>
 public sealed class ReleasedThemeTests
 {
     public static IEnumerable<object[]> Themes =>

@@ -12,7 +12,7 @@ public sealed class VersionTests
     ];
 
     [Fact]
-    public void The_changelog_begins_with_this_version_and_counts_down()
+    public void The_changelog_lists_versions_in_descending_order_from_the_current_one()
     {
         Version[] versions = [.. Sections.Select(lines => Version.Parse(lines[0].Split(' ')[0]))];
 

@@ -7,7 +7,7 @@ public sealed class RangeSetTests
     private const int Numbers = 24;
 
     [Fact]
-    public void Neighbouring_and_overlapping_ranges_become_one()
+    public void Adjacent_and_overlapping_resource_ranges_are_merged()
     {
         var ranges = RangeSet.Of([new(7, 7), new(1, 3), new(4, 5), new(2, 4)]);
 

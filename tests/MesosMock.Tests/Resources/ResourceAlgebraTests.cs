@@ -64,9 +64,10 @@ public sealed class ResourceAlgebraTests
                 .Equals(a.NonShared));
 
     [Fact]
-    public void Single_reservations_survive_the_old_wire_format() => Holds((a, _, _) =>
-        ResourceSet.FromWire(a.NonShared.ToWire(new(null, HasRefinement: false)))
-            .Equals(a.NonShared));
+    public void Unrefined_reservations_survive_a_round_trip_in_the_old_resource_format() =>
+        Holds((a, _, _) =>
+            ResourceSet.FromWire(a.NonShared.ToWire(new(null, HasRefinement: false)))
+                .Equals(a.NonShared));
 
     [Fact]
     public void Added_resources_come_after_the_existing_ones() => Holds((a, b, _) =>

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Resources;
 
-/// <summary>Random resource sets from a seed.</summary>
+/// <summary>Generates random resource sets from a seed.</summary>
 internal sealed class ResourceGenerator(int seed)
 {
     private static readonly string[] Roles = ["eng", "eng/web", "ops"];

@@ -75,7 +75,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Both_reservation_formats_read_alike()
+    public void The_old_and_the_refined_reservation_format_parse_to_the_same_resources()
     {
         Resource plain = new() { Name = "cpus", Type = ValueKind.Scalar, Scalar = new(1) };
         ResourceReservationInfo reservation =
@@ -90,7 +90,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Without_refinement_unreserved_resources_carry_the_star_role()
+    public void In_the_pre_refinement_format_unreserved_resources_have_the_star_role()
     {
         var written = Parse("cpus:1;mem(eng):64").ToWire(new(null, HasRefinement: false));
 
@@ -100,7 +100,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void Without_refinement_refined_reservations_are_withheld()
+    public void The_pre_refinement_format_omits_resources_with_refined_reservations()
     {
         var refined = Parse("cpus(eng):1").PushReservation(
             new() { Type = ResourceReservationInfoType.Dynamic, Role = "eng/web" });
@@ -131,7 +131,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void A_role_is_given_unreserved_resources_and_those_of_its_ancestors()
+    public void A_role_may_use_unreserved_resources_and_those_reserved_for_its_ancestors()
     {
         var set = Parse("cpus:1;cpus(eng):2;cpus(eng/web):4;cpus(ops):8");
 
@@ -157,7 +157,7 @@ public sealed class ResourceSetTests
     }
 
     [Fact]
-    public void A_volume_is_the_same_wherever_a_task_mounts_it()
+    public void Persistent_volumes_that_differ_only_in_their_mount_point_are_equal()
     {
         var key = ResourceKey.Of("disk", ValueKind.Scalar);
         ResourceDiskInfo disk = new() { Persistence = new() { Id = "v1", Principal = "p" } };

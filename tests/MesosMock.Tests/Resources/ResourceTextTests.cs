@@ -18,7 +18,7 @@ public sealed class ResourceTextTests
     }
 
     [Fact]
-    public void Attributes_take_their_type_from_their_value()
+    public void The_type_of_an_agent_attribute_is_inferred_from_its_value()
     {
         var (attributes, error) =
             AttributesText.Parse("rack:r1;os:linux;level:3;range:[1-2];u:a:b");

@@ -74,7 +74,7 @@ public sealed class ExportTests
     [InlineData("a\n\" }, { do = \"panic\" },\r\n#")]
     [InlineData("\e[2J\0\u007f\u0085\u202e\u2028😀")]
     [InlineData("a), b=(c")]
-    public void A_scenario_export_keeps_names_and_messages_of_the_user_literally(string text)
+    public void A_scenario_export_keeps_user_supplied_names_and_messages_unchanged(string text)
     {
         _world.Launch("t.1", text);
         var other = _world.Cluster.Subscribe(text);
@@ -98,7 +98,7 @@ public sealed class ExportTests
     [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web", "task(web.*) --mode 1")]
     [InlineData("5e5f8285-0a6d-4144-90e7-0123456789ab", "web",
         "2563fea4-f615-40a6-951c-ba9876543210", "web", "task(*) --mode 1")]
-    public void A_scenario_export_selects_a_task_by_a_name_that_holds_in_the_next_run(
+    public void A_scenario_export_selects_a_task_by_a_name_that_stays_valid_on_a_rerun(
         string id, string name, string otherId, string otherName, string expected)
     {
         _world.Launch(id, name);
@@ -173,7 +173,7 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void A_clock_advance_is_not_exported_as_delay_and_a_long_export_gets_a_timeout()
+    public void A_scenario_export_omits_skipped_time_and_sets_a_timeout_for_a_long_run()
     {
         _world.Cluster.Act("time step 10s");
         _world.Cluster.Advance(10 + 1200);

@@ -59,7 +59,8 @@ public sealed class InterpreterTests
     [Theory]
     [InlineData(1, "pass pass pass: 0")]
     [InlineData(30, "pass pass weak: 0")]
-    public void A_replacement_task_makes_the_framework_steady_again(int seconds, string expected)
+    public void A_scenario_passes_on_a_quick_task_replacement_and_is_weak_on_a_slow_one(
+        int seconds, string expected)
     {
         var stage = Service(Recovery);
         stage.Pass(10 + seconds);
@@ -99,7 +100,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_surplus_task_among_identical_tasks_counts_as_a_copy()
+    public void A_scenario_counts_an_extra_task_with_the_same_name_as_a_duplicate()
     {
         var stage = new TestHost("""
             { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "panic" },
@@ -115,7 +116,7 @@ public sealed class InterpreterTests
     }
 
     [Fact]
-    public void A_never_step_of_a_scenario_does_not_pass_if_journal_entries_were_evicted()
+    public void A_never_step_of_a_scenario_is_broken_if_journal_entries_were_evicted()
     {
         var stage = Service("{ never = 'call(ACCEPT)' }");
         stage.World.Journal.Entries.RemoveRange(0, stage.World.Journal.Entries.Count - 1);

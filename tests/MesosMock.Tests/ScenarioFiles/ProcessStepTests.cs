@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>Steps that kill or pause the framework's process.</summary>
+/// <summary>Tests steps that kill or pause the framework's process.</summary>
 public sealed class ProcessStepTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -10,7 +10,7 @@ public sealed class ProcessStepTests
     [Theory]
     [InlineData("call(ACCEPT)", 2)]
     [InlineData("event(OFFERS)", 1)]
-    public async Task A_scheduler_crash_at_a_call_applies_it_and_at_an_event_drops_the_next_call(
+    public async Task A_crash_step_at_ACCEPT_launches_the_task_but_one_at_OFFERS_does_not(
         string point, int launches)
     {
         var result = await PlayAsync($$"""
@@ -35,7 +35,7 @@ public sealed class ProcessStepTests
     }
 
     [Fact]
-    public async Task A_paused_scheduler_process_is_not_steady_and_uses_up_no_lint_time_limit()
+    public async Task A_paused_scheduler_is_not_steady_and_lint_time_limits_are_suspended()
     {
         var result = await PlayAsync($$"""
             { never = 'lint(warning)' }, { do = ['pause', '{{Fail}}'], down = '40s' },

@@ -28,8 +28,9 @@ public sealed class ReportTests
     }
 
     [LinuxFact(Linux.Shell)]
-    public void The_rerun_command_preserves_a_line_break() => Assert.Contains(
-        @"again: sh -c $'a\u000ab\''", TextReport.End(_result, ["sh", "-c", "a\nb'"]));
+    public void The_rerun_command_in_a_scenario_report_escapes_a_newline_in_an_argument() =>
+        Assert.Contains(
+            @"again: sh -c $'a\u000ab\''", TextReport.End(_result, ["sh", "-c", "a\nb'"]));
 
     [LinuxFact(Linux.Shell)]
     public void The_text_report_of_a_scenario_fits_80_columns_without_control_characters()

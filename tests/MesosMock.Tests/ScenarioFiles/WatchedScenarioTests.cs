@@ -2,7 +2,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
-/// <summary>A scenario that a person watches, and pauses for longer than all its time
+/// <summary>Tests A scenario that a person watches, and pauses for longer than all its time
 /// limits.</summary>
 public sealed class WatchedScenarioTests
 {
@@ -75,7 +75,7 @@ public sealed class WatchedScenarioTests
     }
 
     [Fact]
-    public async Task Scenario_progress_shows_a_wait_for_work_from_subscription_to_first_launch()
+    public async Task Scenario_progress_shows_waiting_for_work_until_the_first_task_launch()
     {
         await PlayAsync("{ wait = 'steady', within = '50s' }", new() { WarmUp = 10 });
 

@@ -164,7 +164,7 @@ public sealed class SelectorTests
     [InlineData("1000", 100)]
     [InlineData("30%", 30)]
     [InlineData("1%", 1)]
-    public void A_target_mode_picks_the_right_number_of_targets_and_keeps_their_order(
+    public void The_mode_option_of_an_action_picks_the_right_number_of_targets_in_order(
         string text, int expected)
     {
         Assert.True(TargetMode.TryParse(text, out var mode));
@@ -187,7 +187,7 @@ public sealed class SelectorTests
     [InlineData("101%")]
     [InlineData("-1")]
     [InlineData("")]
-    public void An_invalid_target_mode_is_refused(string text) =>
+    public void An_invalid_value_for_the_mode_option_of_an_action_is_refused(string text) =>
         Assert.False(TargetMode.TryParse(text, out _));
 
     private static Selector Parse(string text)

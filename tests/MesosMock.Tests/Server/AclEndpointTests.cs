@@ -71,7 +71,7 @@ public sealed class AclEndpointTests
 
     [Fact]
     [Trait("Fact", "P-041")]
-    public async Task Sums_and_counts_include_items_that_ACLs_hide()
+    public async Task Totals_in_master_endpoints_include_the_items_that_ACLs_hide()
     {
         using var endpoints = new EndpointHarness(Busy());
 

@@ -4,7 +4,7 @@ using TaskStory = MesosMock.Tests.Simulation.TaskStory;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>What agents answer themselves (Mesos src/slave/http.cpp).</summary>
+/// <summary>Tests what agents answer themselves (Mesos src/slave/http.cpp).</summary>
 public sealed class AgentEndpointTests
 {
     private const string Runs =
@@ -31,7 +31,7 @@ public sealed class AgentEndpointTests
     [Theory]
     [InlineData(null, 200)]
     [InlineData("{}", 404)]
-    public async Task An_agent_serves_the_log_only_if_the_master_serves_it_to_everyone(
+    public async Task An_agent_serves_the_log_only_if_no_ACL_restricts_the_master_log(
         string? acls, int expected)
     {
         using var log = new TemporaryFile("a line");
@@ -210,9 +210,8 @@ public sealed class AgentEndpointTests
         Assert.Equal(after, await SecondsAsync(twin));
     }
 
-    /// <summary>
-    /// Mesos src/slave/slave.cpp: an agent goes on while the master cannot reach it.
-    /// </summary>
+    /// <summary>Mesos src/slave/slave.cpp: an agent keeps running while the master cannot reach
+    /// it.</summary>
     [Fact]
     public async Task A_partitioned_agent_still_reports_its_unreachable_tasks_as_running()
     {
@@ -311,7 +310,7 @@ public sealed class AgentEndpointTests
     }
 
     [Fact]
-    public async Task The_status_of_a_Docker_task_mounts_the_sandbox_path_that_the_agent_reports()
+    public async Task A_Docker_task_status_lists_the_sandbox_that_the_agent_reports_as_a_mount()
     {
         var story = new TaskStory([]).Launch(task => task with
         {

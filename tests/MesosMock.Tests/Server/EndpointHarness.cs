@@ -60,7 +60,7 @@ internal sealed class EndpointHarness : IDisposable
         string target, string method = "GET", string body = "") =>
         AskAsync(_endpoints, new DefaultHttpContext(), target, method, body);
 
-    /// <summary>Reads a stream until the client leaves.</summary>
+    /// <summary>Reads a streaming response until the client disconnects.</summary>
     public Task StreamAsync(string target, CancellationToken leave) =>
         AskAsync(_endpoints, new DefaultHttpContext { RequestAborted = leave }, target, "GET", "");
 

@@ -98,7 +98,7 @@ public sealed class JournalStoreTests
     }
 
     [LinuxFact(Linux.Files)]
-    public void A_short_journal_detects_a_full_disk_when_it_is_closed()
+    public void A_journal_with_few_entries_reports_a_full_disk_when_its_file_is_closed()
     {
         var warnings = new List<string>();
         using (var journal = new JournalStore(10, "/dev/full", TimeProvider.System, warnings.Add))

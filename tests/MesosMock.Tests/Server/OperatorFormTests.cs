@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Server;
 
-/// <summary>Requests that the older operator endpoints refuse before they reach the
+/// <summary>Tests requests that the older operator endpoints refuse before they reach the
 /// simulator.</summary>
 public sealed class OperatorFormTests
 {

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>An operator's stream that ends before its client has read the whole initial
+/// <summary>Tests an operator's stream that ends before its client has read the whole initial
 /// snapshot.</summary>
 public sealed class OperatorStreamEndTests
 {

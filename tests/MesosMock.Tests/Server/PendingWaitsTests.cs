@@ -41,7 +41,7 @@ public sealed class PendingWaitsTests
     }
 
     [Fact]
-    public void A_wait_does_not_treat_an_evicted_journal_entry_as_absent()
+    public void A_wait_for_an_exact_count_stays_unmet_if_journal_entries_were_evicted()
     {
         using var journal = new JournalStore(2, null, TimeProvider.System);
         var book = new PendingWaits(journal);

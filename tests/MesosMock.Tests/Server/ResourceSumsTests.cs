@@ -5,7 +5,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>Resources summed up by name.</summary>
+/// <summary>Tests resources summed up by name.</summary>
 public sealed class ResourceSumsTests
 {
     [Theory]

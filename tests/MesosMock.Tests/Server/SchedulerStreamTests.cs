@@ -92,7 +92,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
-    public void Scheduler_events_are_not_held_back_at_the_end_of_a_loop_turn()
+    public void Batched_scheduler_events_are_flushed_when_the_event_loop_iteration_ends()
     {
         using var stream = StreamTo(_pipe.Writer, new FakeTimeProvider(default));
         var hub = new StreamHub(NullLogger.Instance);

@@ -4,7 +4,7 @@ using TaskStory = MesosMock.Tests.Simulation.TaskStory;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>The cluster as a master's endpoints show it.</summary>
+/// <summary>Tests the cluster as a master's endpoints show it.</summary>
 public sealed class StateEndpointTests
 {
     private static readonly JsonSerializerOptions Indented =

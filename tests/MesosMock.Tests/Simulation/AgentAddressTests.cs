@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The addresses that agents advertise.</summary>
+/// <summary>Tests the addresses that agents advertise.</summary>
 public sealed class AgentAddressTests
 {
     /// <summary>

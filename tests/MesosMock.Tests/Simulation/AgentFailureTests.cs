@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Agents disconnect, are given up by the master, come back, or leave for good.</summary>
+/// <summary>Tests agents that disconnect, are marked unreachable, re-register, or are removed
+/// permanently.</summary>
 public sealed class AgentFailureTests
 {
     [Theory]
@@ -81,7 +82,7 @@ public sealed class AgentFailureTests
     }
 
     [Fact]
-    public void A_returning_agent_brings_task_statuses_that_the_master_never_got()
+    public void A_returning_agent_reports_task_statuses_that_the_master_never_received()
     {
         // src/slave/slave.cpp, Executor::updateTaskState.
         var story = new TaskStory([TaskStory.Aware], acknowledges: false)

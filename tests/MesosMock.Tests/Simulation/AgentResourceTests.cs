@@ -3,7 +3,7 @@ using static MesosMock.Tests.Simulation.TestFramework;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Agents' resources, from the flag to the offer and back.</summary>
+/// <summary>Tests agents' resources, from the flag to the offer and back.</summary>
 public sealed class AgentResourceTests
 {
     private const string Disks =
@@ -92,7 +92,8 @@ public sealed class AgentResourceTests
     [InlineData("agents partition agent:S0 --detect 1s --return-after 5s")]
     [InlineData("master failover")]
     [InlineData("tasks force task:t state=UNREACHABLE")]
-    public void A_port_belongs_to_its_task_whatever_happens_to_the_agent(string action)
+    public void A_port_stays_allocated_to_its_task_through_agent_outages_and_failovers(
+        string action)
     {
         var cluster = new TestCluster(TaskStory.Options());
         var framework = cluster.Subscribe(TestCluster.InfoOf("a") with
@@ -136,7 +137,8 @@ public sealed class AgentResourceTests
     [Trait("Fact", "P-150")]
     [InlineData(CapacityMode.Infinite)]
     [InlineData(CapacityMode.Finite)]
-    public void A_mount_disk_is_taken_whole_or_not_at_all(CapacityMode capacity)
+    public void A_task_that_asks_for_only_part_of_a_mount_disk_gets_TASK_ERROR(
+        CapacityMode capacity)
     {
         var cluster = Cluster(Disks, capacity);
         var framework = cluster.Subscribe();
@@ -164,7 +166,8 @@ public sealed class AgentResourceTests
     [Trait("Fact", "P-152")]
     [InlineData(CapacityMode.Infinite)]
     [InlineData(CapacityMode.Finite)]
-    public void A_mount_disk_becomes_a_volume_and_a_disk_again(CapacityMode capacity)
+    public void Destroying_a_volume_created_on_a_mount_disk_restores_the_original_disk(
+        CapacityMode capacity)
     {
         var cluster = Cluster(Disks, capacity);
         var framework = cluster.Subscribe(

@@ -34,7 +34,7 @@ public sealed class AgentTimeoutTests
 
     [Theory]
     [MemberData(nameof(Stops))]
-    public void Each_kind_of_agent_outage_obeys_each_timeout(
+    public void Ping_reregistration_and_recovery_timeouts_apply_to_each_agent_outage(
         string action, bool livesBelow, bool livesAbove)
     {
         AssertUnreachableAfter(action, "15s", 75, Pings);
@@ -53,7 +53,7 @@ public sealed class AgentTimeoutTests
     [InlineData(Partition, 59, TaskState.Running)]
     [InlineData(Partition, 61, TaskState.Failed)]
     [InlineData(Reboot, 59, TaskState.Failed)]
-    public void The_executor_registration_timeout_of_a_slow_pull_survives_an_agent_outage(
+    public void The_executor_registration_timeout_keeps_running_during_an_agent_outage(
         string action, int pullSeconds, TaskState expected)
     {
         var rule =
@@ -69,7 +69,7 @@ public sealed class AgentTimeoutTests
     }
 
     [Fact]
-    public void A_second_agent_outage_restarts_no_timeout()
+    public void Killing_an_agent_that_is_already_down_does_not_reset_its_outage_timeouts()
     {
         var (cluster, framework) = Launch("15s");
         cluster.Act(Restart);
@@ -87,7 +87,8 @@ public sealed class AgentTimeoutTests
     [Theory]
     [InlineData("master failover")]
     [InlineData("agents partition all --return-after 10s")]
-    public void An_agent_reports_no_task_that_it_never_got(string action)
+    public void The_master_drops_a_task_that_its_agent_never_got_once_that_agent_is_back(
+        string action)
     {
         var (cluster, _) = Launch("unset", "fault add launch.lost known_to_master=true");
         Assert.Single(cluster.Cluster.View.Frameworks.SelectMany(one => one.Tasks));

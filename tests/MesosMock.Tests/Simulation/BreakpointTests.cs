@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The cluster stops when a breakpoint's expression becomes true, and goes on in
-/// order.</summary>
+/// <summary>Tests that the cluster stops when a breakpoint's expression becomes true, and then
+/// resumes in the original order.</summary>
 public sealed class BreakpointTests
 {
     private readonly TestCluster _cluster =

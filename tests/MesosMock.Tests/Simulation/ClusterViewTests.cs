@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The snapshot that all readers of the cluster use.</summary>
+/// <summary>Tests the snapshot that all readers of the cluster use.</summary>
 public sealed class ClusterViewTests
 {
     [Fact]

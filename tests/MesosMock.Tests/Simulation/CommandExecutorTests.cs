@@ -13,7 +13,7 @@ public sealed class CommandExecutorTests
     [InlineData(0.6, false, TaskState.Dropped)]
     [InlineData(1.1, false, TaskState.Starting)]
     [InlineData(0.6, true, TaskState.Starting)]
-    public void The_id_of_a_command_task_cannot_be_reused_for_a_second_after_the_task_ends(
+    public void Reusing_a_task_id_within_a_second_drops_a_driver_based_command_task(
         double pause, bool overHttp, TaskState first)
     {
         var story = Start(overHttp).Advance(IdUse + pause);
@@ -83,7 +83,7 @@ public sealed class CommandExecutorTests
     }
 
     [Fact]
-    public void The_command_executor_aborts_without_a_command()
+    public void A_task_with_an_empty_CommandInfo_fails_because_its_executor_aborts()
     {
         var story = new TaskStory([]).Launch(task => task with { Command = new() });
 
@@ -111,7 +111,7 @@ public sealed class CommandExecutorTests
     }
 
     [Fact]
-    public void An_agent_that_has_restarted_does_not_know_the_last_update_that_it_sent()
+    public void A_restarted_agent_reregisters_its_tasks_without_a_status_update_state()
     {
         var story = Start(overHttp: false).Advance(TaskStory.UntilRunning);
         story.Cluster.Act("agents restart agent:S0 --down 1s");

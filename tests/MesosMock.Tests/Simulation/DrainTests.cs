@@ -33,7 +33,7 @@ public sealed class DrainTests
     }
 
     [Fact]
-    public void A_disconnected_agent_does_not_know_that_it_is_draining()
+    public void A_task_killed_on_a_disconnected_draining_agent_has_no_draining_reason()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromSeconds(1);

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>The tree of roles behind fair sharing.</summary>
+/// <summary>Tests the tree of roles behind fair sharing.</summary>
 public sealed class DrfSorterTests
 {
     private static readonly ResourceQuantities Some =

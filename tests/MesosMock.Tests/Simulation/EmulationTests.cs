@@ -40,7 +40,7 @@ public class EmulationTests
 
     [Theory]
     [MemberData(nameof(Ends))]
-    public void Each_task_outcome_has_its_source_reason_and_message(
+    public void Each_random_task_outcome_has_the_right_status_source_reason_and_message(
         string end,
         TaskState state,
         TaskStatusSource source,
@@ -57,7 +57,7 @@ public class EmulationTests
     }
 
     [Fact]
-    public void A_dropped_task_never_starts()
+    public void A_task_dropped_by_a_failure_ratio_gets_TASK_DROPPED_as_its_only_update()
     {
         var update = Assert.Single(RunOne(RatioOf("dropped")).Updates);
 

@@ -88,7 +88,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void Maintenance_is_announced_loses_the_tasks_and_ends_with_a_new_agent()
+    public void Maintenance_sends_inverse_offers_then_TASK_LOST_then_adds_a_new_agent()
     {
         var story = Launch().Advance(120);
         var agents = story.Cluster.Simulator.AgentTable;
@@ -102,7 +102,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void A_new_schedule_cancels_a_maintenance_window()
+    public void A_new_maintenance_schedule_cancels_the_window_that_an_action_scheduled()
     {
         var story = Launch();
         story.Cluster.Act(Window);
@@ -174,7 +174,7 @@ public sealed class EverydayTroubleTests
     [InlineData("master failover --gap 5s", "gone")]
     [InlineData("master failover --gap 5s", "drain")]
     [InlineData("fault add master.no-leader --for 5s", "deactivate")]
-    public void An_action_that_stands_for_an_operator_call_waits_for_a_leading_master(
+    public void An_action_that_emulates_an_operator_call_waits_for_a_leading_master(
         string outage, string verb)
     {
         var story = Launch();

@@ -16,7 +16,8 @@ public sealed class ExecutorLifeTests
     [InlineData("e", false)]
     [InlineData("t1", false)]
     [InlineData("test", false)]
-    public void Executor_named_after_its_first_task_ends_with_it(string executor, bool ends)
+    public void An_executor_named_after_its_first_task_exits_when_that_task_ends(
+        string executor, bool ends)
     {
         // src/slave/slave.cpp, Slave::executorTerminated; src/master/master.cpp, exitedExecutor
         var story = Launch(executor).Advance(300);
@@ -79,7 +80,7 @@ public sealed class ExecutorLifeTests
     [Trait("Fact", "P-133")]
     [InlineData(true, TaskState.Starting)]
     [InlineData(false, TaskState.Dropped)]
-    public void Id_of_a_default_executor_is_free_once_it_is_gone_and_its_updates_are_acknowledged(
+    public void A_default_executor_id_is_reusable_once_it_exited_and_updates_are_acked(
         bool acknowledges, TaskState first)
     {
         var story = new TaskStory([TaskStory.Aware]);
@@ -105,7 +106,8 @@ public sealed class ExecutorLifeTests
     [InlineData(TaskState.Killed, TaskState.Killed)]
     [InlineData(TaskState.Finished, TaskState.Running)]
     [Trait("Fact", "P-134")]
-    public void Forced_end_of_one_task_ends_the_rest_of_its_group(TaskState forced, TaskState other)
+    public void Forcing_a_task_to_FAILED_or_KILLED_kills_its_group_but_FINISHED_does_not(
+        TaskState forced, TaskState other)
     {
         // src/launcher/default_executor.cpp, waited
         var story = Group([], "a", "b").Advance(TaskStory.UntilRunning);
@@ -184,7 +186,7 @@ public sealed class ExecutorLifeTests
     [InlineData(true)]
     [InlineData(false)]
     [Trait("Fact", "P-145")]
-    public void Executor_outlives_the_restart_of_its_agent_with_checkpointing_only(bool checkpoint)
+    public void An_executor_survives_an_agent_restart_only_with_checkpointing(bool checkpoint)
     {
         var story = new TaskStory([], checkpoint: checkpoint).Launch(TaskStory.WithExecutor)
             .Advance(TaskStory.UntilRunning);
@@ -198,7 +200,7 @@ public sealed class ExecutorLifeTests
     }
 
     [Fact]
-    public void Executor_whose_first_tasks_are_killed_before_it_has_them_is_shut_down()
+    public void An_executor_is_shut_down_if_its_first_tasks_are_killed_before_delivery()
     {
         // src/slave/slave.cpp, Slave::subscribe: the executor was never sent a task.
         var story = Launch("e");
@@ -213,7 +215,7 @@ public sealed class ExecutorLifeTests
 
     [Fact]
     [Trait("Fact", "P-137")]
-    public void Idle_executor_exits_after_its_timeout_unless_a_task_comes()
+    public void An_idle_executor_exits_after_its_idle_timeout_unless_it_gets_a_new_task()
     {
         var story = Launch("e", Idling(TimeSpan.FromSeconds(30))).Advance(220);
         var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>MESSAGE from frameworks to executors, and back.</summary>
+/// <summary>Tests MESSAGE from frameworks to executors, and back.</summary>
 public sealed class ExecutorMessageTests
 {
     private static readonly ExecutorRuleOptions Echo = new() { Match = "all", Echo = true };

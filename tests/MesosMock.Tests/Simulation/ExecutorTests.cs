@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Command, custom and default executors.</summary>
+/// <summary>Tests command, custom and default executors.</summary>
 public sealed class ExecutorTests
 {
     [Fact]
@@ -11,7 +11,7 @@ public sealed class ExecutorTests
     [Trait("Fact", "S-217")]
     [Trait("Fact", "P-127")]
     [Trait("Fact", "P-138")]
-    public void An_executor_that_dies_ends_its_tasks_and_is_reported()
+    public void An_executor_crash_sends_a_FAILURE_event_and_TASK_FAILED_for_its_task()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -52,7 +52,7 @@ public sealed class ExecutorTests
     [Fact]
     [Trait("Fact", "P-129")]
     [Trait("Fact", "P-133")]
-    public void Default_executor_ends_with_the_last_of_its_tasks()
+    public void The_default_executor_exits_when_its_last_task_ends()
     {
         var story = Group("a", "b").Advance(TaskStory.UntilRunning);
         story.Clear();
@@ -108,7 +108,7 @@ public sealed class ExecutorTests
 
     [Fact]
     [Trait("Fact", "S-216")]
-    public void Second_task_of_an_executor_is_charged_only_its_own_resources()
+    public void A_second_task_on_an_executor_does_not_use_the_executor_resources_again()
     {
         var story = Custom().Advance(10);
         var offer = story.Framework.Offers.Last(offer => offer.AgentId == story.AgentId);

@@ -83,7 +83,7 @@ public sealed class FilterTimersTests
     }
 
     [Fact]
-    public void Losing_an_agent_lets_other_offer_filters_of_one_DECLINE_expire_on_time()
+    public void Losing_one_agent_does_not_change_when_decline_filters_for_others_expire()
     {
         var framework = _cluster.Subscribe();
         framework.Call(new Call

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Events and calls that are held in transit, read, changed and forwarded.</summary>
+/// <summary>Tests events and calls that are held in transit, read, changed and forwarded.</summary>
 public sealed class HeldMessageTests
 {
     private readonly TestCluster _cluster = new();

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Tasks that name an image, without and with <c>--ignore-images</c>.</summary>
+/// <summary>Tests tasks that name an image, without and with <c>--ignore-images</c>.</summary>
 public sealed class ImageTaskTests
 {
     private static readonly ContainerInfo Docker = new()

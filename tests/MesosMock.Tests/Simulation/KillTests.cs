@@ -28,7 +28,7 @@ public sealed class KillTests
 
     [Fact]
     [Trait("Fact", "P-141")]
-    public void Docker_has_five_seconds_to_stop_a_container()
+    public void A_Docker_task_that_ignores_SIGTERM_is_killed_after_five_seconds()
     {
         // src/docker/executor.cpp, killTask
         var story = new TaskStory([TaskStory.Killing]).Launch(task => task with
@@ -47,7 +47,7 @@ public sealed class KillTests
 
     [Fact]
     [Trait("Fact", "S-169")]
-    public void Second_kill_can_only_shorten_the_grace()
+    public void A_second_KILL_can_shorten_the_grace_period()
     {
         var story = new TaskStory([TaskStory.Killing], options: TaskStory.OverHttp())
             .Launch().Advance(TaskStory.UntilRunning);
@@ -66,7 +66,7 @@ public sealed class KillTests
 
     [Fact]
     [Trait("Fact", "S-169")]
-    public void Second_kill_cannot_lengthen_the_grace()
+    public void A_second_KILL_cannot_lengthen_the_grace_period()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromHours(1);

@@ -53,7 +53,7 @@ public sealed class LostTaskTests
     }
 
     [Fact]
-    public void A_task_lost_and_recovered_repeatedly_has_the_statuses_its_agent_knows()
+    public void The_status_list_of_a_task_that_is_repeatedly_lost_and_found_stays_short()
     {
         var story = Story(CapacityMode.Infinite).Launch().Advance(UntilLost);
 

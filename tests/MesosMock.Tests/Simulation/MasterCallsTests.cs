@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What operators may ask of the master itself.</summary>
+/// <summary>Tests what operators may ask of the master itself.</summary>
 public sealed class MasterCallsTests
 {
     private readonly TestCluster _cluster = new();

@@ -4,7 +4,8 @@ using MasterEventType = MesosMock.Protocol.V1.Master.EventType;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>What the next master knows, and from whom (src/master/master.cpp, _recover).</summary>
+/// <summary>Tests what a new master knows after a failover, and from whom (src/master/master.cpp,
+/// _recover).</summary>
 public sealed class MasterFailoverTests
 {
     private readonly TaskStory _story =
@@ -39,7 +40,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void A_framework_back_before_its_agents_after_a_master_failover_is_added_once()
+    public void A_framework_that_resubscribes_before_its_agents_reregister_is_added_once()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         var info = _story.Framework.Record.Info;
@@ -61,7 +62,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public async Task A_new_master_does_not_know_earlier_registration_times()
+    public async Task A_master_failover_resets_the_registration_times_of_agents_and_frameworks()
     {
         // src/master/master.cpp, Master::__reregisterSlave; src/master/framework.cpp, constructor
         // for RECOVERED.
@@ -93,7 +94,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void An_agent_replaced_under_a_new_id_stays_away_after_a_failover()
+    public void The_old_id_of_a_replaced_agent_does_not_reregister_after_a_failover()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         _story.Cluster.Act("agents new-id agent:S0 --down 2s");
@@ -108,7 +109,7 @@ public sealed class MasterFailoverTests
     }
 
     [Fact]
-    public void A_new_master_finds_a_task_that_was_forced_unreachable_on_the_old_one()
+    public void A_task_forced_unreachable_is_active_again_after_a_master_failover()
     {
         _story.Launch().Advance(TaskStory.UntilStarting);
         _story.Cluster.Act("tasks force task:t UNREACHABLE");

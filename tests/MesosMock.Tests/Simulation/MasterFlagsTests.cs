@@ -82,7 +82,8 @@ public sealed class MasterFlagsTests
     [InlineData("cpus:1;gpus:1", 0)]
     [InlineData("gpus:1|cpus:64;ports:1001", 2)]
     [InlineData("", 2)]
-    public void An_offer_holds_one_of_the_sets_of_min_allocatable_resources(string sets, int count)
+    public void An_agent_is_offered_only_if_it_meets_a_min_allocatable_resources_entry(
+        string sets, int count)
     {
         var cluster = Start($"min_allocatable_resources = '{sets}'");
 

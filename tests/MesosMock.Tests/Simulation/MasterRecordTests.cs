@@ -104,7 +104,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void A_framework_stays_under_a_role_that_it_left_while_it_has_a_task_there()
+    public void A_role_still_lists_a_framework_that_left_it_but_has_a_task_in_that_role()
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -142,7 +142,7 @@ public sealed class MasterRecordTests
     }
 
     [Fact]
-    public void The_next_master_does_not_know_when_a_drain_began()
+    public void A_master_failover_clears_the_estimated_drain_start_time_of_an_agent()
     {
         var story = new TaskStory([]);
         story.Drain();

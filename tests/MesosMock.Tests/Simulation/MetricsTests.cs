@@ -27,7 +27,7 @@ public sealed class MetricsTests
     }
 
     [Fact]
-    public void Task_that_is_unreachable_when_its_framework_is_removed_stays_so_in_the_summary()
+    public void The_summary_still_counts_an_unreachable_task_as_such_after_a_TEARDOWN()
     {
         var story = new TaskStory([TaskStory.Aware]).Launch().Advance(TaskStory.UntilRunning);
         story.Lose();

@@ -63,7 +63,8 @@ public class OffersTests
     [Trait("Fact", "S-113")]
     [InlineData(true)]
     [InlineData(false)]
-    public void Revocable_resources_are_offered_only_with_the_capability(bool isAware)
+    public void Revocable_resources_are_offered_only_with_REVOCABLE_RESOURCES_capability(
+        bool isAware)
     {
         var cluster = new TestCluster();
         var framework = cluster.Subscribe(

@@ -113,7 +113,7 @@ public class OperationsTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Operations_of_an_agent_that_leaves_for_good_are_forgotten(bool isGone)
+    public void Operations_on_a_gone_or_unregistered_agent_are_removed(bool isGone)
     {
         _framework.Accept(Offer, Reserve(Disk, "op"));
         var id = _cluster.AgentId(0);
@@ -144,7 +144,7 @@ public class OperationsTests
     }
 
     [Fact]
-    public void Operation_errors_of_the_master_come_before_updates_of_the_agent()
+    public void Operation_errors_from_the_master_arrive_before_updates_from_the_agent()
     {
         const string plain = """{"name":"cpus","type":"SCALAR","scalar":{"value":1}}""";
 

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>Operator calls about agents and frameworks, and their effects.</summary>
+/// <summary>Tests operator calls about agents and frameworks, and their effects.</summary>
 public sealed class OperatorAgentTests
 {
     private const string Ok = "";

@@ -162,7 +162,7 @@ public sealed class OperatorEventsTests
     }
 
     [Fact]
-    public void A_framework_of_a_former_master_causes_FRAMEWORK_ADDED_before_it_connects()
+    public void Subscribing_with_an_unknown_id_sends_FRAMEWORK_ADDED_and_then_UPDATED()
     {
         // src/master/master.cpp, Master::_subscribe, recoverFramework and sendFrameworkUpdates.
         _cluster.Watch();

@@ -200,7 +200,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void An_update_that_an_executor_repeats_is_acknowledged_twice_but_sent_on_once()
+    public void A_repeated_executor_update_is_acknowledged_twice_but_forwarded_once()
     {
         RunExecutor();
         var update = StatusOf(TaskState.Finished);
@@ -312,7 +312,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_teardown_gives_an_executor_its_grace_period()
+    public void TEARDOWN_sends_an_executor_SHUTDOWN_and_kills_it_after_its_grace_period()
     {
         RunExecutor();
 
@@ -360,7 +360,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_new_task_with_the_id_of_one_whose_kill_was_ignored_gets_its_updates()
+    public void A_task_that_reuses_the_id_of_one_forced_to_fail_still_gets_its_updates()
     {
         RunExecutor();
         _cluster.Act("tasks force all FAILED");
@@ -398,7 +398,7 @@ public sealed class RealTaskTests
     }
 
     [Fact]
-    public void A_group_that_loses_a_task_before_its_executor_subscribes_is_killed()
+    public void A_task_group_is_killed_if_one_task_fails_before_the_executor_subscribes()
     {
         LaunchGroup();
         _cluster.Act("tasks force task:a FAILED");

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>RECONCILE and RECONCILE_OPERATIONS.</summary>
+/// <summary>Tests RECONCILE and RECONCILE_OPERATIONS.</summary>
 public sealed class ReconciliationTests
 {
     [Fact]

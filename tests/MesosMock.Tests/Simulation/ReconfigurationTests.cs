@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>A configuration that changes while the cluster runs.</summary>
+/// <summary>Tests A configuration that changes while the cluster runs.</summary>
 public sealed class ReconfigurationTests
 {
     private readonly TestCluster _cluster = new();

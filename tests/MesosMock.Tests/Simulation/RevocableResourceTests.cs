@@ -12,7 +12,8 @@ public sealed class RevocableResourceTests
     [Trait("Fact", "P-160")]
     [InlineData(CapacityMode.Infinite)]
     [InlineData(CapacityMode.Finite)]
-    public void Revocable_resources_are_offered_only_with_the_capability(CapacityMode capacity)
+    public void Revocable_resources_are_offered_only_with_REVOCABLE_RESOURCES_capability(
+        CapacityMode capacity)
     {
         var cluster = Cluster(capacity);
         var plain = cluster.Subscribe("plain");

@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>A failure that hits a task group, a quota, or an agent that is away.</summary>
+/// <summary>Tests failures that affect a task group, a quota, or an agent that already has an
+/// outage.</summary>
 public sealed class SecondTroubleTests
 {
     private const string Kill = "agents kill agent:S0 --detect 0s";
@@ -37,7 +38,8 @@ public sealed class SecondTroubleTests
     [InlineData(0, "fault add task.stuck-staging target=task:side parameters.for=3s then=failed")]
     [InlineData(0, "tasks force task:side DROPPED")]
     [InlineData(2, "tasks force task:side FAILED --reason CONTAINER_LAUNCH_FAILED")]
-    public void A_pod_ends_as_a_whole_whatever_fails_the_launch(double after, string line)
+    public void All_tasks_of_a_pod_end_if_one_of_them_fails_to_launch_for_any_reason(
+        double after, string line)
     {
         var story = LaunchPod(new([TaskStory.Aware])).Advance(after);
 

@@ -24,7 +24,7 @@ public sealed class SharedVolumeTests
 
     [Fact]
     [Trait("Fact", "S-162")]
-    public void Destroying_a_shared_volume_rescinds_the_other_offers_of_it()
+    public void Destroying_a_shared_volume_rescinds_other_offers_that_contain_it()
     {
         var cluster = Cluster();
         var owner = Subscribe(cluster, FrameworkInfoCapabilityType.SharedResources);
@@ -40,7 +40,7 @@ public sealed class SharedVolumeTests
 
     [Fact]
     [Trait("Fact", "S-113")]
-    public void Shared_resources_are_offered_only_with_the_capability()
+    public void Shared_volumes_are_offered_only_with_the_SHARED_RESOURCES_capability()
     {
         var cluster = Cluster();
         var owner = Subscribe(cluster, FrameworkInfoCapabilityType.SharedResources);
@@ -53,7 +53,7 @@ public sealed class SharedVolumeTests
     }
 
     [Fact]
-    public void One_copy_of_a_shared_volume_serves_a_whole_LAUNCH_but_not_a_task_group()
+    public void Tasks_can_use_one_offered_shared_volume_in_LAUNCH_but_not_LAUNCH_GROUP()
     {
         foreach (var isGroup in new[] { false, true })
         {

@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>A resource shortage: what it takes, how it ends, and who is to blame.</summary>
+/// <summary>Tests which resources a shortage withholds, how it ends, and who is blamed.</summary>
 public sealed class ShortageTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -52,7 +52,7 @@ public sealed class ShortageTests
     [Theory]
     [InlineData(0.5, "cpus:2;gpus:1;ports:[1-9]", "cpus:1;gpus:1;ports:[1-9]")]
     [InlineData(1, "cpus:2;cpus(web):1;ports:[1-9]", "cpus(web):1")]
-    public void A_resource_shortage_spares_reservations_and_splits_no_GPU(
+    public void A_resource_shortage_leaves_reservations_alone_and_takes_only_whole_GPUs(
         double share, string total, string left)
     {
         var resources = ResourceSetText.Parse(total).Resources;
@@ -144,7 +144,7 @@ public sealed class ShortageTests
     }
 
     [Fact]
-    public void A_correct_framework_is_not_blamed_for_waiting_during_a_shortage()
+    public void The_verdict_is_unclear_while_a_resource_shortage_prevents_a_relaunch()
     {
         var run = StartRun(Bug.None);
         Assert.Contains("shortage has yet to end", run.Act("resources shortage for 5m", 30).End);
@@ -158,7 +158,7 @@ public sealed class ShortageTests
     [InlineData("resources shortage", "fault list")]
     [InlineData("resources shortage for 1h", "heal")]
     [InlineData("resources shortage for 1h", "resources shortage 0")]
-    public Task A_broken_framework_fails_after_a_shortage_and_in_the_exported_scenario(
+    public Task A_buggy_framework_fails_once_a_shortage_ends_and_in_the_scenario_export(
         string begin, string end)
     {
         var run = StartRun(Bug.IgnoresFailed);

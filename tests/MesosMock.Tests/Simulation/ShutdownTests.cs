@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Simulation;
 
-/// <summary>SHUTDOWN of an executor and its tasks.</summary>
+/// <summary>Tests SHUTDOWN of an executor and its tasks.</summary>
 public sealed class ShutdownTests
 {
     [Fact]
@@ -82,7 +82,7 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void Terminating_executor_takes_neither_tasks_nor_kills_nor_another_shutdown()
+    public void A_terminating_executor_refuses_new_tasks_and_ignores_KILL_and_SHUTDOWN()
     {
         var story = Custom().Advance(TaskStory.UntilRunning);
         story.Task.ExitAfterKill = TimeSpan.FromSeconds(2);

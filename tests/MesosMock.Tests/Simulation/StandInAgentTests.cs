@@ -16,7 +16,7 @@ public sealed class StandInAgentTests
     [InlineData("agents reconfigure all --reboot")]
     [InlineData("agents maintenance all --in 0s --for 5s")]
     [InlineData("master failover")]
-    public void Only_a_new_process_brings_back_an_agent_whose_process_has_ended(string action)
+    public void No_control_action_revives_a_stand_in_agent_whose_process_has_exited(string action)
     {
         Start(Address, new());
         _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));

@@ -113,7 +113,7 @@ internal sealed class TaskStory
         },
     });
 
-    /// <summary>The framework comes back on a new stream.</summary>
+    /// <summary>Resubscribes the framework on a new event stream.</summary>
     public TestFramework Resubscribe() => Cluster.Subscribe(
         Framework.Record.Info with { Id = Framework.Id });
 

@@ -232,7 +232,7 @@ internal sealed class TestCluster
         return read!; // read, as just asserted
     }
 
-    /// <summary>Writes the master's id as <c>M</c>.</summary>
+    /// <summary>Replaces the master's id in a text with <c>M</c>.</summary>
     public string Short(string text) =>
         text.Replace(Cluster.MasterId, "M", StringComparison.Ordinal)
             .Replace(_firstMaster, "M", StringComparison.Ordinal);

@@ -98,7 +98,7 @@ internal sealed class TestFramework(TestCluster cluster, string streamId)
     public CallReply Accept(WireOffer offer, params OfferOperation[] operations) =>
         Accept([offer.Id], operations);
 
-    /// <summary>Accepts an offer and launches a command task of half a processor.</summary>
+    /// <summary>Accepts an offer and launches a command task, by default with half a CPU.</summary>
     public CallReply Launch(WireOffer offer, string taskId, string resources = "cpus:0.5;mem:64") =>
         Accept(offer, LaunchOf(TaskOf(offer, taskId, resources)));
 

@@ -83,7 +83,7 @@ public sealed class DebuggingTests
     }
 
     [Fact]
-    public void Dropping_a_held_message_gets_a_story_and_a_scenario_export_notes_the_gap()
+    public void Dropping_a_held_message_is_tracked_and_an_export_says_it_is_left_out()
     {
         var run = new HandRun();
         run.Act(Break, 0);

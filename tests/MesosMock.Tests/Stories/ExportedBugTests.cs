@@ -84,7 +84,7 @@ public sealed class ExportedBugTests
     }
 
     [Fact]
-    public async Task An_export_catches_a_brief_duplicate_task_despite_a_later_harmless_one()
+    public async Task An_exported_scenario_detects_a_brief_duplicate_task_before_a_partition()
     {
         var run = new HandRun(Bug.ReplacesWhatIsUnanswered);
         run.Act("master failover --gap 2s --agents-back uniform(10s,30s)", 70);

@@ -2,7 +2,8 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>The replay of a story expects the number of services that the story has seen.</summary>
+/// <summary>Tests that a story's replay expects as many long-running tasks as the original story
+/// saw.</summary>
 public sealed class QuickStartTests
 {
     private const string Drop = "tasks force task({task}) DROPPED";
@@ -10,7 +11,7 @@ public sealed class QuickStartTests
     [Theory]
     [InlineData(25, false)]
     [InlineData(8, true)]
-    public void The_replica_count_of_a_framework_is_remembered_from_before_its_first_loss(
+    public void The_expected_replica_count_is_the_one_seen_before_the_first_task_loss(
         int seconds, bool mayGrow)
     {
         var run = new HandRun(new FrameworkTraits(Bug.IgnoresDropped), seconds: seconds);
@@ -28,7 +29,7 @@ public sealed class QuickStartTests
     [InlineData(Bug.None, 7, "Pass")]
     [InlineData(Bug.IgnoresDropped, 0, "Fail")]
     [InlineData(Bug.IgnoresDropped, 7, "Fail")]
-    public async Task A_known_replica_count_skips_the_learning_time_and_keeps_the_verdict(
+    public async Task A_known_replica_count_skips_the_learning_phase_with_the_same_verdict(
         Bug bug, int ramp, string expected)
     {
         var traits = new FrameworkTraits(bug) { Ramp = ramp };
@@ -46,7 +47,7 @@ public sealed class QuickStartTests
     [InlineData(Bug.None, "web")]
     [InlineData(Bug.IgnoresDropped, null)]
     [InlineData(Bug.IgnoresDropped, "web")]
-    public async Task A_wrong_remembered_replica_count_gives_no_wrong_scenario_verdict(
+    public async Task With_a_wrong_cached_replica_count_a_verdict_is_right_or_marked_doubtful(
         Bug bug, string? taskName)
     {
         var right = bug == Bug.None ? Verdict.Pass : Verdict.Fail;

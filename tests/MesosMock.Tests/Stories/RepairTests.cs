@@ -32,7 +32,7 @@ public sealed class RepairTests
             Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
 
     [Fact]
-    public void A_failure_story_shows_an_undo_command_without_its_if_last_option()
+    public void A_story_shows_an_undo_command_without_the_if_last_option()
     {
         var run = Play(Bug.None, $"{Cut}@20");
         var undo = $"undo {run.Stories[0].Sequence}";
@@ -56,7 +56,7 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void A_heal_action_with_no_failure_to_end_gets_a_story_of_its_own() =>
+    public void A_heal_action_with_nothing_to_heal_gets_its_own_story() =>
         Assert.Equal("heal all", Assert.Single(Play(Bug.None, "heal@1").Stories).Title);
 
     /// <param name="bug">The framework's bug.</param>

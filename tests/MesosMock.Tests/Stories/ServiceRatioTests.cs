@@ -21,7 +21,7 @@ public sealed class ServiceRatioTests
     [InlineData("ratio set task_failed=0.3@95", 0)]
     [InlineData("ratio set failed=0.1 lost=0.1 dropped=0.1 --every 1m@30", 3)]
     [InlineData("ratio set gone=0.1 gone_by_operator=0.1 unreachable=0.1 --every 1m@30", 3)]
-    public void A_periodic_failure_ratio_ends_its_share_of_tasks_each_round_while_it_lasts(
+    public void A_periodic_failure_ratio_fails_that_share_of_tasks_at_each_interval(
         string lines, int count) =>
         Assert.Equal(count, VictimsOf(lines).Length);
 

@@ -73,7 +73,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
-    public void The_search_for_a_failed_story_finds_none_if_the_framework_has_recovered()
+    public void No_failure_is_selected_for_replay_if_the_framework_has_recovered()
     {
         var run = Play($"{Fail}@20");
 
@@ -98,7 +98,7 @@ public sealed class StoryExportTests
     [InlineData(Bug.None, "panic", "Unclear")]
     [InlineData(Bug.IgnoresDropped, "fault list", "Fail")]
     [InlineData(Bug.IgnoresDropped, "time stop", "Unclear")]
-    public async Task A_story_replay_is_unclear_if_a_user_action_may_have_caused_its_verdict(
+    public async Task A_failure_replay_is_unclear_if_a_user_action_may_have_caused_the_result(
         Bug bug, string line, string expected)
     {
         var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), bug);

@@ -9,7 +9,7 @@ public sealed class StoryTests
     private const string Cut = "agents partition agent({agent})";
 
     [Fact]
-    public void The_story_of_a_partition_runs_from_the_action_to_the_agent_returning()
+    public void The_story_for_a_partition_lasts_until_the_agent_has_returned()
     {
         var run = new HandRun();
 
@@ -31,7 +31,7 @@ public sealed class StoryTests
     [InlineData("failover", "master failover", 40)]
     [InlineData("silence", "frameworks silence all", 100)]
     [InlineData("drain", "agents drain agent({agent})", 20)]
-    public void The_failure_stories_of_various_actions_match_their_golden_files(
+    public void The_stories_for_various_actions_match_their_golden_files(
         string name, string line, double seconds) =>
         Golden.Verify($"Stories/{name}.txt", Describe(new HandRun().Act(line, seconds)));
 
@@ -50,7 +50,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_problem_that_a_later_action_ended_does_not_count_as_a_recovery()
+    public void The_verdict_stays_open_if_a_user_action_ends_the_duplicate_task()
     {
         var run = new HandRun(Bug.KeepsReplacedTasks);
         Assert.EndsWith("S0 has yet to return", run.Act(Cut, 20).End);
@@ -69,7 +69,7 @@ public sealed class StoryTests
         Assert.Equal("unclear: nothing was hit", new HandRun().Act(line, 30).End);
 
     [Fact]
-    public void Setting_a_failure_ratio_again_replaces_only_the_story_of_that_ratio()
+    public void Setting_a_failure_ratio_again_replaces_only_its_own_story()
     {
         var run = new HandRun();
 
@@ -83,7 +83,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void An_action_suggested_for_a_better_target_keeps_the_original_parameters()
+    public void An_action_suggested_for_an_agent_with_tasks_keeps_the_original_options()
     {
         var run = new HandRun();
         run.Act("agents add", 0);
@@ -123,7 +123,7 @@ public sealed class StoryTests
     [InlineData("agents partition agent({agent}) --return-after 20s")]
     [InlineData("frameworks disconnect all")]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_failure_story_says_recovered_exactly_if_a_scenario_finds_a_steady_state(
+    public async Task A_story_says_recovered_exactly_if_a_scenario_reaches_steady(
         string line)
     {
         var text = $$"""
@@ -151,7 +151,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_framework_crash_is_reported_for_its_action_even_if_another_one_follows()
+    public void A_framework_crash_is_attributed_to_the_right_action_if_another_follows()
     {
         var run = new HandRun(Bug.CrashesAtUnknown);
         run.Act("fault add wire.unknown --for 9s kind=event-type", 0);
@@ -201,7 +201,7 @@ public sealed class StoryTests
     [Theory]
     [InlineData(Bug.None, "recovered after")]
     [InlineData(Bug.KillsTasksWhenSubscribed, "flawed killed a healthy task: work-1.2, work-2.3")]
-    public void A_framework_must_keep_its_healthy_tasks_while_it_replaces_a_failed_one(
+    public void The_verdict_reports_healthy_tasks_that_a_framework_killed_in_a_recovery(
         Bug bug, string end)
     {
         var run = new HandRun(bug);
@@ -211,7 +211,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_failure_story_stays_open_and_says_which_call_the_linter_waits_for()
+    public void A_story_stays_open_and_says_which_call_the_linter_waits_for()
     {
         var story = new HandRun(Bug.NeverReconciles).Act("master failover", 46);
 
@@ -220,7 +220,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void A_failure_story_marks_events_in_a_silenced_stream_as_not_delivered()
+    public void A_story_marks_events_in_a_silenced_stream_as_not_delivered()
     {
         var run = new HandRun(Bug.IgnoresHeartbeats);
         run.Act("frameworks silence all", 1);
@@ -232,7 +232,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Only_stories_with_overlapping_failures_refer_to_each_other()
+    public void Stories_refer_to_each_other_only_if_their_failures_overlap()
     {
         var run = new HandRun();
         var alone = run.Act(Fail, 14).Sequence;
@@ -250,7 +250,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void An_action_on_a_hundred_agents_is_summarised_in_one_short_failure_story()
+    public void An_action_on_a_hundred_agents_is_summarised_in_one_short_story()
     {
         var run = new HandRun(new(), agents: 200);
 
@@ -277,7 +277,7 @@ public sealed class StoryTests
     }
 
     [Fact]
-    public void Refused_actions_and_clock_actions_start_no_failure_story()
+    public void Refused_actions_and_clock_actions_get_no_story()
     {
         var run = new HandRun();
 

@@ -9,7 +9,7 @@ public sealed class TestRunTests
     /// <summary>NUnit and MSTest call a set-up method repeatedly by reflection, as this test
     /// does.</summary>
     [Fact]
-    public void The_name_of_the_running_test_is_found_through_repeated_reflection_calls()
+    public void The_test_name_is_found_through_repeated_reflection_calls()
     {
         var setUp = new Func<string?>(TestRun.FindName).Method;
 
@@ -20,7 +20,7 @@ public sealed class TestRunTests
     }
 
     [Fact]
-    public void The_name_of_the_running_test_is_found_through_a_dynamic_method_frame()
+    public void The_name_of_the_running_test_is_found_behind_a_dynamic_method()
     {
         var stub = new DynamicMethod("Stub", typeof(string), [], restrictedSkipVisibility: true);
         var code = stub.GetILGenerator();

@@ -4,7 +4,8 @@ using MasterEvent = MesosMock.Protocol.V1.Master.Event;
 
 namespace MesosMock.Tests.Transcripts;
 
-/// <summary>Writes one effect as one line; uuids and times are left out.</summary>
+/// <summary>Formats each simulator effect as one transcript line, without uuids and
+/// times.</summary>
 internal static class TranscriptLines
 {
     public static string Of(Effect effect, Func<string, string> nameOf) => effect switch

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace MesosMock.Tests.Transcripts;
 
-/// <summary>Every transcript beside this file: its steps and their effects.
+/// <summary>Plays the steps of every transcript beside this file and checks their effects.
 /// <c>MESOSMOCK_REWRITE=1</c> regenerates the effects.</summary>
 public class TranscriptTests
 {

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>What a console keeps of the journal and the traffic of a remote mock.</summary>
+/// <summary>Tests what a console keeps of the journal and the traffic of a remote mock.</summary>
 public sealed class RemoteSourcesTests
 {
     private static readonly ClusterView View = new TestCluster().Cluster.View;

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Transfer;
 
-/// <summary>What goes to a console in another process, snapshot by snapshot.</summary>
+/// <summary>Tests what each snapshot sends to a console in another process.</summary>
 public sealed class SnapshotTests
 {
     private readonly Journey _journey = new();

@@ -11,12 +11,12 @@ public sealed class CallValidationTests
 
     [Fact]
     [Trait("Fact", "S-044")]
-    public void A_call_needs_a_type() =>
+    public void A_scheduler_call_without_a_type_is_refused() =>
         Assert.Equal("Expecting 'type' to be present", CallValidation.Validate(new Call()));
 
     [Fact]
     [Trait("Fact", "S-047")]
-    public void Subscribe_needs_its_body() => Assert.Equal(
+    public void A_SUBSCRIBE_call_without_the_subscribe_field_is_refused() => Assert.Equal(
         "Expecting 'subscribe' to be present",
         CallValidation.Validate(new Call { Type = CallType.Subscribe }));
 
@@ -40,7 +40,7 @@ public sealed class CallValidationTests
         Assert.Null(CallValidation.Validate(Subscribe(call, info)));
 
     [Fact]
-    public void An_authenticated_framework_subscribes_under_its_own_principal()
+    public void SUBSCRIBE_is_refused_if_its_principal_is_not_the_authenticated_one()
     {
         var call = new Call
         {

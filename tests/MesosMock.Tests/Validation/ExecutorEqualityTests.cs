@@ -138,7 +138,8 @@ public sealed class ExecutorEqualityTests
 
     [Theory]
     [MemberData(nameof(OtherOnes))]
-    public void A_changed_ExecutorInfo_is_not_equal(string what, ExecutorInfo executor) =>
+    public void ExecutorInfos_that_differ_in_a_significant_field_are_not_equal(
+        string what, ExecutorInfo executor) =>
         Assert.False(ExecutorEquality.AreSame(executor, Known), what);
 
     [Fact]

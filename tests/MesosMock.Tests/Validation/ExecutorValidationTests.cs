@@ -128,7 +128,7 @@ public sealed class ExecutorValidationTests
     }
 
     [Fact]
-    public void A_running_executor_may_list_its_resources_in_another_order()
+    public void An_ExecutorInfo_matches_a_running_executor_despite_reordered_resources()
     {
         var swapped = CustomExecutor with
         {

@@ -20,7 +20,7 @@ public sealed class NameValidationTests
     [InlineData("a\nb", "'a\nb' contains invalid characters")]
     [InlineData("a\u007fb", "'a\u007fb' contains invalid characters")]
     [Trait("Fact", "S-146")]
-    public void Bad_ids_are_refused(string id, string expected) =>
+    public void An_invalid_Mesos_id_is_refused_with_the_reason(string id, string expected) =>
         Assert.Equal(expected, IdValidation.Validate(id));
 
     [Theory]
@@ -53,12 +53,13 @@ public sealed class NameValidationTests
     [InlineData("a b",
         "Role component 'a b' is invalid because it contains backspace or whitespace")]
     [Trait("Fact", "S-078")]
-    public void Bad_roles_are_refused(string role, string expected) =>
+    public void An_invalid_role_name_is_refused_with_the_reason(string role, string expected) =>
         Assert.Equal(expected, RoleValidation.Validate(role));
 
     [Theory]
     [InlineData("*")]
     [InlineData("eng")]
     [InlineData("eng/web-1/a.b")]
-    public void Good_roles_pass(string role) => Assert.Null(RoleValidation.Validate(role));
+    public void Valid_role_names_pass_validation(
+        string role) => Assert.Null(RoleValidation.Validate(role));
 }

@@ -65,7 +65,7 @@ public sealed class OfferConstraintsFilterTests
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Hostname, "node1")]
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Region, "eu")]
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Zone, "eu-a")]
-    public void Pseudoattributes_select_host_region_and_zone(
+    public void Offer_constraints_can_match_the_hostname_region_and_zone_of_an_agent(
         AttributeConstraintSelectorPseudoattributeType type, string value)
     {
         var filter = Compile([[Pseudo(type, new() { TextEquals = new(value) })]]);

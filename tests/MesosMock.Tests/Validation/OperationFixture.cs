@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Validation;
 
-/// <summary>Resources of role eng and the framework F that works with them.</summary>
+/// <summary>A test fixture with resources of role eng, and the framework F that uses
+/// them.</summary>
 internal static class OperationFixture
 {
     public static readonly Resource Plain =

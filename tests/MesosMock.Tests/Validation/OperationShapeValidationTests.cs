@@ -39,7 +39,7 @@ public sealed class OperationShapeValidationTests
 
     [Fact]
     [Trait("Fact", "S-148")]
-    public void One_bad_resource_of_a_launch_is_the_error_of_all_its_tasks()
+    public void One_invalid_task_or_executor_resource_makes_the_whole_LAUNCH_invalid()
     {
         OfferOperationLaunch bad = new() { TaskInfos = [Basic, Basic with { Resources = [Bad] }] };
         var executor = CustomExecutor with { Resources = [Bad] };

@@ -117,7 +117,7 @@ public sealed class ResourceValidationTests
         Assert.Equal(expected, ResourceValidation.Validate(resource));
 
     [Fact]
-    public void Well_formed_resources_pass()
+    public void Well_formed_resources_pass_validation()
     {
         Resource[] fine =
         [

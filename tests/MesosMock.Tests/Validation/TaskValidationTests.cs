@@ -147,7 +147,7 @@ public sealed class TaskValidationTests
         Assert.Equal(expected, TaskValidation.FindRefusal(task, Fixture)?.Message);
 
     [Fact]
-    public void Good_tasks_pass()
+    public void Valid_TaskInfos_pass_validation()
     {
         TaskInfo[] fine =
         [
@@ -163,7 +163,7 @@ public sealed class TaskValidationTests
 
     [Fact]
     [Trait("Fact", "S-140")]
-    public void A_task_has_either_command_or_executor()
+    public void A_task_is_refused_unless_it_has_exactly_one_of_command_and_executor()
     {
         const string Expected = "Task should have at least one (but not both) of CommandInfo or"
             + " ExecutorInfo present";
@@ -177,7 +177,7 @@ public sealed class TaskValidationTests
 
     [Fact]
     [Trait("Fact", "S-145")]
-    public void A_task_that_exceeds_the_offer_is_refused_with_both_amounts()
+    public void The_error_for_a_task_that_exceeds_its_offer_lists_both_resource_totals()
     {
         var task = CustomTask with { Resources = Wire("mem:1000;cpus:1.5") };
 

@@ -128,7 +128,8 @@ internal static class ChaosMenus
         }
     }
 
-    /// <summary>Actions without targets whose names begin with the given noun.</summary>
+    /// <summary>A menu of the actions that take no targets and whose names begin with the given
+    /// noun.</summary>
     public static Menu ForNoun(string noun, string title, ConsoleContext context)
     {
         MenuEntry[] entries =

@@ -84,7 +84,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         }
     }
 
-    /// <summary>Takes a new list of checks from the check runner. The same check stays
+    /// <summary>Reloads the list of checks from the check runner. The same check stays
     /// selected.</summary>
     public override void Synchronize()
     {

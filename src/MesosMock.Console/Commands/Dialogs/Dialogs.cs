@@ -6,7 +6,8 @@ internal interface IDialog
 {
     string Title { get; }
 
-    /// <summary>Handles a key that no text field takes; false if it has no meaning.</summary>
+    /// <summary>Handles a key press that no text field has consumed; false if the dialog ignores
+    /// it.</summary>
     bool Press(string key, ConsoleContext context);
 }
 
@@ -222,7 +223,7 @@ internal sealed class Form(
         send([.. fields.Zip(Texts, (field, text) => field.KeepsBlanks ? text : text.Trim())]);
 }
 
-/// <summary>A text of several lines to edit; Ctrl-S sends it.</summary>
+/// <summary>A dialog for editing multi-line text; Ctrl-S submits it.</summary>
 internal sealed class Draft(string title, string text, Action<string> send)
     : TypedDialog(title, "Ctrl-S")
 {

@@ -8,7 +8,8 @@ internal sealed record HelpLine(string Keys, string Text) : Choice
     /// about a key binding.</summary>
     public string ActionTitle { get; init; } = "";
 
-    /// <summary>What Enter does; null for plain text.</summary>
+    /// <summary>The handler that Enter runs on this help row; null if the row is plain
+    /// text.</summary>
     public Action? Run { get; init; }
 }
 

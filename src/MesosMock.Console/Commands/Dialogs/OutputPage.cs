@@ -130,7 +130,8 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
 
     private int RowAt(int place) => place > _stderrRow ? place + FoldedRows : place;
 
-    /// <summary>Follows the last row, or keeps the selection within the rows.</summary>
+    /// <summary>Selects the last row while following new output; otherwise keeps the selection in
+    /// range.</summary>
     private void UpdateSelection()
     {
         var lastRow = Count - 1;

@@ -50,7 +50,7 @@ internal abstract class Page : ListDialog
         Find(Selected, step: 1);
     }
 
-    /// <summary>Keys of the page, besides scrolling and searching.</summary>
+    /// <summary>This dialog's own key bindings, besides scrolling and searching.</summary>
     protected virtual IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
     private void Find(int from, int step)

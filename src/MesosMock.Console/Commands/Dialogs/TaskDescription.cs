@@ -59,7 +59,8 @@ internal static class TaskDescription
         return TaskStateText.IsUnhealthy(task) ? $"{state}, unhealthy" : state;
     }
 
-    /// <summary>How long each state lasted, and then the states, the oldest first.</summary>
+    /// <summary>A line with the duration of each of the task's states, then a line per state,
+    /// oldest first.</summary>
     private static IEnumerable<string> StatesOf(TaskView task, Instant now)
     {
         var line = new TextLine();

@@ -1,6 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>Finds bindings by their keys, as the configuration has changed them.</summary>
+/// <summary>Looks up key bindings by keyboard key, applying the user's configured
+/// overrides.</summary>
 /// <param name="configured">Lines by key. <c>key NAME</c> stands for a binding.</param>
 /// <param name="isClassic">Whether <see cref="Classic"/> replaces the usual keys.</param>
 internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, bool isClassic)

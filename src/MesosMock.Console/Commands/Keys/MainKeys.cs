@@ -11,7 +11,7 @@ internal sealed record MainKey(
 
 internal sealed record KeyGroup(string Title, IReadOnlyList<MainKey> Keys);
 
-/// <summary>The keys on the first screen of the help.</summary>
+/// <summary>The keyboard shortcuts shown on the first screen of the help.</summary>
 internal static class MainKeys
 {
     private const string InLists = "open a list, such as 3 Agents or 4 Tasks";

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The menu of a list's commands other than its main keys.</summary>
+/// <summary>The menu with those list commands that are not main keyboard shortcuts.</summary>
 internal static class ListMenu
 {
     /// <summary>The letter that opens the list menu from an action menu.</summary>

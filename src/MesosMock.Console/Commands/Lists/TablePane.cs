@@ -32,7 +32,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         ? ChaosRequest.SelectorOf(Noun, TargetKeys())
         : null;
 
-    /// <summary>Whether the rows are fixed figures, without marks, filter and sorting.</summary>
+    /// <summary>Whether the table shows fixed statistics, whose rows cannot be marked, filtered or
+    /// sorted.</summary>
     protected virtual bool IsPlain => false;
 
     /// <summary>The columns; read once.</summary>

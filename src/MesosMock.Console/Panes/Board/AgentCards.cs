@@ -226,7 +226,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         if (barWidth >= BarWidthMin)
         {
-            // Any use fills at least one cell.
+            // Any resource usage above 0 fills at least one cell of the bar.
             var share = load.UsedShare > 0 ? Math.Max(load.UsedShare, 1.0 / barWidth) : 0;
             line.Add(' ').AddHeatBar(barWidth, share);
         }

@@ -73,7 +73,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         var cursor = picture.Cursor.Kind == BoardKind.Group ? null : picture.Cursor.Id;
         for (var first = 0; first < agents.Length; first += perCell)
         {
-            // The agents are sorted, so the first one of a cell is its worst.
+            // The agents are sorted, so the first agent in a board cell is in the worst condition.
             var agent = agents[first];
             var agentsInCell = Math.Min(perCell, agents.Length - first);
             var cursorIndex = Array.FindIndex(

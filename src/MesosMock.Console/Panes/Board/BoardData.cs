@@ -28,7 +28,8 @@ internal sealed class BoardData(ClusterView view)
 
     public static bool IsProblem(TaskView task) => TaskStateText.IsProblem(task.State);
 
-    /// <summary>Why an agent has no offer, and its refused launch; null if unknown.</summary>
+    /// <summary>Why an agent is not offered, and which launch on it was refused; null if
+    /// unknown.</summary>
     public AgentOfferNote? FindOfferNote(AgentView agent) =>
         view.OfferReport?.Agents.FirstOrDefault(note => note.Agent == agent.Id);
 

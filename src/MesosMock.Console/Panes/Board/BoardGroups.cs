@@ -145,7 +145,7 @@ internal sealed class BoardGroups
     }
 }
 
-/// <summary>Agents with something in common; never empty.</summary>
+/// <summary>A group of agents on the board that share a property; never empty.</summary>
 internal sealed record BoardGroup(string Name, IReadOnlyList<AgentView> Agents)
 {
     public int Away { get; } = Agents.Count(agent => agent.Condition >= AgentCondition.Awaited);

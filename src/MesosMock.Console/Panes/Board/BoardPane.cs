@@ -11,7 +11,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private const int FirstAgents = 200;
     private const int FirstTasks = 5;
 
-    // The page of a group lists at most this many agents.
+    // The dialog that describes an agent group lists at most this many agents.
     private const int ListedMax = 1_000;
 
     private const string NothingSelected = "nothing is selected: the board is empty";

@@ -17,7 +17,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     /// <summary>The possible cursor positions, in reading order within each row.</summary>
     public IReadOnlyList<BoardSpot> Spots => _spots;
 
-    /// <summary>A few words for the frame, such as what a cell stands for.</summary>
+    /// <summary>A short note in the board's border, such as what a cell stands for.</summary>
     public string Note { get; set; } = "";
 
     public BoardSpot? Selected { get; private set; }
@@ -80,7 +80,8 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         return step > 0 ? FindStartOfNextRow(from) : FindEndOfPreviousRow(from);
     }
 
-    /// <summary>The next spot above or below, in the same column if there is one.</summary>
+    /// <summary>The next cursor position above or below, in the same column if there is
+    /// one.</summary>
     public BoardSpot? FindBelow(BoardSpot from, int step) => _spots
         .Where(spot => IsAhead(spot.Y, from.Y, step))
         .OrderBy(spot => HorizontalDistance(from, spot))
@@ -106,7 +107,8 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     private static int VerticalDistance(BoardSpot first, BoardSpot second) =>
         Math.Abs(second.Y - first.Y);
 
-    /// <summary>The distance of the nearest edges; 0 if the spots share a column.</summary>
+    /// <summary>The horizontal gap between two cursor positions; 0 if they share a
+    /// column.</summary>
     private static int HorizontalDistance(BoardSpot first, BoardSpot second)
     {
         var laterStart = Math.Max(first.X, second.X);

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws the tasks of one card, all with the same columns.</summary>
+/// <summary>Draws the tasks on one agent's card, all with the same columns.</summary>
 internal sealed class CardTaskRows
 {
     /// <summary>The prefix of a task that runs as a process, like a shell prompt.</summary>
@@ -10,7 +10,7 @@ internal sealed class CardTaskRows
 
     private const string Gap = "  ";
 
-    // A sign and a space.
+    // The width of a task's symbol and the space after it.
     private const int SignWidth = 2;
 
     // Wide enough for any age, so that no column appears or disappears as time passes.
@@ -34,7 +34,7 @@ internal sealed class CardTaskRows
 
     public void Draw(TaskView task, AgentView agent, BoardSpot spot)
     {
-        // A long name may take the margin.
+        // A long task name may extend into the card's margin.
         var nameRoom = _width + 1 - SignWidth - MarkOf(task).Length;
         var name = IdText.Fit(ShortNames.Of(task.Id.Value), nameRoom);
         if (agent.UnknownTasks.Contains(task))
@@ -67,8 +67,8 @@ internal sealed class CardTaskRows
         _picture.Put(spot, line, isAlarm);
     }
 
-    /// <summary>Takes the columns that fit beside the longest name, the most useful first.
-    /// </summary>
+    /// <summary>Chooses the columns that fit beside the longest task name, the most useful
+    /// first.</summary>
     private void ChooseColumns(IReadOnlyList<TaskView> tasks)
     {
         var names = Measure(0, task => MarkOf(task) + ShortNames.Of(task.Id.Value));

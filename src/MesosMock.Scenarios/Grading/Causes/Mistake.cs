@@ -22,7 +22,8 @@ internal sealed record Mistake(MistakeKind Kind, string Subject = "")
 /// mistake.</summary>
 internal enum MistakeKind
 {
-    /// <summary>Only the symptom is known.</summary>
+    /// <summary>The framework's mistake could not be identified; only its symptom is
+    /// known.</summary>
     Other,
 
     /// <summary>The framework broke a lint rule, which is the mistake's subject.</summary>

@@ -39,7 +39,8 @@ internal sealed class TaskEnds
 
     public List<TaskEnd> Unreplaced { get; } = [];
 
-    /// <summary>The ACCEPTs of tasks that replaced nothing, by the ids of those tasks.</summary>
+    /// <summary>The ACCEPT calls that launched additional tasks rather than replacements, by task
+    /// id.</summary>
     public List<(string Task, JournalEntry Accept)> Additions { get; } = [];
 
     /// <summary>The last ACCEPT, if no new task was reported after it; else null.</summary>

@@ -63,7 +63,8 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
     public bool KeepsTasks { get; init; }
 
-    /// <summary>Whether the check is run for each sort of task.</summary>
+    /// <summary>Whether the check is repeated for each category of task that the framework
+    /// runs.</summary>
     public bool HitsEachSort { get; init; }
 
     /// <summary>Whether the check destroys the data on an agent. A database may then wait for an
@@ -126,7 +127,7 @@ internal enum Needs
 /// <summary>What must hold at the end of a check.</summary>
 internal enum Ending
 {
-    /// <summary>The framework is steady again.</summary>
+    /// <summary>At the end of the check, the framework must be steady again.</summary>
     Steady,
 
     /// <summary>The framework is steady, or is still waiting for its work, which gets the verdict

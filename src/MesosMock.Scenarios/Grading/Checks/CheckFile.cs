@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="plan">Has the timeout and the cluster.</param>
 internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan plan)
 {
-    /// <summary>The expression for a framework that has a running task.</summary>
+    /// <summary>The expression that holds while the framework has a running task.</summary>
     public const string Runs = "count(task(state=RUNNING, framework={framework})) > 0";
 
     /// <summary>The variable for the time in which an unreachable task may be replaced.</summary>
@@ -33,7 +33,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>Whether the previous scenario has just found the framework steady.</summary>
     public bool IsSteady { get; init; }
 
-    /// <summary>The steps before the fault.</summary>
+    /// <summary>The check's steps that run before the fault is injected.</summary>
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork, FirstTaskTimeout),

@@ -1,6 +1,6 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The steps of a check with their variables, to be played or written as a file.</summary>
+/// <summary>A check's steps and variables, to be run or written as a scenario file.</summary>
 /// <param name="Steps">The steps.</param>
 /// <param name="Limits">The variables for a <see cref="TimeLimit"/>.</param>
 /// <param name="Values">The other variables.</param>

@@ -17,10 +17,10 @@ internal sealed record CheckStep(Step Step)
     /// <summary>The harm that a failure of the step shows.</summary>
     public Damage Damage { get; init; } = Damage.Wrong;
 
-    /// <summary>The limit of <c>within</c>; null for the default.</summary>
+    /// <summary>The time limit in the step's <c>within</c> key; null for the default.</summary>
     public TimeLimit? Within { get; init; }
 
-    /// <summary>The limit of <c>late</c>; null for none.</summary>
+    /// <summary>The time limit in the step's <c>late</c> key; null for none.</summary>
     public TimeLimit? Late { get; init; }
 
     /// <summary>The order of the keys in the check's file, which <c>--show</c> keeps.</summary>
@@ -40,7 +40,7 @@ internal sealed record CheckStep(Step Step)
     /// <summary>Whether the step is a <see cref="Recovery"/>.</summary>
     public bool AwaitsRecovery { get; private init; }
 
-    /// <summary>Whether the step makes sense for a framework.</summary>
+    /// <summary>Whether this check step applies to a given framework.</summary>
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 
     public bool IsCrash => Step.Verb == Verb.Crash;
@@ -91,10 +91,10 @@ internal readonly record struct TimeLimit(TimeSpan Time, string? Variable)
     public const string PromptName = "prompt";
     public const string TimeoutName = "timeout";
 
-    /// <summary>How long a recovery may take without being slow.</summary>
+    /// <summary>How long the framework's recovery may take before it is judged slow.</summary>
     public static TimeLimit Prompt => Named(PromptName);
 
-    /// <summary>How long a recovery may take at all.</summary>
+    /// <summary>How long the framework's recovery may take before the step times out.</summary>
     public static TimeLimit Timeout => Named(TimeoutName);
 
     public static implicit operator TimeLimit(TimeSpan time) => new(time, Variable: null);

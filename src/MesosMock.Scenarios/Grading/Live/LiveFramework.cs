@@ -16,7 +16,8 @@ internal sealed class LiveFramework(FrameworkId id)
 
     public FrameworkId Id => id;
 
-    /// <summary>Set by <see cref="RefreshAsync"/>, like the other properties.</summary>
+    /// <summary>The facts known about the framework. Set by <see cref="RefreshAsync"/>, like the
+    /// other properties.</summary>
     public FrameworkFacts Facts { get; private set; } = FrameworkFacts.Unknown;
 
     /// <summary>Whether the framework has had tasks that end by themselves.</summary>

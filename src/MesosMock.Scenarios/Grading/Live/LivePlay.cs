@@ -29,7 +29,7 @@ internal sealed class LivePlay(
     private double? _changedSpeed;
     private bool _wasPaused;
 
-    /// <summary>Chooses the check's timeout.</summary>
+    /// <summary>The <c>grade</c> profile, which determines the check's timeout.</summary>
     public Profile Profile { get; init; } = Profile.Standard;
 
     /// <summary>Runs a check that needs a fresh cluster; null to request a replay.</summary>
@@ -276,7 +276,8 @@ internal sealed class LivePlay(
             view.Stories.Count == 0 || time < view.Stories[0].Time;
     }
 
-    /// <summary>Makes a bad verdict unclear if something else can have caused it.</summary>
+    /// <summary>Changes a bad verdict to "unclear" if something other than the check may have
+    /// caused it.</summary>
     private CheckResult Weigh(CheckResult result, ClusterView before, ClusterView after)
     {
         if (result.Verdict == Verdict.Pass)

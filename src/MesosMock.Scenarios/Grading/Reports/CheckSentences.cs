@@ -2,7 +2,7 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The sentences of a <see cref="CheckVerdict"/>.</summary>
+/// <summary>Builds the sentences that explain a <see cref="CheckVerdict"/>.</summary>
 internal sealed class CheckSentences(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {

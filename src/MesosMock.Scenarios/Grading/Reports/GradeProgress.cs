@@ -149,7 +149,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
 
     private int IndexOfRunning(Check check) => _running.FindIndex(other => other.Check == check);
 
-    /// <summary>The chosen checks, and those that they build on.</summary>
+    /// <summary>The chosen checks, and their prerequisite checks.</summary>
     private HashSet<Check> ChecksToRun()
     {
         return [.. _plan.Checks.SelectMany(WithEarlier)];

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The reports of a grade for files and for GitHub.</summary>
+/// <summary>Writes the results of <c>grade</c> as report files and for GitHub.</summary>
 internal sealed class GradeReports(GradeResult grade) : IReports
 {
     private const string Title = "mesosmock grade";

@@ -30,7 +30,7 @@ internal sealed record GradeResult(
     /// <summary>Whether a signal ended the run before its last verdict.</summary>
     public bool IsInterrupted { get; init; }
 
-    /// <summary>The words of the command that repeats a check.</summary>
+    /// <summary>The command line that reruns a check, as a list of arguments.</summary>
     public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
 
     public string Name => Facts.Seen.Name switch
@@ -247,6 +247,6 @@ internal enum WeakReason
     /// <summary>The framework was slow to recover.</summary>
     Slow,
 
-    /// <summary>The linter has a warning.</summary>
+    /// <summary>The verdict is weak because the linter reported a warning.</summary>
     Noisy,
 }

@@ -3,7 +3,7 @@ using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The report of a grade for a terminal.</summary>
+/// <summary>Formats the results of <c>grade</c> for a terminal.</summary>
 internal static partial class GradeText
 {
     public const string Observing = "observing the framework; that takes 30 s or more";
@@ -16,7 +16,7 @@ internal static partial class GradeText
 
     private static readonly int IdWidth = CheckCatalogue.All.Max(check => check.Id.Length) + 1;
 
-    /// <summary>The lines of <c>--list</c>.</summary>
+    /// <summary>The lines that <c>grade --list</c> prints.</summary>
     public static IEnumerable<string> List(IEnumerable<Check> checks) => checks.SelectMany(check =>
         Wrap(
             $"{check.Id.PadRight(IdWidth)}{TextTypes.WordOf(check.Profile),-9}",
@@ -24,7 +24,7 @@ internal static partial class GradeText
                 ? $"{check.Description} The profile runs {other} in its place."
                 : check.Description));
 
-    /// <summary>The line of a check as soon as it has a verdict.</summary>
+    /// <summary>The progress line printed as soon as a check has a verdict.</summary>
     public static IEnumerable<string> Progress(CheckResult result) =>
         Wrap($"  {result.VerdictWord,-7} {result.Check.Id.PadRight(IdWidth)}", result.Sentence);
 

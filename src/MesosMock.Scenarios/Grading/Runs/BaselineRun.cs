@@ -251,8 +251,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private Assumptions LearningOf(FrameworkFacts facts) =>
         new() { Kind = facts.Kind, LearnsAnew = true, Replicas = plan.Replicas };
 
-    /// <summary>Learns the replicas, and repeats that while the framework is still scaling
-    /// up.</summary>
+    /// <summary>Learns how many tasks the framework keeps running, and repeats that while it is
+    /// still scaling up.</summary>
     /// <returns>The facts, with a reason to abort if the framework was never steady.</returns>
     private async Task<FrameworkFacts> LearnReplicasAsync(
         FrameworkFacts facts, params CheckStep[] opening)

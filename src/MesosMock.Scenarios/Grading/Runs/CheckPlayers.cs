@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Brings a framework to the start of a check, and runs the check.</summary>
+/// <summary>Gets a framework into the state that a check starts from, and runs the check.</summary>
 internal interface ICheckPlayer
 {
     Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts);

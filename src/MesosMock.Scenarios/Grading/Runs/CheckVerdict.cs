@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class CheckVerdict(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
-    /// <summary>The linter's rule for a framework that comes back without its id.</summary>
+    /// <summary>The lint rule for a framework that resubscribes without its framework id.</summary>
     public const string NewIdRule = "SUB-NEW-ID";
 
     private CheckSentences Sentences => new(check, file, facts, result);

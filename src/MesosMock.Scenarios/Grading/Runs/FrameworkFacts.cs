@@ -32,7 +32,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         SurvivesRestart = true,
     };
 
-    /// <summary>The facts of a run that was interrupted before it knew the framework.</summary>
+    /// <summary>Placeholder facts for a <c>grade</c> run that was interrupted before it learned
+    /// about the framework.</summary>
     public static FrameworkFacts Unknown { get; } =
         new(FrameworkKind.Service, "") { AbortReason = "interrupted" };
 
@@ -97,7 +98,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// mock.</summary>
     public bool SharesCheckpoint { get; init; }
 
-    /// <summary>The sort of task that a check is to hit; null for any.</summary>
+    /// <summary>The category of task that a check should target; null for any.</summary>
     public TaskSort? Victim { get; init; }
 
     /// <summary>

@@ -2,8 +2,8 @@ using MesosMock.Simulation;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>The cluster of <c>grade</c>: like a real one, quick, and without faults of its own.
-/// </summary>
+/// <summary>The default cluster for <c>grade</c>: realistic, quick, and with no faults except those
+/// that checks inject.</summary>
 internal static class GradeCluster
 {
     public const string NoFollowers = "the check needs several masters: [master] count = 3";
@@ -89,7 +89,8 @@ internal static class GradeCluster
         }
     }
 
-    /// <summary>The mock of a configuration, with the keys that a written scenario needs.</summary>
+    /// <summary>Builds the mock's options from a configuration, with the keys needed to write a
+    /// scenario file.</summary>
     public static MasterServerOptions ServerOf(
         LoadedConfiguration loaded, bool keepsRunTimes = false)
     {

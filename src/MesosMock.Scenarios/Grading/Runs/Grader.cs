@@ -17,8 +17,8 @@ internal sealed class Grader(
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private CheckResult? _baseline;
 
-    /// <summary>Gets the results so far after each failed or weak check, one call at a time.
-    /// </summary>
+    /// <summary>Called with the results so far after each failed or weak check, one call at a
+    /// time.</summary>
     public Action<GradeResult>? OnFinding { get; init; }
 
     private IEnumerable<CheckResult> Results =>
@@ -430,15 +430,15 @@ internal sealed class Grader(
 /// <summary>Receives the progress of a <c>grade</c> run.</summary>
 internal interface IGradeListener
 {
-    /// <summary>Something that the user should know, such as why the run takes longer.</summary>
+    /// <summary>Called with a note for the user, such as why <c>grade</c> takes longer.</summary>
     void OnNote(string text);
 
     void OnLearned(FrameworkFacts facts);
 
-    /// <summary>A mock is started for a check.</summary>
+    /// <summary>Called when a mock is started for a check.</summary>
     void OnBegin(Check check);
 
-    /// <summary>A check's mock has stopped.</summary>
+    /// <summary>Called when a check's mock has stopped.</summary>
     void OnEnd(Check check);
 
     void OnResult(CheckResult result);

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Notices a framework whose state has outlived an earlier mock.</summary>
+/// <summary>Detects a framework that has kept state from its run against an earlier mock.</summary>
 internal static partial class StaleState
 {
     public const string Remedy =

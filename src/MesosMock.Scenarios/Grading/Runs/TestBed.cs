@@ -27,7 +27,8 @@ internal sealed class TestBed(
     /// <summary>How long the framework is known to take from its start to its first task.</summary>
     public TimeSpan StartTime { get; set; }
 
-    /// <summary>The limit for each stage of a start: to subscribe, and to get steady.</summary>
+    /// <summary>The time limit for each stage of the framework's start: subscribing, and becoming
+    /// steady.</summary>
     public TimeSpan LearningTime => Durations.Max(plan.Timeout, LearningTimeMin) + StartTime;
 
     /// <summary>Starts a mock. The next scenario starts the framework.</summary>
@@ -42,8 +43,8 @@ internal sealed class TestBed(
     /// discarded.</summary>
     public void ForgetFindings() => _findings.Clear();
 
-    /// <summary>Plays steps whose only variable is <c>{timeout}</c>, the time to get steady.
-    /// </summary>
+    /// <summary>Runs scenario steps whose only variable is <c>{timeout}</c>, the time to get
+    /// steady.</summary>
     public Task<ScenarioResult> PlayAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
@@ -52,7 +53,7 @@ internal sealed class TestBed(
         return PlayScenarioAsync(scenario.ToScenario(plan.Server, assumptions));
     }
 
-    /// <summary>Plays a check on the mock as it is.</summary>
+    /// <summary>Runs a check on the current mock, without restarting it.</summary>
     /// <param name="check">The check.</param>
     /// <param name="facts">The framework.</param>
     /// <param name="isSteady">Whether the previous scenario has just found the framework
@@ -89,8 +90,8 @@ internal sealed class TestBed(
             TextOf(FileOf(known)));
     }
 
-    /// <summary>Plays a file as <c>scenario run</c> does, on a mock that was just started.
-    /// </summary>
+    /// <summary>Runs a scenario file as <c>scenario run</c> does, on a mock that was just
+    /// started.</summary>
     public Task<ScenarioResult> PlayFileAsync(string text)
     {
         var loaded = ScenarioReader.Read(

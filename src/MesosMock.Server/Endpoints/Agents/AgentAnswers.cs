@@ -29,7 +29,7 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
             return (reply, null);
         }
 
-        // The type of a response has the name of its call.
+        // A response type has the same name as the call type that it answers.
         var type = Enum.Parse<ResponseType>($"{call.Type}");
         return (reply, response with { Type = type });
     }

@@ -83,7 +83,7 @@ internal static class AgentFlags
         ("zk_session_timeout", "10secs"),
     ];
 
-    /// <summary>All flags with a value, by name.</summary>
+    /// <summary>All of an agent's flags that have a value, by name.</summary>
     /// <param name="process">The agent.</param>
     /// <param name="options">The options of the agent's server.</param>
     public static IReadOnlyDictionary<string, string> Collect(

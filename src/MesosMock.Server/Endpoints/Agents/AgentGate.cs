@@ -43,7 +43,8 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
         return null;
     }
 
-    /// <summary>src/slave/slave.cpp, Slave::initialize.</summary>
+    /// <summary>The authentication realm of an agent's endpoint (src/slave/slave.cpp,
+    /// Slave::initialize).</summary>
     /// <returns>Null for an endpoint that never asks for credentials.</returns>
     private static Realm? RealmOf(string path) => path switch
     {

@@ -164,7 +164,8 @@ internal static class AgentSideModel
     private static void WriteTask(AgentTaskView task, ref JsonOutput json) =>
         TaskModel.Write(task.Task, task.State, task.Statuses, ref json);
 
-    /// <summary>A task that its executor does not have yet (json of TaskInfo).</summary>
+    /// <summary>Writes a queued task, which has not been delivered to its executor yet (json of
+    /// TaskInfo).</summary>
     private static void WriteQueued(AgentTaskView queued, ref JsonOutput json)
     {
         var task = queued.Task;

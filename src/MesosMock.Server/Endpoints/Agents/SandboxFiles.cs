@@ -136,7 +136,7 @@ internal sealed class Sandbox
             return;
         }
 
-        // src/launcher/default_executor.cpp, __launchGroup.
+        // Each task gets its own folder (src/launcher/default_executor.cpp, __launchGroup).
         foreach (var task in executor.Tasks)
         {
             var folder = $"tasks/{task.Task.Id.Value}";

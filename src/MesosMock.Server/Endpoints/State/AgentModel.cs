@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// An agent in a master's endpoints (src/master/readonly_handler.cpp, SlaveWriter and
-/// SlavesWriter).
-/// </summary>
+/// <summary>Writes an agent as JSON for a master's endpoints (src/master/readonly_handler.cpp,
+/// SlaveWriter and SlavesWriter).</summary>
 internal static class AgentModel
 {
     public static readonly IReadOnlyList<string> Capabilities =

@@ -2,9 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// An executor in a master's endpoints (src/common/http.cpp, json of ExecutorInfo).
-/// </summary>
+/// <summary>Writes an executor as JSON for a master's endpoints (src/common/http.cpp, json of
+/// ExecutorInfo).</summary>
 internal static class ExecutorModel
 {
     public static void Write(ExecutorView executor, ref JsonOutput json)

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>
-/// A framework in a master's endpoints (src/master/readonly_handler.cpp, json of
-/// Summary&lt;Framework&gt; and FullFrameworkWriter).
-/// </summary>
+/// <summary>Writes a framework as JSON for a master's endpoints (src/master/readonly_handler.cpp,
+/// json of Summary&lt;Framework&gt; and FullFrameworkWriter).</summary>
 internal static class FrameworkModel
 {
     /// <summary>The tasks of a framework, unreachable and completed ones included.</summary>

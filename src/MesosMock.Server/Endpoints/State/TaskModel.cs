@@ -2,7 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Endpoints;
 
-/// <summary>A task in a master's endpoints (src/common/http.cpp, json of Task).</summary>
+/// <summary>Writes a task as JSON for a master's endpoints (src/common/http.cpp, json of
+/// Task).</summary>
 internal static class TaskModel
 {
     public static void Write(TaskView task, ref JsonOutput json) =>

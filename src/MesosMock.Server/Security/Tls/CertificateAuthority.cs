@@ -25,7 +25,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
 
     public X509Certificate2 Certificate => certificate;
 
-    /// <summary>Creates an authority with a unique name.</summary>
+    /// <summary>Creates a certificate authority with a unique name.</summary>
     public static CertificateAuthority Create()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -139,7 +139,7 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
     }
 }
 
-/// <summary>When a certificate is valid.</summary>
+/// <summary>A certificate's validity period.</summary>
 internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
 {
     // Browsers refuse certificates that are valid for more than 398 days.

@@ -51,7 +51,8 @@ internal sealed class TlsConnection : IDuplexPipe, IAsyncDisposable
     /// <summary>Whether the client has closed the connection without sending anything.</summary>
     public bool WasLeftUnused { get; private set; }
 
-    /// <summary>Begins to read, after the handshake.</summary>
+    /// <summary>Starts reading and decrypting the connection's input after the TLS
+    /// handshake.</summary>
     public void Open()
     {
         _isOpen = true;

@@ -29,7 +29,7 @@ internal sealed class TlsServer
     private readonly ClientCheck? _clients;
     private readonly HandshakeLog _log;
 
-    /// <summary>Reads or makes the certificates.</summary>
+    /// <summary>Loads or generates the TLS certificates.</summary>
     /// <exception cref="IOException">The files of the authority cannot be used.</exception>
     public TlsServer(MasterServerOptions options, ILogger logger, TimeProvider time)
     {

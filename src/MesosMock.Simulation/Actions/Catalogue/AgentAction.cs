@@ -239,7 +239,8 @@ internal sealed class AgentAction(ActionInfo info)
         },
     ];
 
-    /// <summary>Stands in for an agent's resource estimator and QoS controller.</summary>
+    /// <summary>The action that emulates an agent's resource estimator and QoS
+    /// controller.</summary>
     public static readonly AgentAction Oversubscribe = new(new ActionInfo(
         "agents oversubscribe",
         "set revocable resources…",
@@ -361,7 +362,8 @@ internal sealed class AgentAction(ActionInfo info)
         simulator.Allocator.Reconsider(agent);
     }
 
-    /// <summary>Whether an agent is away, and may come back with its id.</summary>
+    /// <summary>Whether an agent is absent from the cluster, and may re-register with the same
+    /// id.</summary>
     public static bool CanReturn(Agent agent) =>
         agent.IsPresent && !agent.IsReplaced && !agent.IsReachable && !agent.AwaitsStandIn;
 

@@ -178,7 +178,8 @@ internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
         rule => rule.Definition.Target == kind && !rule.IsOver);
 }
 
-/// <summary>An action for one fault of the catalogue: adds an armed rule for its targets.</summary>
+/// <summary>An action that injects one fault of the catalogue by adding an armed fault rule for the
+/// action's targets.</summary>
 /// <param name="info">Describes the action, without its parameters.</param>
 /// <param name="fault">The id of the fault.</param>
 /// <param name="own">Parameters of the fault that have a place in the line.</param>

@@ -128,7 +128,8 @@ internal static class MaintenanceAction
             : $", with {Counts.Of(others.Count, "agent")} on the same machine; {affected}";
     }
 
-    /// <summary>Takes the machines down and up, unless their window was called off.</summary>
+    /// <summary>Takes machines down for maintenance and brings them up again, unless their
+    /// maintenance window was cancelled.</summary>
     private sealed class WindowTimer(Agent[] agents, Unavailability window, TimeSpan length) : Timer
     {
         private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);

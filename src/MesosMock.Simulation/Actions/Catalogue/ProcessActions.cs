@@ -130,7 +130,8 @@ internal static class ProcessActions
         return isRunning ? null : $"task {task.Id.Value} has no process";
     }
 
-    /// <summary>Tasks of one executor share a process, which gets the action once.</summary>
+    /// <summary>Applies an action once to each real process of the given tasks; tasks of one
+    /// executor share a process.</summary>
     private static string ForEachProcess(
         IReadOnlyList<ClusterTask> tasks,
         ActionContext context,

@@ -2,9 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>
-/// Agents that come back with other settings (src/slave/slave.cpp, Slave::recover).
-/// </summary>
+/// <summary>The action that restarts agents with other settings (src/slave/slave.cpp,
+/// Slave::recover).</summary>
 internal static class ReconfigureAgents
 {
     private const string Resources = "resources";

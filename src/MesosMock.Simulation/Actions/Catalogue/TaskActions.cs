@@ -239,7 +239,7 @@ internal sealed class TaskAction(ActionInfo info)
     }
 }
 
-/// <summary>Describes what will happen to tasks.</summary>
+/// <summary>Predicts, as text, what an action will do to tasks.</summary>
 internal static class TaskForecast
 {
     /// <summary>The most tasks for which an action's effect is predicted; predicting more would

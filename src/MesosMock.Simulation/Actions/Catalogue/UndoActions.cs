@@ -73,7 +73,7 @@ internal sealed class UndoAction : ClusterAction
         return UndoLast(context);
     }
 
-    /// <summary>Finds the action to undo; with <c>--if-last</c> only if none came after
+    /// <summary>Finds the action to undo; with <c>--if-last</c>, only if no other action came after
     /// it.</summary>
     private static (PastAction? Found, ActionRefusal? Refusal) Find(
         long sequence, ActionContext context)
@@ -160,7 +160,8 @@ internal sealed class UndoAction : ClusterAction
         };
     }
 
-    /// <summary>Why an action cannot be undone; null if only trying can tell.</summary>
+    /// <summary>Why an action cannot be undone; null if no obstacle is known before the
+    /// attempt.</summary>
     private static string? Refuse(PastAction past, ActionContext context)
     {
         var line = past.Result.Line;

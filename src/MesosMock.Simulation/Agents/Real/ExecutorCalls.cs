@@ -10,7 +10,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
     private readonly Dictionary<(AgentId, FrameworkId, ExecutorId), ExecutorConnection>
         _connections = [];
 
-    /// <summary>Validates a call (src/common/validation.cpp, validateExecutorCall).</summary>
+    /// <summary>Validates an executor's call (src/common/validation.cpp,
+    /// validateExecutorCall).</summary>
     /// <returns>The error; null if the call is valid.</returns>
     public static string? Validate(Call call) => call.Type switch
     {
@@ -122,7 +123,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
     private static (AgentId, FrameworkId, ExecutorId) KeyOf(ExecutorConnection connection) =>
         (connection.Executor.Agent.Id, connection.Executor.Framework.Id, connection.Executor.Id);
 
-    /// <summary>src/common/validation.cpp, validateCheckStatusInfo.</summary>
+    /// <summary>Validates the check status in an executor's update (src/common/validation.cpp,
+    /// validateCheckStatusInfo).</summary>
     private static string? ValidateCheck(CheckStatusInfo check) => check switch
     {
         { Type: null } => "CheckStatusInfo must specify 'type'",

@@ -179,7 +179,7 @@ internal sealed class ExecutorConnection(
         var isAccepted = isRepeated || TryAcceptNew(status);
         if (!isAccepted)
         {
-            // The agent passes on the update of a task that it does not know.
+            // The agent forwards a status update even if it does not know the task.
             if (Agent.IsReachable)
             {
                 simulator.SendUpdate(executor.Framework, Complete(status));

@@ -91,8 +91,8 @@ internal sealed class ProcessLaunch
             + $"{runs}/{executorContainerId.Value}";
     }
 
-    /// <summary>A task of a group has a sandbox in that of the default executor
-    /// (src/slave/containerizer/mesos/paths.cpp, getSandboxPath).</summary>
+    /// <summary>A task's sandbox path; for a task in a group it is inside the default executor's
+    /// sandbox (src/slave/containerizer/mesos/paths.cpp, getSandboxPath).</summary>
     public static string SandboxOf(ClusterTask task, Simulator simulator)
     {
         var executorSandbox = ExecutorSandboxOf(task, simulator);
@@ -101,7 +101,7 @@ internal sealed class ProcessLaunch
             : executorSandbox;
     }
 
-    /// <summary>Docker takes the value as the entrypoint, and all arguments follow it
+    /// <summary>Docker uses the CommandInfo's value as the entrypoint, and all arguments follow it
     /// (src/docker/docker.cpp, Docker::RunOptions::create).</summary>
     private CommandInfo WithProgramName(CommandInfo command)
     {

@@ -66,7 +66,7 @@ internal sealed class RealProcess(long number, ClusterTask first)
         ? $"task {first.Id.Value}"
         : $"executor {first.AgentExecutorId.Value} on {SelectorMatcher.ShortIdOf(Agent)}";
 
-    /// <summary>Renews the snapshots of the process's tasks.</summary>
+    /// <summary>Marks the snapshots of the real process's tasks as out of date.</summary>
     public void Changed()
     {
         var runningId = IsRunning ? Id : null;

@@ -81,7 +81,7 @@ public static class FaultCatalogue
         ById = All.ToDictionary(fault => fault.Id, StringComparer.Ordinal);
     }
 
-    /// <summary>The faults in the order of their ranks.</summary>
+    /// <summary>All faults, the most important first.</summary>
     public static IReadOnlyList<FaultDefinition> All { get; }
 
     /// <summary>Finds a fault by its id.</summary>

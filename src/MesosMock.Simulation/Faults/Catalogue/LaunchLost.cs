@@ -108,7 +108,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         return false;
     }
 
-    /// <summary>Reports the task like an agent that never received it.</summary>
+    /// <summary>Reports the task as an agent would that never received its launch.</summary>
     private void Drop(ClusterTask task)
     {
         Simulator.TaskLifecycle.Finish(task, Simulator.Statuses.FromAgent(

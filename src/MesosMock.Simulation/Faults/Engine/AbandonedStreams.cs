@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>Streams that the master has given up, and that stay open and silent.</summary>
+/// <summary>Event streams that the master treats as ended, but whose connections stay open and
+/// silent.</summary>
 internal sealed class AbandonedStreams
 {
     private readonly List<string> _open = [];

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault that gives calls another answer than the master's.</summary>
+/// <summary>A fault that replaces the master's HTTP response to scheduler calls.</summary>
 internal abstract class CallFault : Fault, ICallFault
 {
     protected static readonly TypedParameter<IReadOnlyList<CallType>> Calls =

@@ -10,7 +10,7 @@ public sealed record FaultDefinition
     /// <summary>The fault's rank by importance; 1 is first.</summary>
     public required int Rank { get; init; }
 
-    /// <summary>A short title.</summary>
+    /// <summary>The fault's short title.</summary>
     public required string Title { get; init; }
 
     /// <summary>The kind of the fault's targets.</summary>

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>Relates a rule's <c>for</c> to the parameter of that name that some faults have.
-/// </summary>
+/// <summary>Relates a fault rule's duration option <c>for</c> to the parameter <c>for</c> that some
+/// faults have.</summary>
 internal static class FaultDurations
 {
     public const string For = "for";

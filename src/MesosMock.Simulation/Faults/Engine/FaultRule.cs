@@ -65,11 +65,12 @@ internal sealed class FaultRule
     /// <summary>Whether the fault rule is healed or expired, and so has no more effect.</summary>
     public bool IsOver => State is FaultState.Healed or FaultState.Expired;
 
-    /// <summary>Whether the rule has fired for the last time, and has left nothing to
-    /// heal.</summary>
+    /// <summary>Whether the fault rule has fired for the last time, and has no remaining effect to
+    /// undo.</summary>
     public bool HasRunOut => State == FaultState.Spent && _timers.Count == 0 && !Fault.MayLinger;
 
-    /// <summary>Whether the fault rule may hit something again.</summary>
+    /// <summary>Whether the fault rule is armed, or an earlier firing still obstructs
+    /// frameworks.</summary>
     public bool GoesOn => State == FaultState.Armed || Fault.IsActing;
 
     /// <summary>When the rule heals by itself; null for never.</summary>
@@ -211,11 +212,13 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>Replacement tasks of the rule's targets, by framework and name.</summary>
+    /// <summary>The tasks that replace the fault rule's target tasks, by framework and
+    /// name.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> ReplacementTasks =>
         _successors.Lines;
 
-    /// <summary>Replacement tasks of the targets that share their name with other tasks.</summary>
+    /// <summary>Tracks the replacements for those target tasks of the fault rule that share their
+    /// name with other tasks.</summary>
     public NextLaunches NextLaunches { get; } = new();
 
     public bool Concerns(in FaultSubject subject)
@@ -481,10 +484,11 @@ internal sealed class FaultRule
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultState
 {
-    /// <summary>The rule does nothing until it is armed or fired.</summary>
+    /// <summary>The fault rule does nothing until it is armed or fired.</summary>
     Disarmed,
 
-    /// <summary>The rule fires at its time, or on a matching call or event.</summary>
+    /// <summary>The fault rule fires at its scheduled time, or on a matching call or
+    /// event.</summary>
     Armed,
 
     /// <summary>The fault rule has fired for the last time; its effects stay.</summary>
@@ -501,7 +505,8 @@ public enum FaultState
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultMoment
 {
-    /// <summary>The rule waits for its time, or for a matching call or event.</summary>
+    /// <summary>The fault rule was armed, and waits for its scheduled time or for a matching call
+    /// or event.</summary>
     Armed,
 
     /// <summary>The fault rule fired.</summary>
@@ -510,10 +515,11 @@ public enum FaultMoment
     /// <summary>The rule would have fired, but is a dry run.</summary>
     WouldFire,
 
-    /// <summary>The rule does nothing more until it is armed again.</summary>
+    /// <summary>The fault rule was disarmed, and does nothing more until it is armed
+    /// again.</summary>
     Disarmed,
 
-    /// <summary>The rule's effects are undone.</summary>
+    /// <summary>The fault rule was healed, so its effects are undone.</summary>
     Healed,
 
     /// <summary>The rule's duration is over, and its effects are undone.</summary>

@@ -143,7 +143,8 @@ internal sealed class FaultRules(Simulator simulator)
         return rules;
     }
 
-    /// <summary>Updates the lists of the injection points that a rule belongs to.</summary>
+    /// <summary>Updates the injection points' lists of fault rules after one rule has
+    /// changed.</summary>
     public void Refresh(FaultRule changed)
     {
         Calls = RefreshList(Calls, changed);

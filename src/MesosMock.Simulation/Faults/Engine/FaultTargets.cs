@@ -125,25 +125,25 @@ internal readonly record struct FaultSubject(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum FaultTargetKind
 {
-    /// <summary>Agents.</summary>
+    /// <summary>Agents as targets of a fault.</summary>
     Agent,
 
     /// <summary>Frameworks as targets of a fault, directly or through their streams.</summary>
     Framework,
 
-    /// <summary>Tasks.</summary>
+    /// <summary>Tasks as targets of a fault.</summary>
     Task,
 
-    /// <summary>Offers.</summary>
+    /// <summary>Offers as targets of a fault.</summary>
     Offer,
 
-    /// <summary>Calls of frameworks.</summary>
+    /// <summary>Scheduler calls as targets of a fault.</summary>
     Call,
 
-    /// <summary>Events that go to frameworks.</summary>
+    /// <summary>Events sent to frameworks, as targets of a fault.</summary>
     Event,
 
-    /// <summary>The leading master.</summary>
+    /// <summary>The leading master as the target of a fault.</summary>
     Master,
 
     /// <summary>Read-only HTTP endpoints as targets of a fault.</summary>

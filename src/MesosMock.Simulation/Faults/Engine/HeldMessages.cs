@@ -110,7 +110,8 @@ internal sealed class HeldMessages(Simulator simulator)
         held.PageSlot = default;
     }
 
-    /// <summary>Drops the messages of a framework whose connection has ended.</summary>
+    /// <summary>Drops the held calls and events of a framework whose connection has
+    /// ended.</summary>
     public void OnDisconnected(Framework framework)
     {
         if (_held.Count == 0)

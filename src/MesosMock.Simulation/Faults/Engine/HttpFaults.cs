@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Faults;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HttpFaults
 {
-    /// <summary>No faults.</summary>
+    /// <summary>The state in which no fault affects the masters' HTTP.</summary>
     public static HttpFaults None { get; } = new();
 
     /// <summary>The broken leader redirects that faults currently inject.</summary>
@@ -39,7 +39,7 @@ public enum BadLocation
     /// <summary>Every master, even the leader, redirects to the next one.</summary>
     Loop,
 
-    /// <summary>The location is correct, as a master writes it.</summary>
+    /// <summary>The redirect's Location header is correct, as a master writes it.</summary>
     Usual,
 
     /// <summary>The Location header has only host and port, as in the example in Mesos's
@@ -56,7 +56,7 @@ public enum BadLocation
     /// <summary>The location has a host name that never resolves.</summary>
     UnknownHost,
 
-    /// <summary>The location is empty.</summary>
+    /// <summary>The redirect's Location header is empty.</summary>
     Empty,
 }
 

@@ -10,13 +10,15 @@ internal interface IActiveFault
     /// <summary>Whether the fault can act on a target as it is now.</summary>
     bool CanAct(in FaultSubject target);
 
-    /// <summary>How many targets the fault takes; null uses the mode of its rule.</summary>
+    /// <summary>How many targets the fault affects; null lets its fault rule's mode
+    /// decide.</summary>
     int? Wanted(int candidates) => null;
 
     void Act(in FaultSubject target);
 }
 
-/// <summary>A fault that intercepts calls before their handlers.</summary>
+/// <summary>A fault that can drop a scheduler call or replace its response, before the master
+/// handles the call.</summary>
 internal interface ICallFault
 {
     /// <summary>Lets a fault intercept a scheduler call after its stream has been
@@ -30,7 +32,7 @@ internal interface ICallFault
     }
 }
 
-/// <summary>A fault that intercepts a SUBSCRIBE before it gets its 200.</summary>
+/// <summary>A fault that can answer a SUBSCRIBE before the master accepts it with a 200.</summary>
 internal interface ISubscribeFault
 {
     /// <summary>Called when a SUBSCRIBE arrives.</summary>
@@ -38,7 +40,7 @@ internal interface ISubscribeFault
     CallReply? OnSubscribe(Call subscribe);
 }
 
-/// <summary>A fault that intercepts requests that only read.</summary>
+/// <summary>A fault that can alter the responses to read-only requests.</summary>
 internal interface IReadFault
 {
     /// <summary>Called when a read-only request arrives.</summary>
@@ -48,7 +50,8 @@ internal interface IReadFault
     CallReply? OnRead(string endpoint, Agent? agent);
 }
 
-/// <summary>A fault that intercepts events between the master and a framework's stream.</summary>
+/// <summary>A fault that can drop or change events between the master and a framework's
+/// stream.</summary>
 internal interface IEventFault
 {
     /// <summary>Called for an event to a connected framework.</summary>
@@ -56,7 +59,7 @@ internal interface IEventFault
     EventVerdict OnEvent(Framework framework, Event message);
 }
 
-/// <summary>A fault that intercepts a KILL on its way to a task's agent.</summary>
+/// <summary>A fault that is consulted when a KILL is on its way to a task's agent.</summary>
 internal interface IKillFault
 {
     /// <summary>Called for a KILL of a task that the master knows.</summary>
@@ -65,7 +68,8 @@ internal interface IKillFault
     bool OnKill(ClusterTask task, KillCall call);
 }
 
-/// <summary>A fault that intercepts launches of tasks.</summary>
+/// <summary>A fault that is consulted at each valid task launch, before the agent gets the
+/// task.</summary>
 internal interface ILaunchFault
 {
     /// <summary>Called when a valid task is about to be launched.</summary>
@@ -83,10 +87,10 @@ internal interface ILaunchFault
     bool OnLaunched(ClusterTask task) => false;
 }
 
-/// <summary>A fault that intercepts changes of a task's stage.</summary>
+/// <summary>A fault that is consulted before a task moves to its next lifecycle stage.</summary>
 internal interface ITaskStageFault
 {
-    /// <summary>Called when a task is about to leave its stage.</summary>
+    /// <summary>Called when a task is about to move to its next lifecycle stage.</summary>
     /// <returns>Whether the fault intercepted the change: the task stays in its stage, or changed
     /// in another way.</returns>
     bool OnLeavingStage(ClusterTask task);
@@ -97,19 +101,20 @@ internal interface ITaskStageFault
     }
 }
 
-/// <summary>A fault that intercepts offers.</summary>
+/// <summary>A fault that keeps agents from being offered, or reacts to each new offer.</summary>
 internal interface IOfferFault
 {
     /// <summary>Whether an agent is withheld from a framework now.</summary>
     bool Withholds(RoleSubscription subscription, Agent agent) => false;
 
-    /// <summary>Called after an offer was made, before its event.</summary>
+    /// <summary>Called after an offer was created, before its OFFERS event is sent.</summary>
     void OnOffered(Offer offer)
     {
     }
 }
 
-/// <summary>A fault that intercepts the opening and closing of streams.</summary>
+/// <summary>A fault that can keep a SUBSCRIBE from the master, or reacts when an event stream opens
+/// or closes.</summary>
 internal interface IStreamFault
 {
     /// <summary>Called when a SUBSCRIBE arrives; its 200 is already sent.</summary>

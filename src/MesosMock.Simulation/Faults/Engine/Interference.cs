@@ -15,8 +15,8 @@ internal sealed record Interference(InterferenceKind Kind, FaultName? Rule)
     public static Interference AtBreakpoint(InterferenceKind kind) =>
         new(kind, Rule: null) { IsAtBreakpoint = true };
 
-    /// <summary>The interference of a rule that has fired on a message, or has intercepted
-    /// it.</summary>
+    /// <summary>Describes what a fault rule did to a call or event that it fired on or
+    /// intercepted.</summary>
     public static Interference Of(FaultRule rule, bool isTaken)
     {
         var kind = rule.Fault switch

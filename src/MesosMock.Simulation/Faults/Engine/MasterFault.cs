@@ -1,6 +1,6 @@
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault of the masters that lasts until its rule heals, or for a while.</summary>
+/// <summary>A fault that affects the masters until its rule heals, or for a limited time.</summary>
 internal abstract class MasterFault : Fault, IActiveFault
 {
     protected static readonly TypedParameter<DurationDistribution?> DurationParameter =

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Faults;
 
-/// <summary>A fault that intercepts status updates of tasks.</summary>
+/// <summary>A fault that acts on task status updates on their way to the framework.</summary>
 internal abstract class UpdateFault : Fault, IEventFault
 {
     public EventVerdict OnEvent(Framework framework, Event message) =>

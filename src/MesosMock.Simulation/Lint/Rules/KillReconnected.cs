@@ -69,7 +69,7 @@ internal sealed class KillReconnected : FrameworkRule
             var claim = new Claim(NoSubject, message, stream.SubscribedEntry, entry, seen.Entry);
             _suspicion = _followsLoss ? null : new Suspicion(relaunch.TaskId, age, claim);
 
-            // Each reconnection makes the framework a suspect for killing its tasks at most once.
+            // Report a framework for killing its tasks at most once per reconnection.
             _runningBefore = 0;
         }
     }

@@ -45,7 +45,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
 
             _lost.Remove(agent);
 
-            // An agent that the master has given up loses its tasks even with checkpoint.
+            // An agent that the master considers lost loses its tasks even if their framework
+            // checkpoints.
             if (agent.IsConnected)
             {
                 var name = Short(agent.Id.Value);

@@ -16,7 +16,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
 
-    // The last launch of each piece of work that is judged.
+    // The last launch of each piece of work that is checked for abandoned volumes.
     private readonly Dictionary<string, Placement> _placements = [];
 
     // Work whose replica tasks cannot be told apart. It is not checked for abandoned volumes.

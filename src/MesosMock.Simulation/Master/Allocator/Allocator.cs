@@ -318,7 +318,8 @@ internal abstract class Allocator(Simulator simulator)
     {
     }
 
-    /// <summary>Offers resources that are already marked as allocated.</summary>
+    /// <summary>Creates an offer from resources that the allocator has just marked as
+    /// allocated.</summary>
     protected void Announce(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
         subscription.Allocations++;

@@ -31,7 +31,7 @@ internal enum NoOfferCause
     QuotaGuarantee,
     Filtered,
 
-    /// <summary>The role has an unanswered offer of the agent.</summary>
+    /// <summary>The role has an unanswered offer for this agent's resources.</summary>
     Unanswered,
 
     /// <summary>Nothing prevents an offer.</summary>

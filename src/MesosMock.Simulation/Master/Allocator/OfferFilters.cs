@@ -243,7 +243,8 @@ internal static class Eligibility
 {
     public static bool IsOpen(RoleSubscription subscription) => FindCause(subscription) is null;
 
-    /// <summary>Why a role gets no offer of any agent; null if it may get some.</summary>
+    /// <summary>Why a role is offered no agent's resources at all; null if it may get
+    /// offers.</summary>
     public static NoOfferCause? FindCause(RoleSubscription subscription) => subscription switch
     {
         { Framework.IsStarved: true } => NoOfferCause.OffersStopped,

@@ -20,86 +20,86 @@ public enum AclAction
     /// <summary>The ACL action of unreserving resources that a principal reserved.</summary>
     UnreserveResources,
 
-    /// <summary>To create a volume for a role.</summary>
+    /// <summary>The ACL action of creating a volume for a role.</summary>
     CreateVolumes,
 
-    /// <summary>To destroy the volume of a principal.</summary>
+    /// <summary>The ACL action of destroying a volume that a principal created.</summary>
     DestroyVolumes,
 
-    /// <summary>To grow or shrink a volume of a role.</summary>
+    /// <summary>The ACL action of growing or shrinking a role's volume.</summary>
     ResizeVolumes,
 
-    /// <summary>To create a BLOCK disk for a role.</summary>
+    /// <summary>The ACL action of creating a BLOCK disk for a role.</summary>
     CreateBlockDisks,
 
-    /// <summary>To create a MOUNT disk for a role.</summary>
+    /// <summary>The ACL action of creating a MOUNT disk for a role.</summary>
     CreateMountDisks,
 
-    /// <summary>To destroy a BLOCK disk of a role.</summary>
+    /// <summary>The ACL action of destroying a role's BLOCK disk.</summary>
     DestroyBlockDisks,
 
-    /// <summary>To destroy a MOUNT disk of a role.</summary>
+    /// <summary>The ACL action of destroying a role's MOUNT disk.</summary>
     DestroyMountDisks,
 
-    /// <summary>To destroy a RAW disk of a role.</summary>
+    /// <summary>The ACL action of destroying a role's RAW disk.</summary>
     DestroyRawDisks,
 
-    /// <summary>To see the quota of a role.</summary>
+    /// <summary>The ACL action of viewing a role's quota.</summary>
     GetQuotas,
 
-    /// <summary>To set or remove the quota of a role.</summary>
+    /// <summary>The ACL action of setting or removing a role's quota.</summary>
     UpdateQuotas,
 
-    /// <summary>To set the weight of a role.</summary>
+    /// <summary>The ACL action of setting a role's weight.</summary>
     UpdateWeights,
 
-    /// <summary>To see a role, its weight and its resources.</summary>
+    /// <summary>The ACL action of viewing a role, its weight and its resources.</summary>
     ViewRoles,
 
-    /// <summary>To see the frameworks of a user.</summary>
+    /// <summary>The ACL action of viewing the frameworks that run as a given user.</summary>
     ViewFrameworks,
 
-    /// <summary>To see the tasks of a user.</summary>
+    /// <summary>The ACL action of viewing the tasks that run as a given user.</summary>
     ViewTasks,
 
-    /// <summary>To see the executors of a user.</summary>
+    /// <summary>The ACL action of viewing the executors that run as a given user.</summary>
     ViewExecutors,
 
-    /// <summary>To see the master's flags.</summary>
+    /// <summary>The ACL action of viewing the master's flags.</summary>
     ViewFlags,
 
     /// <summary>The ACL action of accessing one of the few HTTP endpoints that are authorized by
     /// path.</summary>
     GetEndpoints,
 
-    /// <summary>To read the master's log.</summary>
+    /// <summary>The ACL action of reading the master's log.</summary>
     AccessMesosLogs,
 
-    /// <summary>To call SET_LOGGING_LEVEL.</summary>
+    /// <summary>The ACL action of calling SET_LOGGING_LEVEL.</summary>
     SetLogLevel,
 
-    /// <summary>To register as an agent.</summary>
+    /// <summary>The ACL action of registering as an agent.</summary>
     RegisterAgents,
 
-    /// <summary>To drain an agent.</summary>
+    /// <summary>The ACL action of draining an agent.</summary>
     DrainAgents,
 
-    /// <summary>To deactivate an agent.</summary>
+    /// <summary>The ACL action of deactivating an agent.</summary>
     DeactivateAgents,
 
-    /// <summary>To reactivate an agent.</summary>
+    /// <summary>The ACL action of reactivating an agent.</summary>
     ReactivateAgents,
 
-    /// <summary>To mark an agent as gone.</summary>
+    /// <summary>The ACL action of marking an agent as gone.</summary>
     MarkAgentsGone,
 
-    /// <summary>To see the schedule of maintenance.</summary>
+    /// <summary>The ACL action of viewing the maintenance schedule.</summary>
     GetMaintenanceSchedules,
 
-    /// <summary>To see which machines drain or are down.</summary>
+    /// <summary>The ACL action of viewing which machines are draining or down.</summary>
     GetMaintenanceStatuses,
 
-    /// <summary>To schedule machines for maintenance.</summary>
+    /// <summary>The ACL action of scheduling machines for maintenance.</summary>
     UpdateMaintenanceSchedules,
 
     /// <summary>The ACL action of starting maintenance, which takes machines down.</summary>

@@ -16,7 +16,8 @@ internal sealed class AclReader
     private const string Values = "values";
     private const string Ignored = "is unknown, and Mesos ignores it";
 
-    // src/common/authorization.cpp: AUTHORIZABLE_ENDPOINTS.
+    // The endpoints that ACLs can protect by path (src/common/authorization.cpp,
+    // AUTHORIZABLE_ENDPOINTS).
     private static readonly string[] Endpoints =
     [
         "/containers", "/containerizer/debug", "/files/debug", "/logging/toggle",

@@ -10,7 +10,8 @@ namespace MesosMock.Simulation.Master;
 /// <param name="Resource">The resource that has this role or principal.</param>
 internal sealed record OperationRequest(AclAction Action, string? Value, Resource? Resource)
 {
-    /// <summary>The authorization requests of a valid operation, in a master's order.</summary>
+    /// <summary>The authorization requests that a valid operation needs, in the order in which a
+    /// master checks them.</summary>
     public static IEnumerable<OperationRequest> Of(OfferOperation operation) => operation switch
     {
         { Type: OfferOperationType.Reserve, Reserve: { Source.IsEmpty: false } move } =>

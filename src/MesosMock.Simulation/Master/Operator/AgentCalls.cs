@@ -54,10 +54,8 @@ internal static class AgentCalls
         return CallReply.Done;
     }
 
-    /// <summary>
-    /// REACTIVATE_AGENT: an agent that is away is reactivated, too, although the answer is an
-    /// error.
-    /// </summary>
+    /// <summary>REACTIVATE_AGENT: a known agent that is not currently registered is reactivated,
+    /// too, although the answer is an error.</summary>
     public static CallReply Reactivate(AgentId id, Simulator simulator)
     {
         if (!simulator.AgentTable.TryFindKnown(id, out var agent) || !agent.IsDeactivated)

@@ -8,7 +8,8 @@ namespace MesosMock.Simulation.Master;
 /// <summary>Operators' calls about maintenance (src/master/http.cpp).</summary>
 internal static class MaintenanceCalls
 {
-    /// <summary>An unauthorized caller gets an empty schedule.</summary>
+    /// <summary>Returns the maintenance schedule; an unauthorized caller gets an empty
+    /// one.</summary>
     public static CallReply GetSchedule(Caller caller, MaintenancePlan plan) =>
         CallReply.Answer(new()
         {

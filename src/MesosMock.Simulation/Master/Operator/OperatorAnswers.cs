@@ -82,7 +82,7 @@ public static class OperatorAnswers
         GetAgents = Agents(cluster),
     };
 
-    /// <summary>The agents, registered and recovered.</summary>
+    /// <summary>The answer to GET_AGENTS: the registered and the recovered agents.</summary>
     public static GetAgentsResponse Agents(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -93,7 +93,7 @@ public static class OperatorAnswers
         };
     }
 
-    /// <summary>The frameworks, known and completed.</summary>
+    /// <summary>The answer to GET_FRAMEWORKS: the known and the completed frameworks.</summary>
     public static GetFrameworksResponse Frameworks(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -104,14 +104,14 @@ public static class OperatorAnswers
         };
     }
 
-    /// <summary>The executors of the known frameworks.</summary>
+    /// <summary>The answer to GET_EXECUTORS: the executors of the known frameworks.</summary>
     public static GetExecutorsResponse Executors(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
         return new() { Executors = [.. StateItems.Executors(cluster)] };
     }
 
-    /// <summary>The operations on registered agents.</summary>
+    /// <summary>The answer to GET_OPERATIONS: the operations on registered agents.</summary>
     public static GetOperationsResponse Operations(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -150,7 +150,7 @@ public static class OperatorAnswers
         };
     }
 
-    /// <summary>The roles, sorted by name.</summary>
+    /// <summary>The answer to GET_ROLES: the roles, sorted by name.</summary>
     public static GetRolesResponse Roles(ClusterView cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
@@ -312,7 +312,8 @@ public abstract class AnswerPart
         /// gives equal objects.</summary>
         public IEnumerable<object> Sources { get; }
 
-        /// <summary>Always null. Kept for programs that read it.</summary>
+        /// <summary>This property is always null, and is kept for existing programs that read
+        /// it.</summary>
         public object? Form { get; }
 
         /// <summary>One writer for each item of the repeated field. Kept for programs that use

@@ -53,6 +53,7 @@ internal sealed class OperatorSubscribers(Simulator simulator)
         Publish(message);
     }
 
-    /// <summary>Removes a stream if it is an operator's.</summary>
+    /// <summary>Removes an operator's event stream from the subscribers; other streams are
+    /// ignored.</summary>
     public void Remove(string streamId) => _streams.Remove(streamId);
 }

@@ -96,7 +96,8 @@ internal static class AgentMessage
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    // src/common/protobuf_utils.hpp, slave::Capabilities::toRepeatedPtrField.
+    // The capabilities that agents report (src/common/protobuf_utils.hpp,
+    // slave::Capabilities::toRepeatedPtrField).
     private static readonly Repeated<AgentInfoCapability> AllCapabilities =
     [
         new() { Type = AgentInfoCapabilityType.MultiRole },

@@ -156,10 +156,8 @@ internal static class AcceptHandler
     }
 }
 
-/// <summary>
-/// The offers of an ACCEPT (src/master/validation.cpp, offer::validate): all valid, or the first
-/// error, check by check.
-/// </summary>
+/// <summary>Validates the offers that an ACCEPT names, check by check, and reports the first error
+/// (src/master/validation.cpp, offer::validate).</summary>
 internal static class OfferList
 {
     /// <returns>Mesos's error message; null if the list is valid.</returns>

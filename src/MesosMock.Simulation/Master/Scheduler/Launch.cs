@@ -90,9 +90,8 @@ internal static class LaunchOperation
     };
 }
 
-/// <summary>
-/// LAUNCH_GROUP: all tasks of the group or none (src/master/master.cpp, Master::_accept).
-/// </summary>
+/// <summary>Carries out a LAUNCH_GROUP, which launches all tasks of the group or none
+/// (src/master/master.cpp, Master::_accept).</summary>
 internal static class LaunchGroupOperation
 {
     public static void Apply(
@@ -338,7 +337,8 @@ internal static class TaskLauncher
     }
 }
 
-/// <summary>TASK_ERROR for tasks that a master refuses to launch: it never tracks them.</summary>
+/// <summary>Sends TASK_ERROR for tasks that a master refuses to launch, and so never
+/// tracks.</summary>
 internal static class TaskErrors
 {
     /// <summary>Reports a failed validation to the linter; does nothing if it passed.</summary>
@@ -400,7 +400,7 @@ internal static class TaskErrors
 /// <summary>Valid launches that are refused by a random draw.</summary>
 internal static class EmulatedErrors
 {
-    /// <summary>Counts a launch attempt, and draws whether it is refused.</summary>
+    /// <summary>Counts a launch attempt, and decides at random whether it is refused.</summary>
     public static bool Draw(TaskInfo task, Framework framework, Simulator simulator)
     {
         var ratio = simulator.Ratios.RatioTaskError;
@@ -417,10 +417,8 @@ internal static class EmulatedErrors
     }
 }
 
-/// <summary>
-/// RESERVE, UNRESERVE, CREATE, DESTROY, GROW_VOLUME, SHRINK_VOLUME, CREATE_DISK and DESTROY_DISK
-/// (src/master/master.cpp, Master::_accept).
-/// </summary>
+/// <summary>Carries out RESERVE, UNRESERVE, CREATE, DESTROY, GROW_VOLUME, SHRINK_VOLUME,
+/// CREATE_DISK and DESTROY_DISK (src/master/master.cpp, Master::_accept).</summary>
 internal static class ResourceOperation
 {
     public static void Apply(OfferOperation operation, OfferedResources grant, Simulator simulator)

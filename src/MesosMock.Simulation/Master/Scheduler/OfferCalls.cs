@@ -5,7 +5,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>Calls about offers, other than ACCEPT (src/master/master.cpp).</summary>
+/// <summary>Handles the scheduler calls about offers, other than ACCEPT
+/// (src/master/master.cpp).</summary>
 internal static class OfferCalls
 {
     /// <summary>
@@ -32,7 +33,8 @@ internal static class OfferCalls
         simulator.Allocator.EndFilterBatch();
     }
 
-    /// <summary>REVIVE: ends filters and suppression, and offers at once.</summary>
+    /// <summary>Handles a REVIVE: clears offer filters and suppression, and makes offers at
+    /// once.</summary>
     public static void Revive(Repeated<string> roles, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesReviveOffers);
@@ -51,7 +53,8 @@ internal static class OfferCalls
         simulator.Allocator.RunFor(framework);
     }
 
-    /// <summary>SUPPRESS: no new offers; outstanding ones and filters stay.</summary>
+    /// <summary>Handles a SUPPRESS: stops new offers, but keeps outstanding offers and offer
+    /// filters.</summary>
     public static void Suppress(Repeated<string> roles, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesSuppressOffers);

@@ -103,7 +103,7 @@ internal static class TaskCalls
         }
     }
 
-    /// <summary>MESSAGE to an executor: best effort.</summary>
+    /// <summary>Forwards a scheduler's MESSAGE to an executor, on a best-effort basis.</summary>
     public static void Message(MessageCall call, Framework framework, Simulator simulator)
     {
         simulator.Metrics.Count(MasterCounter.MessagesFrameworkToExecutor);

@@ -47,7 +47,8 @@ internal static class CallLimits
         return size.Validate();
     }
 
-    /// <summary>Truncates a long error message that many tasks get.</summary>
+    /// <summary>Truncates a long error message that is repeated in the status updates of many
+    /// tasks.</summary>
     public static string Cut(string message, int copies)
     {
         var lengthMax = Math.Max(CutLengthMin, RepeatedTextMax / Math.Max(copies, 1));

@@ -112,7 +112,7 @@ public static class CallValidation
             : null;
     }
 
-    // A missing id equals an empty one.
+    // A missing framework id equals an empty one.
     private static bool Differ(FrameworkId? left, FrameworkId? right) =>
         (left?.Value ?? "") != (right?.Value ?? "");
 

@@ -138,10 +138,8 @@ internal static class CheckValidation
         seconds < 0 ? $"Expecting '{field}' to be non-negative" : null;
 }
 
-/// <summary>
-/// Containers and their volumes
-/// (src/common/validation.cpp, <c>validateContainerInfo</c> and <c>validateVolume</c>).
-/// </summary>
+/// <summary>Validates containers and their volumes (src/common/validation.cpp,
+/// <c>validateContainerInfo</c> and <c>validateVolume</c>).</summary>
 internal static class ContainerValidation
 {
     /// <param name="container">The container; null if there is none.</param>

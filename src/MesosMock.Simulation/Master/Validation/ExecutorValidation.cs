@@ -25,7 +25,7 @@ internal static class ExecutorValidation
         ?? ValidateFrameworkId(executor, context.FrameworkId)
         ?? ResourceRules.ValidateUse(executor.Resources, context.Role, "Executor");
 
-    // Newer executor types read as UNKNOWN and pass here.
+    // Newer executor types are parsed as UNKNOWN and pass this validation.
     private static string? ValidateType(ExecutorInfo executor) => executor switch
     {
         { Type: ExecutorInfoType.Custom, Command: null } =>

@@ -4,10 +4,8 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// The FrameworkInfo of SUBSCRIBE and UPDATE_FRAMEWORK (src/master/validation.cpp, namespace
-/// <c>framework</c>).
-/// </summary>
+/// <summary>Validates the FrameworkInfo of SUBSCRIBE and UPDATE_FRAMEWORK
+/// (src/master/validation.cpp, namespace <c>framework</c>).</summary>
 internal static class FrameworkInfoValidation
 {
     private const double NanosecondsPerSecond = 1e9;
@@ -135,13 +133,14 @@ internal static class FrameworkInfoValidation
 /// </summary>
 internal static class FrameworkUpdateValidation
 {
-    /// <summary>Checks the principal, for SUBSCRIBE of a known framework.</summary>
+    /// <summary>Checks that a known framework's SUBSCRIBE does not change its principal.</summary>
     public static string? ValidatePrincipal(FrameworkInfo current, FrameworkInfo wanted) =>
         current.Principal == wanted.Principal
             ? null
             : "Changing framework's principal is not allowed.";
 
-    /// <summary>Checks principal, user and checkpoint, for UPDATE_FRAMEWORK.</summary>
+    /// <summary>Checks that an UPDATE_FRAMEWORK does not change the principal, user or checkpoint
+    /// flag.</summary>
     public static string? Validate(FrameworkInfo current, FrameworkInfo wanted)
     {
         if (ValidatePrincipal(current, wanted) is { } error)

@@ -8,7 +8,8 @@ namespace MesosMock.Simulation.Master;
 /// <param name="Message">Mesos's error text.</param>
 internal sealed record MasterRefusal(RefusalKind Kind, string Message)
 {
-    /// <summary>The id for <see cref="RefusalKind.TaskIdInUse"/>; null for other kinds.</summary>
+    /// <summary>The duplicate task id for <see cref="RefusalKind.TaskIdInUse"/>; null for other
+    /// kinds of refusal.</summary>
     public TaskId? IdInUse { get; private init; }
 
     /// <summary>The cause of the refusal in one line, if the master's error message is too long to

@@ -2,9 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// RESERVE and UNRESERVE (src/master/validation.cpp, namespace <c>operation</c>).
-/// </summary>
+/// <summary>Validates RESERVE and UNRESERVE (src/master/validation.cpp, namespace
+/// <c>operation</c>).</summary>
 internal static class ReserveValidation
 {
     public static string? Validate(

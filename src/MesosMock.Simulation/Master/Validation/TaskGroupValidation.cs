@@ -2,10 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// The tasks of a LAUNCH_GROUP and their executor: all or nothing
-/// (src/master/validation.cpp, namespace <c>task::group</c>).
-/// </summary>
+/// <summary>Validates the tasks of a LAUNCH_GROUP and their executor; one error rejects the whole
+/// group (src/master/validation.cpp, namespace <c>task::group</c>).</summary>
 internal static class TaskGroupValidation
 {
     // src/master/constants.hpp: MIN_CPUS in thousandths, MIN_MEM in megabytes.

@@ -15,7 +15,8 @@ internal static class TaskValidation
         ?? ValidateAvailable(task, context)
         ?? ValidateShareCgroups(task);
 
-    /// <summary>Checks everything except the executor; for tasks of groups, too.</summary>
+    /// <summary>Validates everything in a task except its executor; also used for tasks in
+    /// groups.</summary>
     public static MasterRefusal? ValidateTask(TaskInfo task, ITaskValidationContext context)
     {
         if (ValidateIds(task, context) is { } refusal)
@@ -174,9 +175,8 @@ internal static class TaskValidation
     }
 }
 
-/// <summary>
-/// The resource limits of a task (src/master/validation.cpp, <c>validateResourceLimits</c>).
-/// </summary>
+/// <summary>Validates a task's resource limits (src/master/validation.cpp,
+/// <c>validateResourceLimits</c>).</summary>
 internal static class TaskLimitsValidation
 {
     public static string? Validate(TaskInfo task)

@@ -3,10 +3,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
-/// <summary>
-/// CREATE and DESTROY of persistent volumes
-/// (src/master/validation.cpp, namespace <c>operation</c>).
-/// </summary>
+/// <summary>Validates CREATE and DESTROY of persistent volumes (src/master/validation.cpp,
+/// namespace <c>operation</c>).</summary>
 internal static class VolumeValidation
 {
     public static string? Validate(OfferOperationCreate create, OperationValidationContext context)
@@ -118,9 +116,8 @@ internal static class VolumeValidation
     }
 }
 
-/// <summary>
-/// GROW_VOLUME and SHRINK_VOLUME (src/master/validation.cpp, namespace <c>operation</c>).
-/// </summary>
+/// <summary>Validates GROW_VOLUME and SHRINK_VOLUME (src/master/validation.cpp, namespace
+/// <c>operation</c>).</summary>
 internal static class VolumeResizeValidation
 {
     public static string? Validate(
@@ -216,10 +213,8 @@ internal static class VolumeResizeValidation
     }
 }
 
-/// <summary>
-/// CREATE_DISK and DESTROY_DISK on resource providers
-/// (src/master/validation.cpp, namespace <c>operation</c>).
-/// </summary>
+/// <summary>Validates CREATE_DISK and DESTROY_DISK on resource providers
+/// (src/master/validation.cpp, namespace <c>operation</c>).</summary>
 internal static class DiskValidation
 {
     public static string? Validate(

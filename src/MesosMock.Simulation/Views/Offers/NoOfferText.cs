@@ -61,7 +61,8 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         _ => OfNextRun(decision.Resources),
     };
 
-    /// <summary>Says that another framework or role has an offer of the agent.</summary>
+    /// <summary>Explains that the agent's resources are currently offered to another framework or
+    /// role.</summary>
     public static NoOfferWords OfHeld(Offer offer, Instant now)
     {
         var holder = OfferWords.NameOf(offer.Subscription);

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
-/// <summary>Why a framework gets no new offer of some agents.</summary>
+/// <summary>Why some agents' resources are not being offered to a framework.</summary>
 /// <param name="Framework">The framework.</param>
 /// <param name="Cause">The allocator's rule; null if it has no agent or no role to decide on.
 /// </param>

@@ -102,7 +102,8 @@ internal static class CtlCommand
             var code = await script.RunAsync(
                 parsed.File ?? CtlScript.StandardInput, cancellationToken);
 
-            // A CI job that gives ctl an empty script must not pass without having tried anything.
+            // An empty ctl script is an error, so that a CI job cannot pass without having tried
+            // anything.
             if (code == ExitCodes.Good && script.IsEmpty)
             {
                 var problem = parsed.File is null ? NoLine : $"{parsed.File} has no line";

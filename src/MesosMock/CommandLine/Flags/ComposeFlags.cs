@@ -116,7 +116,8 @@ internal static partial class ComposeFlags
         }
     }
 
-    /// <summary>The pairs of a mapping, after those that it merges by <c>&lt;&lt;</c>.</summary>
+    /// <summary>The key-value pairs of a YAML mapping, preceded by those that it merges by
+    /// <c>&lt;&lt;</c>.</summary>
     private static IEnumerable<KeyValuePair<YamlNode, YamlNode>> PairsOf(YamlMappingNode mapping)
     {
         var mergedPairs = MergedNodesOf(mapping)

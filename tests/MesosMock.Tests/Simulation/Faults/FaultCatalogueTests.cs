@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Simulation.Faults;
 
-/// <summary>Properties that hold for every fault of the catalogue.</summary>
+/// <summary>Tests properties that hold for every fault of the catalogue.</summary>
 public sealed class FaultCatalogueTests
 {
     public static TheoryData<string> Ids => [.. FaultCatalogue.All.Select(fault => fault.Id)];

@@ -82,7 +82,7 @@ public sealed class RunningTaskTests
     [InlineData("job.1", "job.2", "job.3", "job.4", "job.5")]
     [InlineData("1", "2", "3", "4", "5")]
     [InlineData("g", "h", "i", "j", "k")]
-    public void Among_tasks_of_one_name_a_crash_loop_follows_the_next_launch(
+    public void If_tasks_share_a_name_a_crash_loop_fails_only_the_next_one_launched(
         string target, string other, string second, string third, string extra)
     {
         Launch(target, "job");
@@ -119,7 +119,7 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void A_crash_loop_that_is_undone_in_time_spares_the_task()
+    public void Undoing_a_crash_loop_before_its_first_crash_leaves_the_task_running()
     {
         _cluster.Act("tasks crash-loop task(web.1) after=3s");
         _cluster.Advance(2);

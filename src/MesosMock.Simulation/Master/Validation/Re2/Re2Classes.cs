@@ -15,7 +15,7 @@ internal static class Re2Classes
     public static bool IsWord(char character) =>
         char.IsAsciiLetterOrDigit(character) || character == '_';
 
-    /// <summary>A class such as <c>\d</c>.</summary>
+    /// <summary>Finds a Perl character class such as <c>\d</c>.</summary>
     public static Predicate<Rune>? FindPerl(char letter) => letter switch
     {
         'd' or 'D' => Ascii(char.IsDigit),
@@ -24,7 +24,7 @@ internal static class Re2Classes
         _ => null,
     };
 
-    /// <summary>A class such as <c>[:digit:]</c>.</summary>
+    /// <summary>Finds a POSIX character class such as <c>[:digit:]</c>.</summary>
     public static Predicate<Rune>? FindPosix(string name) => name switch
     {
         "alnum" => Ascii(char.IsLetterOrDigit),
@@ -44,7 +44,8 @@ internal static class Re2Classes
         _ => null,
     };
 
-    /// <summary>A general category such as <c>\pL</c>. .NET has no table of scripts.</summary>
+    /// <summary>Finds a Unicode general category such as <c>\pL</c>. .NET has no table of Unicode
+    /// scripts.</summary>
     public static Predicate<Rune>? FindUnicode(string name)
     {
         if (name == "Any")

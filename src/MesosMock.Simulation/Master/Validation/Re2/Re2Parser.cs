@@ -11,7 +11,7 @@ internal sealed partial class Re2Parser(string pattern)
     private const int CountMax = 1000;
     private const int FewMembers = 16;
 
-    // A deeper pattern could overflow the stack.
+    // The nesting limit for a regular expression; a deeper one could overflow the stack.
     private const int DepthMax = 200;
 
     // One instruction opens a capturing group, and one closes it.
