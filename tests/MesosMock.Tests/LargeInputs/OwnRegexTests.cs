@@ -61,15 +61,10 @@ public sealed class OwnRegexTests
         var real = new Regex(own.Pattern, own.Options);
         for (var i = 0; i < 20; i++)
         {
-            var random = new Random(1);
-            var counting = new CountingRegex(own.Pattern, own.Options, random);
-            var real = new Regex(own.Pattern, own.Options);
-            for (var i = 0; i < 20; i++)
-            {
-                var text = GrowingText.From(counting.NextExample(), 5, random).Of(random.Next(3));
-                Assert.True(real.IsMatch(text) == counting.Search(text, StepsMax).IsMatch, text);
-            }
-        });
+            var text = GrowingText.From(counting.NextExample(), 5, random).Of(random.Next(3));
+            Assert.True(real.IsMatch(text) == counting.Search(text, StepsMax).IsMatch, text);
+        }
+    });
 
     private static IEnumerable<GeneratedRegexAttribute> FindAll() =>
         from file in Directory.EnumerateFiles(AppContext.BaseDirectory, "*.dll")
