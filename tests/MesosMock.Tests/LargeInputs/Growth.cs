@@ -9,6 +9,9 @@ internal static class Growth
     // The tolerance in allocated bytes, since pooled buffers and caches vary between measurements.
     private const int NoiseBytes = 2_000_000;
 
+    // Processor time of all tests that run meanwhile. A busy machine may stall them for minutes.
+    private static readonly TimeSpan HangTime = TimeSpan.FromMinutes(10);
+
     /// <param name="count">The smaller of the two sizes.</param>
     /// <param name="prepare">Makes an input of a size, and returns the work on it.</param>
     /// <returns>The two costs if ten times the input costs far more; else null.</returns>
@@ -30,7 +33,16 @@ internal static class Growth
     /// failure.</summary>
     public static async Task AssertNoneAsync(IEnumerable<string> excesses)
     {
-        var found = await Task.Run(() => string.Join('\n', excesses)).WaitAsync(Patience.Max);
+        var start = Environment.CpuUsage.TotalTime;
+        var search = Task.Run(() => string.Join('\n', excesses));
+        while (!search.IsCompleted)
+        {
+            Assert.True(Environment.CpuUsage.TotalTime - start < HangTime, "the work does not end");
+            Task limited = search.WaitAsync(Patience.Max);
+            await limited.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        var found = await search;
         Assert.True(found is "", found);
     }
 }
