@@ -43,7 +43,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
 
         if (_rival is not null)
         {
-            // Our master has not answered the RECONCILE either.
+            // Our master has not answered the RECONCILE either, so switch to the rival leader.
             return _rival;
         }
 

@@ -18,16 +18,16 @@ internal static class LoopbackNames
     /// <param name="isLocal">Whether a name or an address leads to this computer.</param>
     public static ClusterOptions Complete(ClusterOptions cluster, Func<string, bool> isLocal)
     {
-        // With real tasks the agents' host names stay unchanged, since the agents listen at those
-        // addresses.
+        // With real tasks the agents keep their loopback addresses as host names, since they listen
+        // at those addresses.
         if (cluster.RunsTasks || !cluster.Agents.Any(UsesLoopback))
         {
             return cluster;
         }
 
-        // If neither the addresses nor the substitute names work, the addresses stay, since they
-        // resolve and differ. With 127.0.0.1 for all agents, a framework could not spread its tasks
-        // over hosts.
+        // If neither the agents' loopback addresses nor the substitute host names reach this
+        // computer, keep the addresses, since they resolve and differ. With 127.0.0.1 for all
+        // agents, a framework could not spread its tasks over hosts.
         if (isLocal(FirstOf(AgentTexts.Loopback)) || !isLocal(FirstOf(Substitute)))
         {
             return cluster;

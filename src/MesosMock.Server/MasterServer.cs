@@ -231,8 +231,8 @@ public sealed class MasterServer : IAsyncDisposable
     {
         EndJumps();
 
-        // Read the findings before the streams are closed, because frameworks are not to blame for
-        // that.
+        // Read the lint findings before shutdown closes the event streams, because frameworks are
+        // not to blame for that disconnect.
         var hasReadFindings = Findings.IsEnabled;
         if (_services.Loop.Lint is not null && !hasReadFindings && !Fault.IsCompleted)
         {
@@ -417,8 +417,8 @@ public sealed class MasterServer : IAsyncDisposable
                 await StartControlAsync(own, _web.Tls, options.ControlToken).ConfigureAwait(false);
         }
 
-        // No fault closes the control API's own listener, but a fault can break the listener's
-        // certificate.
+        // With TLS the control API needs a spare port even if it has its own listener: no fault
+        // closes that listener, but a fault can break its certificate.
         var needsSpare = !options.HasControlListener
             || options.Tls.IsEnabled
             || options.SpareControlToken is not null;

@@ -90,8 +90,8 @@ public sealed class Cluster
     /// an interruption.</summary>
     internal void AdvanceTo(Instant instant, Func<bool>? isInterrupted)
     {
-        // The most idle allocation runs before the rest are skipped. Observers without a real clock
-        // poll at each one, and need them for their verdicts.
+        // The most idle allocation runs in one time advance; the rest are skipped. Without a real
+        // clock, the observers need these runs to poll for their verdicts.
         const int IdleRunsMax = 3600;
         var idleRuns = 0;
         var end = instant;
@@ -190,7 +190,8 @@ public sealed class Cluster
         switch (command)
         {
             case Command.Observe or Command.Report:
-                // Only the linter and the journal use these commands.
+                // Observe and Report change nothing in the cluster; only the linter and the journal
+                // use them.
                 break;
             case Command.Subscribe subscribe:
                 _simulator.Frameworks.Subscribe(subscribe.StreamId, subscribe.Call);
@@ -286,8 +287,8 @@ public sealed class Cluster
     {
         var (streamId, call) = command;
 
-        // A fault that hits this call stores its interference here, from where it is copied to the
-        // command.
+        // A fault that hits this call records what it did in Faults.Interference, which is then
+        // copied to the command.
         _simulator.Faults.Interference = null;
         var reply = SchedulerCalls.Handle(call, streamId, _simulator, command.Principal);
         command.Interference = _simulator.Faults.Interference;

@@ -104,7 +104,8 @@ internal static class TestRun
                 return null;
             }
 
-            // An inherited test runs under the name of the class that inherits it.
+            // Omit an abstract or generic class from the test's name, since an inherited test runs
+            // under the name of the derived class.
             return type is { IsAbstract: false, IsGenericType: false }
                 ? $"{type.FullName}.{method.Name}"
                 : $".{method.Name}";

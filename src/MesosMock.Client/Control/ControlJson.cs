@@ -65,7 +65,8 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
             }
             catch (JsonException)
             {
-                // Another server answers at this address, and the caller reports that.
+                // The response is not the control API's JSON, so the server at this address is not
+                // a mock. The caller reports that.
                 return null;
             }
         }

@@ -30,8 +30,8 @@ internal sealed class ImportedFlags
         "whitelist",
     ];
 
-    // The keys for these flags take a path. In any other flag, file:// stands for the content of a
-    // file.
+    // Master flags whose configuration keys take a path. In any other flag, file:// stands for the
+    // content of a file.
     private static readonly string[] FileFlags =
         ["acls", "credentials", "jwt_secret_key", "whitelist"];
 
@@ -118,7 +118,8 @@ internal sealed class ImportedFlags
     /// happens if the master omitted its flags for an unauthorized user.</summary>
     private static bool AreFieldsOfState(SavedFlag[] flags) => flags.Any(flag => flag.Name == "id");
 
-    // Old flags use Mesos's former word for an agent, as metrics still do.
+    // Old flag names use Mesos's former word for an agent, as metrics still do, so map them to the
+    // current names.
     private static string CurrentNameOf(string name) => OldNames.GetValueOrDefault(name)
         ?? name.Replace(WireNames.AgentInMetrics, "agent", StringComparison.Ordinal);
 
@@ -263,8 +264,8 @@ internal sealed class ImportedFlags
     {
         if (flagName == "version")
         {
-            // Mesos's version flag only prints the version; the configuration key of that name sets
-            // it.
+            // Do not import Mesos's version flag: it only prints the version, while the
+            // configuration key of that name sets it.
             return false;
         }
 
@@ -331,7 +332,7 @@ internal sealed class ImportedFlags
             flag => flag.Name == "enabled" && NormalizeSwitch(flag.Value) == "true");
         SavedFlag[] missing = isOn ? Array.FindAll(flags, NamesMissingTlsFile) : [];
 
-        // A certificate is of no use without its key, and the other way round.
+        // Import cert_file and key_file only together, since neither is of use without the other.
         string[] pair = ["cert_file", "key_file"];
         var isPairIncomplete = missing.Any(flag => pair.Contains(flag.Name));
         foreach (var flag in flags.Except(missing))

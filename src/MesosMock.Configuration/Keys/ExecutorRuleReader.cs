@@ -51,7 +51,8 @@ internal static class ExecutorRuleReader
         return type with { Format = FormatIdleTimeout };
     }
 
-    // For the idle timeout, null already means "by id", so "off" is stored as Never.
+    // An executor's idle timeout of "off" is stored as Never, since null already stands for the
+    // setting "by id".
     private static TimeSpan? OffAsNever(TimeSpan? timeout) => timeout ?? ExecutorRuleOptions.Never;
 
     private static string FormatIdleTimeout(TimeSpan? timeout)

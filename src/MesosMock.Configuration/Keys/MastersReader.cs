@@ -33,7 +33,8 @@ internal static class MastersReader
         }
         else if (section.HasFlag("port"))
         {
-            // The flag overrides the first port of the file, and --port 0 overrides all of them.
+            // --port overrides the first master's port in the configuration file, and --port 0
+            // overrides the ports of all masters.
             ports = server.Port == 0
                 ? [.. Enumerable.Repeat(0, ports.Count)]
                 : [server.Port, .. ports.Skip(1)];

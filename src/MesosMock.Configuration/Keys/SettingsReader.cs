@@ -18,7 +18,7 @@ internal static class SettingsReader
     private static readonly OptionType<long?> Seed =
         OptionTypes.OrWord(OptionTypes.Long(0, long.MaxValue), "random", value => (long?)value);
 
-    // The level names of the original tool.
+    // The log level names of the original mesosmock tool.
     private static readonly (string Word, LogLevel Meaning)[] Levels =
     [
         ("panic", LogLevel.Critical),
@@ -109,7 +109,7 @@ internal static class SettingsReader
         var cluster = server.Cluster;
         if (agents is not null)
         {
-            // The copy of a real cluster has finite resources, like the original.
+            // A cluster imported from a saved state gets finite capacity, like the real cluster.
             cluster = cluster with { Capacity = CapacityMode.Finite };
         }
 

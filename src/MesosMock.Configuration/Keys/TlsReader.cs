@@ -156,7 +156,8 @@ internal static class TlsReader
             section.Problem(KeyFile, $"needs {CertFile}, too; both may name the same file");
         }
 
-        // Both files are read before any return, so that the problems of both are reported.
+        // Read both the certificate file and the key file before any return, so that the problems
+        // of both are reported.
         var chain = certFile is null ? null : ReadText(section, CertFile, certFile);
         var certificates = chain is null ? null : ReadPem(section, CertFile, chain);
         var key = keyFile is null ? null : ReadText(section, KeyFile, keyFile);
@@ -222,7 +223,7 @@ internal static class TlsReader
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // NamedFile reports the error.
+            // Ignore the file error here, since NamedFile reports it when the file is read.
             return false;
         }
     }

@@ -213,7 +213,8 @@ internal static class ConfigurationExplanation
             return $"[{section}]";
         }
 
-        // fault[0].parameters belongs to the array item above it.
+        // Drop the index from a header such as fault[0].parameters, since TOML assigns the table to
+        // the preceding array item.
         var name = section[..bracket];
         var rest = section[(section.IndexOf(']', StringComparison.Ordinal) + 1)..];
         return rest.Length == 0 ? $"[[{name}]]" : $"[{name}{rest}]";

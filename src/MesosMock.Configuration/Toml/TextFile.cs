@@ -79,7 +79,7 @@ internal static class TextFile
             }
         }
 
-        // Without a byte order mark, every second byte of English text is 0.
+        // Detect UTF-16 without a byte order mark: in English text, every second byte is 0.
         return bytes switch
         {
             [> 0, 0, > 0, 0, ..] => Utf16LittleEndian,

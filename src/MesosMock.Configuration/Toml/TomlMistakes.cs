@@ -31,7 +31,8 @@ internal static partial class TomlMistakes
     /// <summary>Finds the first bracket or brace that exceeds the maximum depth.</summary>
     public static int FirstTooDeep(string text)
     {
-        // Brackets in strings and comments count as well; that is good enough to find a line.
+        // Brackets in strings and comments count as well; that is good enough to find the line that
+        // nests too deeply.
         var depth = 0;
         for (var i = 0; i < text.Length; i++)
         {
@@ -279,7 +280,7 @@ internal static partial class TomlMistakes
             return new(start + slashes, "a comment begins with #");
         }
 
-        // An example is the value in: port = 5050, seed = 1
+        // Detect a second key on the same line, as in: port = 5050, seed = 1
         var hasSecondKey = SecondKey().IsMatch(value);
         if (hasSecondKey)
         {

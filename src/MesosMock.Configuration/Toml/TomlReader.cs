@@ -262,8 +262,8 @@ internal sealed class TomlReader(string text)
             return;
         }
 
-        // A new key of any table on the path goes after this pair. After a.b.c = 1, a new key of
-        // the table a.b is written with the prefix "a.b.".
+        // Record that new keys of each table in this dotted key are inserted after this key-value
+        // pair. After a.b.c = 1, a new key of the table a.b is written with the prefix "a.b.".
         table.Insertion = new TomlInsertion(form, value.Span.End, prefix);
         var keyStart = parts[0].Span.Start;
         foreach (var (child, keyEnd) in dottedTables)

@@ -124,8 +124,8 @@ internal sealed class ConsoleCommands(
         var followsTextOption = info.Parameters.Any(parameter =>
             parameter.Type == ParameterType.Text && words[^1] == $"--{parameter.Name}");
 
-        // If the action line is valid with "selected" or "marked" as plain text, it already has its
-        // targets.
+        // Do not expand "selected" or "marked" to targets if the action line is already valid with
+        // that word as plain text.
         return followsTextOption || ActionCatalogue.Read(before + word, out _) is not null;
     }
 

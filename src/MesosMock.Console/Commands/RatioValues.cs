@@ -244,8 +244,8 @@ internal sealed class RatioValues(TimeProvider time)
         var line = ActionRequest.ToLine("ratio set", targets: null, [new(row.Key, text)]);
         if (span.Length > 0)
         {
-            // When the temporary ratio expires, restore the value from before the user's earlier
-            // key presses on this row, too.
+            // When the temporary ratio expires, restore the value that it had before the user began
+            // to edit this row.
             line += $" for {span}";
             var before = BeforeOf(row);
             if (before != _values[row.Key])

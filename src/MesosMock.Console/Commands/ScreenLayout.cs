@@ -27,7 +27,7 @@ internal readonly record struct ScreenLayout(
     // The height of a panel with one line of text inside its frame.
     private const int OneLine = 3;
 
-    // The height of the panels below a pane.
+    // The height of the panels below a pane, as a percentage.
     private const int PanelPercent = 36;
     private const int PanelRowsMin = 5;
     private const int PanelRowsMax = 14;

@@ -298,8 +298,8 @@ internal sealed class SidePanels(
         bool IsInStory(FrameworkWait wait) => hasStories && wait.Kind == WaitKind.Subscribe;
         FrameworkWait[] waits = [.. view.Waits.Where(wait => !IsInStory(wait))];
 
-        // Stories may leave only one line. An overdue call gets that line, because the status line
-        // already counts the findings.
+        // If stories are shown, only one line may be left for warnings. Show an overdue call there,
+        // because the status line already counts the lint findings.
         var hidesFinding = hasStories && waits.Length > 0;
         if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {

@@ -6,8 +6,8 @@ internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
 
-    // The status line drops its parts with the highest rank first. Parts with these two ranks are
-    // kept.
+    // A status line that is too wide drops its parts, highest rank first. Parts ranked Essential or
+    // Summary are kept.
     private const int Essential = 0;
     private const int Summary = -1;
 

@@ -19,7 +19,7 @@ internal static class CheckStory
             story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Title}",
             IsCaused: true));
 
-        // Overlapping stories contain the same steps.
+        // Remove duplicate steps, since the overlapping stories of one check contain the same ones.
         var steps = own.SelectMany(story => StepsOf(story, start))
             .GroupBy(step => (step.After, step.Text))
             .Select(PreferCaused);

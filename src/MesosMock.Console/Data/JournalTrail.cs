@@ -196,8 +196,8 @@ internal static class JournalTrail
             }
         }
 
-        // If the action's effects fill all entries read, its result note comes later, so assume
-        // success.
+        // If the action's effects fill the whole window of journal entries, the note with its
+        // result lies beyond it, so assume that the action succeeded.
         var isAssumedDone = next.Count == WindowSize;
         return isAssumedDone;
     }

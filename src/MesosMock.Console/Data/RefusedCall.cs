@@ -104,7 +104,7 @@ internal static class RefusedCall
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            // Not valid JSON, so the type is unknown.
+            // The refused call's body is not valid JSON, so its call type is unknown.
         }
 
         return null;

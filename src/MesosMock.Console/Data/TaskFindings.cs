@@ -4,7 +4,8 @@ namespace MesosMock.Console.Data;
 /// large lists.</summary>
 internal sealed class TaskFindings(LintView lint)
 {
-    // A list queries this for every row, so the few findings that may match are looked up first.
+    // The subjects of all lint findings, for a quick first test, since a list asks for the findings
+    // of every row.
     private readonly HashSet<string> _subjects = [.. lint.Findings.Select(found => found.Subject)];
     private readonly string[] _truncatedSubjects =
     [

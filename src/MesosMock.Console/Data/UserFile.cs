@@ -43,7 +43,7 @@ internal static class UserFile
     /// behind.</exception>
     public static void Create(string path, ReadOnlySpan<byte> content)
     {
-        // With nothing to replace, every failure throws, so the result is always true.
+        // Ignore the result of TryWriteBeside: when it replaces no file, every failure throws.
         TryWriteBeside(path, content, replaces: false);
     }
 
@@ -130,7 +130,7 @@ internal static class UserFile
                 throw;
             }
 
-            // The caller then writes the file in place.
+            // No temporary file could be created, so the caller writes the file in place.
             return null;
         }
     }

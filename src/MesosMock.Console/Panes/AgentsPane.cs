@@ -11,7 +11,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     private readonly AgentHistory _history = new();
 
-    // Columns of the map: a cell for each task, and the history of each agent.
+    // Columns of the Agents pane's map: a cell for each task, and the history of each agent.
     private readonly TableColumn<AgentView>[] _map;
 
     private readonly ArmedFaults<AgentView> _faults =

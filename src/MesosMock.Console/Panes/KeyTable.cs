@@ -10,7 +10,8 @@ internal static class KeyTable
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
 
-        // The message dialog needs a call or event, but its key bindings are the same for any.
+        // Use an empty placeholder message to list the message dialog's key bindings, which are the
+        // same for any call or event.
         var row = new TrafficRow(new TrafficRecord());
         (string Place, IReadOnlyList<KeyBinding> Bindings)[] places =
         [

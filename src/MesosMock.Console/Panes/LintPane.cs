@@ -171,7 +171,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             return;
         }
 
-        // The finding's own entry stays in the timeline longer than calls and events.
+        // Fall back to the lint finding's own timeline entry, which is kept longer than calls and
+        // events.
         if (timeline.TryReveal(IsOwnEntry))
         {
             context.Goto("timeline");

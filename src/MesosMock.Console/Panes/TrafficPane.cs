@@ -136,8 +136,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
             return _shown;
         }
 
-        // A call is recorded when it is answered. The events that it caused may have been sent
-        // earlier.
+        // Sort by time: a call is recorded only when it is answered, possibly after the events that
+        // it caused.
         foreach (var record in records.OrderBy(record => record.Time))
         {
             var isKnown = record.Framework is not null || record.Message is not null;

@@ -80,8 +80,8 @@ internal sealed class RemoteChecks(
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(RequestTimeout);
 
-        // Always fetch the test of --console again: even after its end it may change, to report a
-        // mistake in its file.
+        // Always fetch a test run with --console again: even after its end, its result may change
+        // to report a mistake in its file.
         CheckRun[] ended = _runs is [{ IsOfCommand: true }]
             ? []
             : Array.FindAll(_runs, run => run.IsOver);

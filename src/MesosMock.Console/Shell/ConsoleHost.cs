@@ -80,7 +80,8 @@ internal sealed class ConsoleHost : IDisposable
     // Without input or changes, only expiring messages and clocks need a new frame.
     private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(500);
 
-    // A snapshot requested before a change may not contain it, but the next one does.
+    // Take two snapshots after a change, since the first may have been requested before the change
+    // and lack it.
     private const int ViewsAfterChange = 2;
 
     private readonly ConsoleOptions _options;
@@ -200,7 +201,8 @@ internal sealed class ConsoleHost : IDisposable
     /// <summary>Regains control of the terminal after a signal had stopped the process.</summary>
     public void Resume()
     {
-        // If the user suspended the process in the console, the screen is already redrawn.
+        // Redraw on resume only if the process was suspended from outside. After a suspend from the
+        // console, the screen is already redrawn.
         var hadStoppedItself = Interlocked.Exchange(ref _hasStoppedItself, false);
         if (!hadStoppedItself)
         {

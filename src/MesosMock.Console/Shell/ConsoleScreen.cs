@@ -35,7 +35,7 @@ internal sealed class ConsoleScreen : IDisposable
         _output = output ?? new TerminalOutput(ColorDepth.TrueColor);
         Window = new MainWindow(app, () => _look, figures);
 
-        // The library would quit on Esc and suspend on Ctrl-Z. It only gets the keys that move
+        // Terminal.Gui would quit on Esc and suspend on Ctrl-Z, so it only gets the keys that move
         // between fields.
         var bindings = gui.Keyboard.KeyBindings;
         bindings.Clear();

@@ -28,7 +28,8 @@ internal sealed class DataTable : View
     private int _layoutHash;
     private int[] _rowHashes = [];
 
-    // The columns and rows as last shown. A key may change the list before the library draws it.
+    // The columns and rows as last shown. A key press may change the list before Terminal.Gui draws
+    // it.
     private IReadOnlyList<TableColumn> _columns;
     private Row?[] _rows = [];
     private bool _isShowing;
@@ -66,7 +67,8 @@ internal sealed class DataTable : View
 
     public void Show()
     {
-        // The scroll bar depends on the number of rows, and changes the available width meanwhile.
+        // Mark the table as being updated, since a new row count may show or hide the scroll bar,
+        // and so change the available width.
         _isShowing = true;
         if (VerticalScrollBar.GetScheme() != _look().Border)
         {

@@ -13,7 +13,7 @@ internal static class EscapeSequences
     // After Esc, these characters start a terminal response, not a key.
     private const string Beginnings = "[]NOPX^_\\";
 
-    // The library handles these numbers in sequences such as Esc [ 3 ~, which is Delete.
+    // Terminal.Gui handles these numbers in escape sequences such as Esc [ 3 ~, which is Delete.
     private static readonly int[] Known =
         [1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24];
 
@@ -56,7 +56,7 @@ internal static class EscapeSequences
 
     private static void Press(IInputProcessor input, int number)
     {
-        // Codes of rxvt for Home and End; the console does not need the others.
+        // rxvt sends 7 for Home and 8 for End; the console needs none of its other key codes.
         if (number is 7 or 8)
         {
             input.RaiseKeyDownEvent(new Key(number == 7 ? Key.Home : Key.End));

@@ -94,7 +94,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
             if (note.IsEcho && context.HasUndo)
             {
-                // A click anywhere on the note undoes the action.
+                // A click anywhere on the header's note about the last action undoes that action.
                 _undoStart = 0;
             }
         }

@@ -63,7 +63,8 @@ internal sealed class PaneView : FramedView
             _placeholder.Refresh();
         }
 
-        // Set the title last: it makes the library redraw the pane, but the list has not changed.
+        // Set the title last: it makes Terminal.Gui redraw the pane, although the pane's list has
+        // not changed.
         Title = Caption(_pane, _line, area.Width);
     }
 

@@ -126,7 +126,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         }
         else
         {
-            // Only the library can write to this terminal.
+            // The console cannot write to this terminal directly, so it uses Terminal.Gui's driver.
             _isFrameLost = false;
             driver.WriteRaw(text);
         }

@@ -153,8 +153,8 @@ internal static class JsonInput
     {
         if (name.IsEmpty)
         {
-            // NextProperty returns an escaped name as empty, and that name may belong to a known
-            // field.
+            // Do not skip a JSON property with an empty name: NextProperty returns an escaped name
+            // as empty, and it may be that of a known field.
             return false;
         }
 

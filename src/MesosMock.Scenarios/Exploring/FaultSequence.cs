@@ -34,8 +34,8 @@ internal sealed record FaultSequence(IReadOnlyList<(TimeSpan After, ExploreFault
             || Faults.Count(fault => fault.FailsTasks) > 1;
         return new Check(id, Profile.Full, ToString(), [.. steps])
         {
-            // Delay the first fault, so that tasks are as old as in a finding's scenario file,
-            // which first learns the number of replicas.
+            // Delay the first fault by the time that a finding's scenario file spends learning the
+            // number of replicas, so that tasks are equally old in both.
             Delay = Steadiness.LearningTime - Steadiness.StartTime,
             IsBurst = true,
             MayGiveUp = failsOften,

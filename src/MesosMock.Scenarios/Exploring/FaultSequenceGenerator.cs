@@ -38,8 +38,8 @@ internal sealed class FaultSequenceGenerator(
         var drawn = DrawFaults();
         var faults = drawn.Index();
 
-        // Sometimes keep the faults in order: the first then leaves something pending, and the
-        // second interrupts it.
+        // Sometimes skip the shuffle, so that the fault that leaves something pending comes before
+        // the fault that interrupts it.
         var isInOrder = Uniform("order") < InOrderRatio;
         if (!isInOrder)
         {
@@ -63,7 +63,8 @@ internal sealed class FaultSequenceGenerator(
         // Sometimes add an extra fault, which is the only way to get two overlapping interruptions.
         if (Uniform("more") < ExtraFaultRatio)
         {
-            // Faults are drawn from the first two groups in turn.
+            // The extra fault alternates between the faults that leave something pending and those
+            // that interrupt.
             var group = _groups[_drawn % 2];
             faults.Add(Pick(group, Uniform("which")));
         }
@@ -73,8 +74,8 @@ internal sealed class FaultSequenceGenerator(
         return faults;
     }
 
-    /// <summary>Each group is shuffled and used up before one of its faults comes again, so that a
-    /// short search reaches them all.</summary>
+    /// <summary>Draws the next fault of a group. Each group is shuffled and used up before a fault
+    /// repeats, so that a short search reaches them all.</summary>
     private ExploreFault NextOfGroup(ExploreFault[] group)
     {
         var (round, position) = Math.DivRem(_drawn, group.Length);

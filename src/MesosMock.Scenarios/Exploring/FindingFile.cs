@@ -52,7 +52,8 @@ internal static class FindingFile
         steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
         if (result.HasRecovered || result.HasFailedLiveness)
         {
-            // Skip the liveness test's first step, a precondition that only saves time.
+            // Fail a task and expect recovery. Leave out the opening check for steady, which only
+            // ends a hopeless run early.
             var probeWithoutPrecondition = file.Liveness.Skip(1);
             steps.AddRange(probeWithoutPrecondition);
         }

@@ -16,7 +16,8 @@ internal static class ChangedKeys
 
     private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
 
-    // These keys name files or addresses, or control who may act on the mock.
+    // Configuration keys whose values are not exported: they name files or addresses, or control
+    // who may act on the mock.
     private static readonly string[] Local = ["control.", "master.whitelist", "master.zk"];
 
     private static readonly string[] TlsFiles =

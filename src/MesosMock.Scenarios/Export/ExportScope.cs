@@ -28,8 +28,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     public int CountEarlierLeftOut(ClusterView view) =>
         view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
 
-    /// <summary>Finds an agent that the story hit, and that got its tasks through actions that are
-    /// not exported. The agent would be empty when the scenario runs.</summary>
+    /// <summary>Finds an agent that the exported story targets, and that got its tasks through
+    /// actions that are not exported. The agent would be empty when the scenario runs.</summary>
     /// <returns>The agent's short ID; null for none.</returns>
     public string? FindAgentWithMovedTasks(PastRun run, ClusterView view)
     {

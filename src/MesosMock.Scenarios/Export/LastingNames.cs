@@ -136,8 +136,8 @@ internal sealed partial class LastingNames
             return selector;
         }
 
-        // An action on agents may select an agent by its offer. The action's reply names that
-        // agent.
+        // If an action on agents selected its agent by an offer, export the agent named in the
+        // action's reply instead.
         var action = found.Step.Action;
         var namesOffer = kind == TargetKind.Offer && selector.IsExact;
         var actsOnAgents = action.Parsed.Action.Info.Targets == TargetKind.Agent;
@@ -280,7 +280,8 @@ internal sealed partial class LastingNames
             return id;
         }
 
-        // A new master has forgotten the tasks that ended, but their replacements reveal the name.
+        // A new master has forgotten ended tasks, so take such a task's name from a replacement
+        // with the same id stem.
         var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
         var name = task?.Info.Name ?? "";
         var lastingName = ChooseTaskName(id, name, isIdField);
@@ -298,8 +299,8 @@ internal sealed partial class LastingNames
             found.Step.Notes.Add($"task {id} may have another id next time");
         }
 
-        // A task that was launched during the story may start later when the exported scenario
-        // runs.
+        // Wait for a task that was launched during the story, since it may start later when the
+        // exported scenario runs.
         if (_ranLater.Contains(id) && task is not null)
         {
             var isSuccessor = task.Id.Value != id;

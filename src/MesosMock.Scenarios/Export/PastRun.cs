@@ -99,7 +99,8 @@ internal sealed class PastRun
         }
     }
 
-    /// <summary>Records the pending action if this note says that it was carried out.</summary>
+    /// <summary>Adds the pending action to the history if this journal note says that it was
+    /// carried out.</summary>
     private void ObserveNote(in JournalEntry entry)
     {
         if (_pendingAction is not { } action)

@@ -304,7 +304,8 @@ internal static class ScenarioWriter
 
             if (bugs.FindUnrecovered(step) is { } problem)
             {
-                // While the bug exists, this "expect" step waits for its whole timeout.
+                // Count the whole timeout of the exported "expect" step as time waited, since the
+                // step times out while the framework has the bug.
                 waited = problem.From + (problem.Length * steps.Speed);
                 yield return Comment($"{problem.Text}; delete the next step if that is meant");
                 yield return Table(

@@ -162,7 +162,8 @@ internal sealed class SeenBugs
     /// </summary>
     public LastingProblem? FindUnrecovered(WrittenStep step)
     {
-        // While service tasks keep being failed, even a correct framework is not steady.
+        // Expect no recovery while the step keeps failing service tasks, since even a correct
+        // framework is not steady then.
         if (EndsServices(step) || FindLasting(step) is not { } problem)
         {
             return null;

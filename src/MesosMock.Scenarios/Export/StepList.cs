@@ -299,7 +299,8 @@ internal sealed class StepList
         var due = action.Entry.Time;
         if (_preparedAt is { } preparedAt && preparedAt < due)
         {
-            // Pause only until the setup has taken effect; the rest was the user's idle time.
+            // Pause only until the steps that set up the cluster have taken effect; the rest of the
+            // gap was the user's idle time.
             due = preparedAt;
         }
 
@@ -313,7 +314,8 @@ internal sealed class StepList
         _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
         RealTime += step.After / _lowestSpeed;
 
-        // Only the lowest clock speed counts, since an undo may bring it back.
+        // Estimate the scenario's real time with the lowest clock speed so far, since an undo may
+        // restore that speed.
         if (action.Name == "time speed")
         {
             _lowestSpeed = Math.Min(_lowestSpeed, action.Parsed.Arguments.Number("x"));

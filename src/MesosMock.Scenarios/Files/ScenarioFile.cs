@@ -63,7 +63,8 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
         var raw = value is TomlString or TomlInteger or TomlFloat ? TomlText.TextOf(value) : null;
         if (raw is null || !Template.Fits(raw, _file.Variables.GetValueOrDefault))
         {
-            // The key is absent, or has another mistake, which is reported when it is read.
+            // The duration is absent, or has a mistake other than a missing unit, which is reported
+            // when its key is read.
             return true;
         }
 

@@ -218,7 +218,8 @@ internal static class ScenarioReader
         var exits = table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code);
         var job = new JobOutcome([], exits ? code : null);
 
-        // TryRead reports an invalid value, and the job is not used then.
+        // The result of TryRead can be ignored: it reports an invalid "finishes" count, and the
+        // expected job outcome is not used then.
         if (table.Find("finishes") is TomlInteger)
         {
             table.TryRead("finishes", OptionTypes.Integer(1, 1_000_000), out var count);

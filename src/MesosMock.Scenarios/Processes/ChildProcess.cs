@@ -83,7 +83,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private readonly Action<string, bool>? _onOutput;
     private readonly PosixSignalRegistration[] _signals = [];
 
-    // A signal's handler may still run after its registration has ended.
+    // Guards disposal, since a signal's handler may still run after it was unregistered.
     private readonly Lock _disposal = new();
     private bool _isDisposed;
     private volatile bool _isEnding;

@@ -333,7 +333,7 @@ internal sealed class SchedulerProcess(
         var lastLines = FindLinesForStory();
         lock (_lock)
         {
-            // Somebody may have asked for a restart meanwhile.
+            // Do not report the framework's process as exited if a restart was requested meanwhile.
             if (!MustEnd)
             {
                 _view = _view with

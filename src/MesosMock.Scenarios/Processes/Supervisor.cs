@@ -117,8 +117,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     {
         lock (_lock)
         {
-            // In a scenario, do not list the test's process again: the supervisor's own process
-            // entry already stands for it.
+            // Do not list a process that the test started if the supervisor has its own framework
+            // process, as in a scenario: that entry already stands for it.
             if (_own is null)
             {
                 _processes = [.. _processes.Where(other => !other.IsDisposed), process];

@@ -12,7 +12,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Do(Step step)
     {
-        // These sequences are lazy, so each begins when the previous one has ended.
+        // The wait for "when", the wait for variables and the action lines are lazy sequences, so
+        // each begins when the previous one has ended.
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
         var lines = RunLines(step, step.Lines);
@@ -51,16 +52,16 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
     public IEnumerable<bool> Crash(Step step)
     {
-        // Resolve {framework} even if the step does not use it, since the crash step's helper
-        // action may.
+        // Resolve {framework} even if the crash step does not use it, since the action that hangs
+        // the framework's next call may.
         run.Variables.TryResolve(Template.Framework);
         var watch = new CrashWatch(
             step,
             text => run.StartWatch(step with { Expression = text }, run.Journal.Last),
             line => StartLine(step, line));
 
-        // The trigger's action lines run while the crash point is awaited: each MoveNext advances
-        // them by one turn of the cluster.
+        // The crash step's action lines run while the crash point is awaited: each MoveNext
+        // advances them by one turn of the cluster's loop.
         using var trigger = RunLines(step, step.Lines).GetEnumerator();
         trigger.MoveNext();
         while (!watch.AdvanceToCrash(run.Facts, run.Cluster.Now))
@@ -83,7 +84,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return turn;
         }
 
-        // The crash may have come before the last line of the trigger, so the rest runs now.
+        // The crash may have come before the crash step's last action line, so the remaining lines
+        // run now.
         while (trigger.MoveNext())
         {
             yield return true;

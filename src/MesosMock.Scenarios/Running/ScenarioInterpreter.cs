@@ -29,8 +29,8 @@ internal sealed class ScenarioInterpreter
     /// <summary>The scenario's result; null until the scenario has ended.</summary>
     public ScenarioResult? Result => _run.Result;
 
-    /// <summary>Whether the interpreter must see every turn, because it is waiting for a crash
-    /// point.</summary>
+    /// <summary>Whether the scenario interpreter must run after every turn of the cluster's loop,
+    /// because it is waiting for a crash point.</summary>
     public bool IsUrgent => _run.CurrentStep?.Verb == Verb.Crash;
 
     /// <summary>Whether the framework's exit has already decided the check's verdict, so that the

@@ -151,7 +151,8 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// operations IDs.</summary>
     public bool HasOperations { get; init; }
 
-    /// <summary>The sorts of task that the framework ran before the first failure.</summary>
+    /// <summary>The categories of task that the framework ran before the first injected
+    /// failure.</summary>
     public IReadOnlyList<TaskSort> Sorts { get; init; } = [];
 
     /// <summary>The task categories that the scenario targeted: that of <c>{task}</c>, and those on

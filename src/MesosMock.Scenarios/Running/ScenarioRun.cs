@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Running;
 internal sealed class ScenarioRun(
     Scenario scenario, IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
 {
-    // The journal's entry for each step with an id.
+    // Maps the id of a scenario step to the sequence number of its journal entry.
     private readonly Dictionary<string, long> _marks = [];
     private LintView _findingsBefore = LintView.Off;
     private TimeSpan? _origin;
@@ -79,7 +79,8 @@ internal sealed class ScenarioRun(
 
     public bool IsOver => Result is not null;
 
-    /// <summary>Updates the time, the process and what is known of the framework.</summary>
+    /// <summary>Updates the scenario's time, the framework's process and the facts about the
+    /// framework, as a turn of the scenario begins.</summary>
     public void BeginTurn(Cluster cluster)
     {
         var now = cluster.Simulator.Observers.RealTime.Now;

@@ -246,7 +246,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
         catch (OperationCanceledException)
         {
-            // The next turn ends the scenario, unless the mock has failed.
+            // Flag the interruption, so that the next turn of the cluster's loop ends the scenario,
+            // unless the mock has failed.
             _isInterrupted = true;
             var nextTurn = _server.ReadAsync(cluster => cluster.Now).AsTask();
             await Task.WhenAny(nextTurn, _server.Fault);
@@ -284,7 +285,8 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 _result = result;
             }
 
-            // One slow evaluation, as on a busy computer, must not cause a long pause.
+            // One slow evaluation of the scenario, as on a busy computer, must not delay the next
+            // evaluation for long.
             var end = _time.GetElapsedTime(_start);
             var evaluationTime = end - now;
             var pause = evaluationTime * PauseFactor;

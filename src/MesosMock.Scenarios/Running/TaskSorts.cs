@@ -3,7 +3,7 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>The sorts of task that a framework has run on one mock.</summary>
+/// <summary>The categories of task that a framework has run on one mock.</summary>
 internal sealed class TaskSorts
 {
     // Limits the task categories, since a framework may give each task a unique name.
@@ -12,7 +12,7 @@ internal sealed class TaskSorts
     private readonly List<TaskSort> _seen = [];
     private HashSet<ClusterTask> _running = [];
 
-    /// <summary>The sorts of task, in the order in which they first ran.</summary>
+    /// <summary>The categories of task, in the order in which they first ran.</summary>
     public IReadOnlyList<TaskSort> Seen => [.. _seen];
 
     /// <summary>A task's category. All tasks of a pod share one, since a master loses a pod only as

@@ -183,7 +183,8 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             lane = new Lane(LaneKind.Agent, SelectorMatcher.ShortIdOf(agent), Work: "");
             _agents[agent] = lane;
 
-            // The agent was registered until now, unless it was in this state from the start.
+            // Begin the agent's new timeline row as registered, unless the agent has had its
+            // current state since the scenario began.
             if (_hasLooked)
             {
                 lane.Stretches.Add(new Stretch(From: 0, Phase.Well, Registered));

@@ -68,8 +68,8 @@ internal sealed class WaitSteps(ScenarioRun run)
 
     private Recovery StartRecovery(Step step, Watch watch)
     {
-        // Add only the excess over the default quiet period, which a step's time limits already
-        // include.
+        // Extend the step's time limits by the excess of the framework's quiet period over the
+        // default one, which they already include.
         var simulator = run.Cluster.Simulator;
         var longerCalm = simulator.Options.Design.CalmTime - FrameworkDesign.CalmTimeDefault;
         var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;

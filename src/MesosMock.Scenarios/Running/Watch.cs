@@ -12,7 +12,8 @@ namespace MesosMock.Scenarios.Running;
 internal sealed class Watch(
     Step step, WaitExpression expression, IClusterJournal journal, long since, TimeSpan began)
 {
-    // These conditions cannot change once the framework has exited.
+    // The conditions on steady and on the framework's process, which cannot change once the
+    // framework has exited.
     private static readonly string[] SettledByExit =
         [SteadyCondition.Word, ProcessCondition.Word];
 
@@ -122,7 +123,8 @@ internal sealed class Watch(
             doubt = subject.Doubt;
         }
 
-        // No problem ends the wait early while a background step may still fix the problem.
+        // Do not end the wait early for a framework's problem while a background step may still fix
+        // that problem.
         var decidingProblem = mayRevive ? null : problem;
         var judgement = recovery.Decide(new Observation(Holds: false, decidingProblem, doubt));
         var isDecidedByExit = !mayRevive && subject.HasExited && EndsAtExit(subject);
@@ -135,7 +137,8 @@ internal sealed class Watch(
         Doubt = judgement.Doubt;
         if (isDecidedByExit && Doubt is { IsFinal: false })
         {
-            // The framework's exit counts against it, unless the reason to excuse it is final.
+            // Blame the framework for its exit: drop any doubt about the verdict, unless that doubt
+            // is final.
             Doubt = null;
         }
 

@@ -64,7 +64,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
             return null;
         }
 
-        // A proxy may send requests of several consoles over one connection.
+        // Reuse the connection's console state only if the request names the snapshot part sent
+        // last, since a proxy may carry several consoles over one connection.
         if (found is ConsoleConnection connection && connection.Part == LastPartReceived(context))
         {
             return connection;

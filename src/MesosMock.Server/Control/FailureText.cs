@@ -175,7 +175,8 @@ internal static partial class FailureText
         {
             var id = match.Value;
 
-            // A story has only the first digits of a task ID.
+            // Also look the task up by prefix, since a story has only the first digits of a task
+            // ID.
             var found = Array.Find(tasks, task => task.Id == id) ?? FindByStart(tasks, id);
             var name = found?.Name ?? "";
             var hasName = name == found?.Id
@@ -207,7 +208,8 @@ internal static partial class FailureText
 
     private static void AddStory(StringBuilder text, ActionStory story)
     {
-        // The framework's output has its own place in the report.
+        // Leave the framework's output out of the story, since the failure report shows it
+        // separately.
         var steps = story.Steps.Where(step => step.Kind != StoryStepKind.Output)
             .Select(step => string.Create(
                 CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0s}  {step.Text}"));

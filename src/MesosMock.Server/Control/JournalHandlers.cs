@@ -68,7 +68,8 @@ internal sealed class JournalHandlers(EndpointServices services)
             var hasCaughtUp = entries.Count < BatchMax;
             if (hasCaughtUp)
             {
-                // The read has also examined the later entries, which did not match the query.
+                // Advance past the later journal entries, too: the read has examined them, and they
+                // did not match the query.
                 lastExamined = Math.Max(lastExamined, newestBeforeRead);
             }
 

@@ -147,7 +147,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
         {
             if (!await MayWaitAsync())
             {
-                // The last job may have ended since the last poll.
+                // If the action is refused, check again whether to wait and retry: the last batch
+                // task may have ended since the last poll.
                 var reply = await _actions.RunAsync(line);
                 if (reply.IsSuccess || !await MayWaitAsync())
                 {

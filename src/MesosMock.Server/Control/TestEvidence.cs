@@ -25,7 +25,7 @@ internal sealed class TestEvidence
         {
             try
             {
-                // Only this user can read the folder.
+                // The journal is saved in a folder that only the user who runs the mock can read.
                 _path ??= Path.Combine(
                     Directory.CreateTempSubdirectory("mesosmock-test-").FullName, "journal.jsonl");
                 using var file = File.Create(_path);

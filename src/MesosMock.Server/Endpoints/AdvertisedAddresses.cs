@@ -31,7 +31,7 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         var host = hostHeader.Host.Trim('[', ']');
 
         // Like a master, the mock advertises a configured host name. A client that came through a
-        // mapped port cannot know that name, and so gets the one that it used.
+        // mapped port cannot know that name, and so gets the name from its own Host header.
         var isForwardedLoopback = isOutside && IsLoopback(host);
         var isMapped = port != options.Port || isForwardedLoopback;
         var hasConfiguredHostname = options.Hostname != Defaults.Hostname;

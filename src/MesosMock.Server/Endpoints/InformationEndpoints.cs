@@ -209,8 +209,8 @@ internal sealed class UnknownPathEndpoint(ILogger logger)
         var peer = $"{context.Connection.RemoteIpAddress}:{context.Connection.RemotePort}";
         logger.OldDriverCalled(name, peer);
 
-        // 3rdparty/libprocess/src/process.cpp, ProcessManager::handle: a POST with one of these
-        // headers is a message and is accepted, any other is a request for an unknown path.
+        // 3rdparty/libprocess/src/process.cpp, ProcessManager::handle: a POST whose headers mark it
+        // as a libprocess message is accepted, any other is a request for an unknown path.
         return IsLibprocessMessage(context.Request.Headers)
             ? PlainResponse.SendEmpty(context, StatusCodes.Status202Accepted)
             : PlainResponse.SendNotFound(context);

@@ -35,7 +35,8 @@ internal sealed class MasterApplication(
 
     public Task ProcessRequestAsync(DefaultHttpContext context)
     {
-        // Kestrel removes dot segments from its own path; a master does not.
+        // Use the raw request target, since Kestrel removes dot segments from the path and a master
+        // does not.
         var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
         var isWellFormed =
             RequestPath.TryRead(target, out var path) && RequestQuery.IsWellFormed(target);

@@ -149,7 +149,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
     private Task SendAsync(HttpContext context, ServedEndpoint endpoint, CallReply reply)
     {
-        // The console lists calls, including those whose body was never read.
+        // Record the API call for the console's traffic list, even though its body was never read.
         if (endpoint.Row.Path.StartsWith("/master/api/", StringComparison.Ordinal))
         {
             services.Traffic.Begin(context, [], WireFormat.Json);
@@ -165,7 +165,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         context.Features.Set(ownView);
         context.Features.Set(self);
 
-        // This may run on a socket's thread, which a long answer would block.
+        // Leave the socket's thread, which writing a long response would block.
         await Task.Yield();
         await endpoint.HandleAsync(context);
     }

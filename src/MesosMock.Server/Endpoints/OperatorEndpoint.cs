@@ -23,7 +23,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
         var (call, refusal) = await _calls.ReadAsync<Call>(
             context, OperatorCallValidation.Validate, OperatorCallValidation.Prefix);
 
-        // This may run on a socket's thread, which a long answer would block.
+        // Leave the socket's thread, which writing a long response would block.
         await Task.Yield();
         if (call is null)
         {

@@ -66,7 +66,7 @@ internal sealed class OperatorRelay(EndpointServices services)
         {
             using var body = await services.Bodies.ReadAsync(context);
 
-            // This may run on a socket's thread, which a long answer would block.
+            // Leave the socket's thread, which writing a long response would block.
             await Task.Yield();
             return Encoding.UTF8.GetString(body.Body);
         }

@@ -34,7 +34,8 @@ internal static class ReadOnlyGuard
             return CallReply.Forbidden(Refusal);
         }
 
-        // A deposed master's changes are lost with that master.
+        // A deposed master answers a call that changes the cluster with success but does not apply
+        // it, since its changes are lost with it.
         var changesCluster = !isRead && call.Type != CallType.SetLoggingLevel;
         var isLost = services.OwnStatus.State == MasterState.Deposed && changesCluster;
         if (isLost)

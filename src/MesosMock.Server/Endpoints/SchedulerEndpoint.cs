@@ -95,7 +95,8 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
     private async Task CallAsync(HttpContext context, Call call, string? principal)
     {
-        // Mesos still checks Accept for this call, because its answer used to have a body.
+        // Mesos still checks the Accept header for RECONCILE_OPERATIONS, because its response used
+        // to have a body.
         if (call.Type == CallType.ReconcileOperations && AcceptedFormat.Negotiate(context) is null)
         {
             await RefuseAsync(context, AcceptedFormat.Refusal);

@@ -38,7 +38,7 @@ internal sealed class StandInEndpoint(EndpointServices services)
             return;
         }
 
-        // This may run on a socket's thread, which reading the flags would block.
+        // Leave the socket's thread, which reading the agent's flags would block.
         await Task.Yield();
         var flags = services.Options.ReadAgentFlags!(given); // else there is no such endpoint
         var refusal = flags.Problems is [var problem, ..]

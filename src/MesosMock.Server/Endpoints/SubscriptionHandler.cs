@@ -45,7 +45,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     public async Task ServeOperatorAsync(
         HttpContext context, MasterCall call, WireFormat format, ViewRights rights)
     {
-        // The stream's first event is a snapshot.
+        // Prepare a snapshot of the cluster, which is the first event of an operator's stream.
         await services.Loop.PrepareViewAsync();
         var streamId = Guid.NewGuid().ToString();
         var output = await RecordOutput.StartAsync(context, format);

@@ -52,7 +52,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
         {
-            // The caller handles one type of exception and reports it in one line.
+            // Rethrow any file error as the one exception type that the caller reports in one line.
             _flushes.Dispose();
             throw new IOException($"[journal] file {path}: {error.Message}", error);
         }
@@ -165,7 +165,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
                 return false;
             }
 
-            // The name may come over the network, so an existing file is never overwritten.
+            // The file name may come over the network, so an existing file is never overwritten.
             _record = new LineFile(path, FileMode.CreateNew, _warn);
             return true;
         }

@@ -19,8 +19,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // delay its own caller.
     private const int TurnsPerRunMax = 64;
 
-    // Steps of simulated time that take less real time than this still run after EndJumps, since
-    // the framework needs time to pass in order to shut down.
+    // Once EndJumps cuts time jumps short, a jump may still run for this much real time, since the
+    // framework needs simulated time to pass in order to shut down.
     private static readonly TimeSpan StepTimeMax = TimeSpan.FromSeconds(1);
 
     // A null entry is a tick of the clock, for which nobody awaits a reply.
@@ -42,8 +42,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private volatile bool _endsJumps;
     private Func<bool>? _isStepOverdue;
 
-    // The real time at which the current step of simulated time first saw EndJumps; null before
-    // that.
+    // The real time at which the current time jump noticed that EndJumps had asked it to stop; null
+    // before that.
     private long? _stepWarnedAt;
 
     // Why the server could not carry out the current action for the simulator; null if nothing

@@ -18,7 +18,8 @@ internal static class InitProcess
         using var mock = Process.Start(Environment.ProcessPath!, arguments); // Linux has the path
         var id = mock.Id;
 
-        // A terminal signals the child, too. The child treats two signals at once as one.
+        // Forward signals to the child process. A terminal also signals the child directly, but the
+        // child treats two signals at once as one.
         using var hangUp = Forward(PosixSignal.SIGHUP, Posix.SignalHangUp, id);
         using var interrupt = Forward(PosixSignal.SIGINT, Posix.SignalInterrupt, id);
         using var quit = Forward(PosixSignal.SIGQUIT, Posix.SignalQuit, id);

@@ -9,13 +9,13 @@ namespace MesosMock.Server.Processes;
 /// </summary>
 internal sealed class ProcessGuard : IAsyncDisposable
 {
-    // The script finds processes as ProcessTrees does. It stops them until it finds no more, so
-    // that none forks or loses its parent meanwhile. Its command line does not have the mock's
-    // name, which "pkill -f" would match.
+    // The cleanup script finds task processes as ProcessTrees does. It stops them until it finds no
+    // more, so that none forks or loses its parent meanwhile. Its command line does not have the
+    // mock's name, which "pkill -f" would match.
     //
-    // The script's input is the mark, and then a line "+ ID" or "- ID" for each session that begins
-    // or ends. "set --" splits /proc/ID/stat after the program's name: $2 is the parent, $4 the
-    // session.
+    // The cleanup script's input is the mark that identifies the mock's task processes, and then a
+    // line "+ ID" or "- ID" for each session that begins or ends. "set --" splits /proc/ID/stat
+    // after the program's name: $2 is the parent, $4 the session.
     private const string Script = """
         read -r mark
         sessions=' ' found=' ' known=

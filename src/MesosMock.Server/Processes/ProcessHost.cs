@@ -58,8 +58,8 @@ internal sealed class ProcessHost : IAsyncDisposable
                 Signal(job, signal);
                 break;
 
-            // These two effects block the turn: they are rare, and the turn's later effects rely on
-            // them.
+            // The effects on volume directories block the cluster's loop: they are rare, and later
+            // effects of the same turn rely on them.
             case Effect.LinkDirectory(var path, var target):
                 if (Directory.Link(path, target) is { } linkError)
                 {

@@ -153,7 +153,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
         string[] folders = [directory, .. searchPath.Split(':')];
         var paths = Array.ConvertAll(folders, folder => Path.Combine(directory, folder, file));
 
-        // A file that is not executable comes last, and its start fails with "Permission denied".
+        // Prefer an executable file on the search path. Otherwise take any file of that name, whose
+        // start then fails with "Permission denied".
         return Array.Find(paths, Posix.IsExecutable)
             ?? Array.Find(paths, File.Exists)
             ?? throw new Win32Exception(NoSuchFile);
@@ -336,8 +337,9 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // No file can be opened now. Each program's first process still gets its signals, and
-            // the guard finds the other processes in the end.
+            // /proc cannot be scanned, since no file can be opened now. Each program's first
+            // process still gets its signals, and the cleanup shell finds the others when the mock
+            // ends.
             return [];
         }
     }

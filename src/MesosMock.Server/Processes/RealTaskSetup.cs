@@ -37,7 +37,8 @@ internal static class RealTaskSetup
                 + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
         }
 
-        // The control API can change a held ACCEPT, and so the command that a real task runs.
+        // An open control API is unsafe with real tasks: it can change a held ACCEPT, and so the
+        // command that a task runs.
         if (IsControlOpen(options))
         {
             return $"{Flag} would let everybody who reaches the control API at "

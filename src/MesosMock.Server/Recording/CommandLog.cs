@@ -53,7 +53,7 @@ internal sealed class CommandLog : IDisposable
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
         {
-            // The caller handles one type of exception and reports it in one line.
+            // Rethrow any file error as an IOException, which the caller reports in one line.
             throw new IOException($"--record {path}: {ReasonOf(path, error)}", error);
         }
     }

@@ -173,7 +173,7 @@ public sealed record ReplayResult(long Commands, long Effects, string Digest)
 /// <summary>A digest of what a simulator did so far: its effects and replies in order.</summary>
 internal sealed class RunDigest : IDisposable
 {
-    // 64 bits are enough to tell two runs apart; forgery is no concern.
+    // 64 bits of the hash are enough to tell two runs apart; forgery is no concern.
     private const int ShownBytes = 8;
 
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

@@ -43,7 +43,7 @@ internal static class JsonWebToken
             return $"{Invalid}Expected 3 components in token, got {parts.Length}";
         }
 
-        // Each step runs only if those before it have found no error.
+        // Each step of validating the token runs only if those before it have found no error.
         JsonElement claims = default;
         var error = Decode(parts[0], "header", out var tokenHeader);
         error ??= CheckHeader(tokenHeader);
@@ -80,8 +80,8 @@ internal static class JsonWebToken
         }
         catch (JsonException)
         {
-            // A master's parser also accepts invalid JSON such as 01. No library writes that into a
-            // token.
+            // Refuse invalid JSON such as 01, although a master's parser accepts it: no JWT library
+            // writes that into a token.
             return $"{failed} parse into JSON: syntax error";
         }
 

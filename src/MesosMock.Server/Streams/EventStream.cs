@@ -359,7 +359,8 @@ internal abstract class EventStream(
     {
         if (IsBehind)
         {
-            // Finish is ignored if a normal end is queued already, so the flag records the loss.
+            // Flag that an event was dropped, since Finish is ignored if a normal end of the stream
+            // is queued already.
             _hasLostRecord = true;
             Finish(StreamEnd.BehindBound);
             return;

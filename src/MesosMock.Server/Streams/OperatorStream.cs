@@ -12,11 +12,12 @@ internal sealed class OperatorStream(
     private static readonly OperatorRecord HeartbeatRecord =
         new(new Event { Type = EventType.Heartbeat });
 
-    // Represents the snapshot in the queue.
+    // Marks the place of the cluster snapshot in the operator stream's queue.
     private static readonly OperatorRecord SnapshotPlaceholder =
         new(new Event { Type = EventType.Subscribed });
 
-    // Written before the placeholder is queued; read once, when that is taken from the queue.
+    // The cluster snapshot to send. Set before its placeholder is queued, and read once, when the
+    // placeholder is dequeued.
     private ClusterView? _snapshot;
 
     // Written and read in the loop's turns only.

@@ -50,8 +50,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     {
         get
         {
-            // A call is counted as a message first. Read in this order, the call count never
-            // exceeds the message count.
+            // Read the call count before the message count. A call is counted as a message first,
+            // so the calls then never exceed the messages.
             var acknowledgements = _acknowledgements.Value;
             var calls = _calls.Value;
             var messages = Interlocked.Read(ref _addedCount) + _missed.Value;
@@ -353,7 +353,7 @@ internal sealed class StripedCounter
 
     private static readonly int Stripes = Math.Min(ProcessorsMax, Environment.ProcessorCount);
 
-    // Stripes count from 1, which keeps the first one away from the array's header.
+    // The counter's stripes start at 1, so that none shares a cache line with the array's header.
     private readonly long[] _counts = new long[Spacing * (1 + Stripes)];
 
     /// <summary>The counter's total over all stripes; concurrent increments may be

@@ -32,7 +32,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private readonly Channel<bool> _wakeUps = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
-    // The first token source cancels waits and connection attempts; the second cancels calls in
+    // _stopping cancels waits and attempts to connect to ZooKeeper; _givingUp cancels calls in
     // progress, too.
     private readonly CancellationTokenSource _stopping = new();
     private readonly CancellationTokenSource _givingUp = new();
@@ -159,7 +159,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
             }
             catch (Exception error) when (IsConnectionFailure(error))
             {
-                // The failure of the last address is reported.
+                // Try the ZooKeeper server's next address. Only the failure of its last address is
+                // reported.
             }
         }
 

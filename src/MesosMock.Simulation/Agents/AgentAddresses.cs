@@ -77,7 +77,8 @@ internal sealed class AgentAddresses(ClusterOptions options)
     /// <summary>The address of an agent whose group has none; null if it does not listen.</summary>
     private string? DefaultIpOf(AgentGroupOptions group, string hostname)
     {
-        // Frameworks find the agent of a real task under its host name, at the port of all agents.
+        // With real tasks, an agent listens at its loopback host name, since frameworks look for it
+        // there, at the port that all agents share.
         if (options.RunsTasks && group.Hostname == AgentTexts.Loopback)
         {
             return hostname;

@@ -85,7 +85,8 @@ internal sealed class AgentOutages(Simulator simulator)
 
         if (agent.IsConnected)
         {
-            // A partition has hidden from the master that the old socket broke.
+            // Disconnect the agent now: a partition kept the master from noticing that the agent's
+            // old socket broke.
             simulator.Agents.Losses.Disconnect(agent);
         }
 

@@ -13,8 +13,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
 
     private static readonly TimeSpan ExitDelay = TimeSpan.FromSeconds(1);
 
-    // With --http_command_executor the executor exits when its agent has the update, or else after
-    // this time.
+    // With --http_command_executor the executor exits when its agent has the task's terminal
+    // update, or else after this time.
     private static readonly TimeSpan WaitOverHttp = TimeSpan.FromSeconds(60);
 
     // The executors whose tasks ended within the last second, the oldest first.

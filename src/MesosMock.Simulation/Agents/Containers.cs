@@ -41,9 +41,9 @@ internal sealed class Containers(Simulator simulator)
         var container = task.Container;
         if (task.Executor is { IsDefault: true })
         {
-            // The executor reports TASK_STARTING before it launches the container, and the end when
-            // the container is gone. The agent then has nothing to add to the id
-            // (src/launcher/default_executor.cpp, _launchGroup and waited).
+            // The default executor reports TASK_STARTING before it launches the container, and the
+            // terminal state when the container is gone. The container status then has only the
+            // container id (src/launcher/default_executor.cpp, _launchGroup and waited).
             return state == TaskState.Starting || state.IsTerminal()
                 ? new() { ContainerId = container.ContainerId }
                 : container;

@@ -43,7 +43,8 @@ internal sealed class IdleExit(Executor executor) : Timer
 
     public override void Fire(Simulator simulator)
     {
-        // This timer first measures the idle timeout, and then the time until the agent notices.
+        // This timer fires twice: when the idle executor exits, and when its agent notices the
+        // exit.
         if (HasExited)
         {
             simulator.Executors.End(executor, status: 0);

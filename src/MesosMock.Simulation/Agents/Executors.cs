@@ -424,7 +424,7 @@ internal sealed class Executors(Simulator simulator)
     {
         if (executor.Plan is null)
         {
-            // Neither the executor nor its tasks ever reached the agent.
+            // Just forget the executor: neither it nor its tasks ever reached the agent.
             Forget(executor);
         }
         else if (!executor.HadTask)

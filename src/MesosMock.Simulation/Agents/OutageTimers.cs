@@ -33,7 +33,8 @@ internal static class OutageTimers
 
     private static IEnumerable<Timer> TimersOf(Agent agent)
     {
-        // What survives a restart depends on its duration, so a restart is not shortened.
+        // Skipping time never shortens an agent's restart, since its duration decides what survives
+        // it.
         var outage = agent.Outage is { Kind: AgentOutageKind.Partitioned or AgentOutageKind.Killed }
             ? agent.Outage
             : null;

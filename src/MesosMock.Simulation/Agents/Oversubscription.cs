@@ -76,7 +76,7 @@ internal sealed class Oversubscription(Simulator simulator)
     {
         if (task is { Executor: null, Stage: TaskStage.TemporarilyLost })
         {
-            // The framework was told that the task is lost, and gets no more updates.
+            // Discard the task without an update: its framework was already told that it is lost.
             simulator.TaskLifecycle.Discard(task);
         }
         else if (task.Stage != TaskStage.Ended)

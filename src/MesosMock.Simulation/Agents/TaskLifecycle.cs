@@ -270,7 +270,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         simulator.StatusUpdateManager.Report(task, status);
         simulator.Executors.OnTaskEnded(task);
 
-        // A terminating executor kills all its tasks anyway, and a real one decides by itself.
+        // Leave the task to its executor if that is terminating, and so kills all its tasks anyway,
+        // or is a real process.
         var isLeftToExecutor = task.Executor is { IsTerminating: true } or { Process: not null };
         var endsItsGroup = isByExecutor && status.State != TaskState.Finished;
         if (endsItsGroup && !isLeftToExecutor)

@@ -61,7 +61,7 @@ internal sealed class IdGenerator
     public bool TryReadAgentNumber(AgentId id, out long number) =>
         TryReadNumber(id.Value, _agents.Prefix, out number);
 
-    // Only the form that we generate is valid: "O07" is not "O7".
+    // Accept an id's number only as the mock writes it, without leading zeros: "O07" is not "O7".
     private static bool TryReadNumber(
         [NotNullWhen(true)] string? text, string prefix, out long number)
     {

@@ -61,7 +61,7 @@ public static class NearestName
     /// <summary>The least edit distance at which a name is no longer similar.</summary>
     private static int TooFar(string given)
     {
-        // Any single character is one edit away from any other: that is no similarity.
+        // Suggest no name for a single character, since it is one edit away from any other.
         if (given.TrimStart('-').Length < 2)
         {
             return 1;

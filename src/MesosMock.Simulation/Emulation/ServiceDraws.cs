@@ -17,8 +17,8 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
 
     private long _round;
 
-    // The fractional number of tasks due to be ended. A round ends a whole number, and the next
-    // compensates for the excess.
+    // The fractional number of service tasks that the ratio has yet to end. Each interval ends a
+    // whole number, and the next makes up for the excess.
     private double _tasksDue;
 
     public EmulationSetting Ratio => ratio;
@@ -84,7 +84,8 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
         {
             draws._chosen.Remove(task);
 
-            // The end of one task may have ended the others of its executor.
+            // Check that the task still runs: ending an earlier task may have ended all tasks of
+            // its executor.
             if (IsRunningService(task, simulator))
             {
                 simulator.TaskLifecycle.EndAsDrawn(task, draw, draws.End);

@@ -138,8 +138,8 @@ internal sealed class SettingOverrides(Simulator simulator)
         List<SettingValue> changes = [];
         foreach (var key in TaskRatios.Where(key => LastingIntervalOf(key) is not null))
         {
-            // Never raise the ratio here: a higher configured value might push the sum of the
-            // ratios above 1.
+            // Reset the ratio to its configured value only if that is lower: raising it might push
+            // the sum of the ratios above 1.
             var share = Math.Min(key.Share(Lasting), key.Share(_configured));
             changes.Add(new SettingValue(key, new RatioValue.Share(share)));
         }

@@ -207,8 +207,8 @@ internal static class TaskDirectives
                     Reasons = [.. reasonsForState],
                 };
             case "reason" when EnumNames<TaskStatusReason>.TryParse(value, out var reason):
-                // Without an end state so far, the reason is stored for TASK_FAILED. A later task
-                // label that sets the state takes it over.
+                // If no label has set the task's terminal state yet, the reason is stored for
+                // TASK_FAILED. A later label that sets the state keeps the reason.
                 return plan with { Reasons = [(end ?? TaskState.Failed, reason)] };
             default:
                 return null;

@@ -102,7 +102,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
                 AddEvent(sent.Event, sent.StreamId);
                 break;
             case Effect.Fault fault:
-                // This entry is the cause of what the fault does now.
+                // The journal gives the fault's new entry as the cause of the effects that follow.
                 Cause = Add(new JournalEntry
                 {
                     Kind = JournalKind.Fault,

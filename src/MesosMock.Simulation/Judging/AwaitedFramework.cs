@@ -37,8 +37,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         LookBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
         if (!_hasBaseline)
         {
-            // Without a baseline workload this judge is dropped: the stories' judges take the
-            // baseline for this action.
+            // Drop the wait's judge if it has no baseline workload yet: the stories' judges take
+            // the baseline for this action.
             Judge = null;
         }
         else if (HasNewWorkload())
@@ -113,7 +113,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     {
         if (judge.Problem is { } problem)
         {
-            // The process may be started again, or the next test's framework may subscribe.
+            // A framework's exit or departure does not fail the wait at once: it may be restarted,
+            // or the next test's framework may subscribe.
             var mayBeReplaced = problem.Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
             var isFinal = problem.IsFinal && _hasBaseline && !mayBeReplaced;
             return new(Holds: false, problem with { IsFinal = isFinal }, judge.Doubt);
@@ -185,8 +186,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
         else if (judge.Problem.Damage == Damage.Dead || judge.HasMetFailure)
         {
-            // Count this as a disturbance even without an action: the test may restart its
-            // framework, and the configuration may have faults.
+            // A dead framework, or a lost task or stream, freezes the baseline even without an
+            // action: the test may restart its framework, and the configuration may have faults.
             _isDisturbed = true;
         }
         else if (HasNewWorkload() && judge.UnchangedFor >= Steadiness.LearningTime)

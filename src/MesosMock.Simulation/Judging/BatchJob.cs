@@ -30,7 +30,8 @@ internal sealed class BatchJob(Presence presence, JobOutcome? usual)
             return difference is null ? null : difference with { IsFinal = true };
         }
 
-        // A batch framework that has left can do no more work, but its process may yet report that.
+        // Delay the verdict on a batch framework that has left with work undone, since its process
+        // may yet report the failure.
         var mayYetReport = host.HasProcess && presence.AbsentFor <= Steadiness.JobEndTime;
         var isOver = absence is { Kind: ProblemKind.Left } && !mayYetReport;
         if (isOver && difference is not null)

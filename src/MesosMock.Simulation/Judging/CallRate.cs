@@ -35,8 +35,8 @@ internal sealed class CallRate
             _sampledAt = now;
         }
 
-        // The call count may go down, since the master counts from 0 when it creates a new object
-        // for the framework.
+        // Clamp at 0: the call count restarts when the master creates a new object for the
+        // framework.
         var recentCalls = Math.Max(0, calls - _samples.Peek().Calls);
         Current = recentCalls / Window.TotalSeconds;
     }

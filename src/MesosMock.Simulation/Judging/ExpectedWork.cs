@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Says whether a framework runs the work that it should. What the user has stated comes
-/// first; for the rest, the framework is compared with its baseline.</summary>
+/// <summary>Checks that a framework runs the tasks that it should: by the user's settings where
+/// given, and otherwise by its baseline workload.</summary>
 /// <param name="baseline">The framework's services when it was steady.</param>
 /// <param name="design">What the user has stated about the framework.</param>
 /// <param name="health">The condition and the probe; null without either.</param>

@@ -16,7 +16,7 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     private long _launchesAtLastLook;
 
-    // How many of the tasks had ended when the framework last launched a task.
+    // How many of the framework's healthy tasks had ended at its last launch.
     private int _endedAtLaunch;
 
     public IReadOnlyList<ClusterTask> Tasks { get; private set; } = [];
@@ -171,8 +171,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);
 
-    /// <summary>Whether the framework may kill healthy tasks after one task ended. Some restart all
-    /// tasks then, but not one that has launched a replacement without a kill.</summary>
+    /// <summary>Whether the framework may kill healthy tasks. A gang scheduler restarts all tasks
+    /// when one ends, so kills are allowed from that end until the next launch.</summary>
     private bool MayKill()
     {
         var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;

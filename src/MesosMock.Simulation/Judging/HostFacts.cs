@@ -56,7 +56,8 @@ internal sealed class RealTime(Simulator simulator)
     /// react to.</summary>
     public TimeSpan Standstill { get; private set; }
 
-    /// <summary>The mock did not run for a time, which is left out of <see cref="Now"/>.</summary>
+    /// <summary>Records a stall of the mock's process, whose length is left out of
+    /// <see cref="Now"/>.</summary>
     public void OnStall(TimeSpan length)
     {
         Stalled += length;

@@ -4,8 +4,7 @@ namespace MesosMock.Simulation.Judging;
 /// timers fires, so that a test can skip it. Create it right after the action.</summary>
 internal sealed class IdleTime(Simulator simulator)
 {
-    // A skip of simulated time is a command, and so an entry in the journal. A shorter idle time is
-    // not worth one.
+    // The shortest idle time worth skipping, since each skip adds an entry to the journal.
     private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
 
     private readonly int _tasksBefore =
@@ -64,7 +63,8 @@ internal sealed class IdleTime(Simulator simulator)
         var hasUnreachable = framework.UnreachableTasks.Count > 0;
         var ownWait = hasUnreachable ? judge.Design.UnreachableWait : null;
 
-        // Until the master notices that an agent is missing, the framework knows of no failure.
+        // The framework also counts as steady while the master has not noticed the missing agent,
+        // since it knows of no failure yet.
         var isSteady = judge.Problem is null
             || (judge.Problem.Kind == ProblemKind.AgentAway && judge.UnchangedFor >= calmTime);
         return isSteady

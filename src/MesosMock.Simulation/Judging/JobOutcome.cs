@@ -26,8 +26,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return false;
         }
 
-        // Task names that differ between runs of the batch job prove nothing. But a new plain word
-        // among known names is other work, such as a cleanup task.
+        // Compare only task counts if names change between runs of the batch job. But one new plain
+        // word among known names is a different task, such as a cleanup.
         var known = usual.Finished.Select(task => task.Name).ToHashSet();
         var unknown = Finished.Select(task => task.Name).Where(name => !known.Contains(name))
             .ToList();
@@ -65,8 +65,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
                 lost.Add(work);
             }
 
-            // A framework that replaces an unreachable task cannot prevent both tasks from
-            // finishing.
+            // A task that was once lost does not count as a duplicate: a framework that replaces an
+            // unreachable task cannot prevent both from finishing.
             var surplus = finished[work].Count(task => !task.WasLost) - expected;
             if (surplus > 0)
             {

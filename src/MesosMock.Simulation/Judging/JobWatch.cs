@@ -14,7 +14,8 @@ internal sealed class JobWatch
     private HashSet<ClusterTask> _seen = [];
     private bool _wasSteady;
 
-    /// <summary>The names of lost jobs that may or may not have run again.</summary>
+    /// <summary>The names of lost jobs for which the judge cannot tell whether they were
+    /// retried.</summary>
     public SortedSet<string> Unverified { get; } = new(StringComparer.Ordinal);
 
     public IReadOnlyList<ClusterTask> NotRetried => _notRetried;

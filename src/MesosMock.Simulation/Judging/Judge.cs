@@ -55,7 +55,8 @@ internal sealed class Judge
     /// learned.</summary>
     public WorkComparison? Steady => _workload?.Baseline;
 
-    /// <summary>What the user has stated about the framework.</summary>
+    /// <summary>The user's <c>[framework]</c> settings, which describe the framework's
+    /// design.</summary>
     public FrameworkDesign Design { get; private set; } = new();
 
     /// <summary>Whether a condition or a probe defines when the framework is healthy.</summary>
@@ -175,8 +176,8 @@ internal sealed class Judge
         return SetBaseline(learnsWork: true);
     }
 
-    /// <summary>Takes the framework's present workload as its baseline, without having watched
-    /// it.</summary>
+    /// <summary>Takes the framework's present workload as its baseline at once, without waiting for
+    /// it to stay unchanged.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     /// <param name="earlierReplicas">A number of replicas that the framework may want to reach
     /// again.</param>
@@ -196,8 +197,8 @@ internal sealed class Judge
                 || LacksOffersFor(_tasks.Services[0]);
         }
 
-        // The framework's call rate was not watched. Its estimate allows one more call a second for
-        // each replica.
+        // The framework's usual call rate was not measured, so estimate it: its average, plus one
+        // call a second for each replica.
         var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, realAge.TotalSeconds);
         _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Design.CalmTime);
@@ -374,8 +375,8 @@ internal sealed class Judge
         return FindLateAcknowledgement() ?? FindRecentChange(Design.CalmTime) ?? FindFlood();
     }
 
-    /// <summary>The harm that the framework has done to tasks that no failure had
-    /// touched.</summary>
+    /// <summary>Detects that the framework has killed or relaunched healthy tasks that no failure
+    /// affected.</summary>
     private Problem? TrackHarm(WorkComparison baseline, Problem? workProblem)
     {
         if (Expected.MayReplaceTasks)
@@ -454,7 +455,8 @@ internal sealed class Judge
             return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;
         }
 
-        // A probe may call a framework healthy that has not launched its tasks yet.
+        // Wait before learning the baseline even if a probe passes: the framework may not have
+        // launched its tasks yet.
         return IsWorkStated ? Design.CalmTime : Steadiness.LearningTime;
     }
 

@@ -90,7 +90,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool EndsByItself =>
         IsSettling || Kind is ProblemKind.TaskStarting or ProblemKind.AgentAway;
 
-    /// <summary>Whether the framework has harmed a task that no failure had touched.</summary>
+    /// <summary>Whether the problem is that the framework killed or relaunched a healthy task that
+    /// no failure affected.</summary>
     public bool IsOfHealthyTask =>
         Kind is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied;
 
@@ -173,10 +174,10 @@ internal enum Damage
     /// <summary>The framework violated the protocol, but no work was lost or duplicated.</summary>
     Wrong,
 
-    /// <summary>Work ran twice.</summary>
+    /// <summary>The framework ran the same job or service twice.</summary>
     Twice,
 
-    /// <summary>Work never ran again.</summary>
+    /// <summary>The framework never relaunched a lost job or service.</summary>
     Lost,
 
     /// <summary>The framework is gone or unresponsive.</summary>

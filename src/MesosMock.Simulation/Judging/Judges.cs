@@ -11,7 +11,7 @@ internal sealed class Judges(Simulator simulator)
     private const int CensusFrameworksMax = 8;
 
     // The pause between the judges' polls, per task. A poll costs about two microseconds per task,
-    // which is 1 % of it.
+    // or 1 % of the pause.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 

@@ -130,7 +130,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return null;
         }
 
-        // Only an agent that a new master still waits for excuses missing work.
+        // An absent agent excuses missing tasks only while a new master waits for it to
+        // re-register.
         if (problem.Kind == ProblemKind.WorkMissing && agent.Status != AgentStatus.Awaited)
         {
             return null;
@@ -237,7 +238,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
         var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
 
-        // The framework may not notice other faults: only a task's end is a sure signal to retry.
+        // A fault that hits every attempt excuses the framework indefinitely, unless it ends
+        // running tasks: only a task's end is a sure signal to retry.
         var mayBeUnnoticed = hitsEveryAttempt && rule.Fault.BlocksWhenFiring != Blocks.Running;
         return isRecent || mayBeUnnoticed;
     }

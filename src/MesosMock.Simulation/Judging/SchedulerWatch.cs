@@ -84,8 +84,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 /// <param name="MayGrow">Whether the framework may still have been starting more services.</param>
 internal sealed record SeenReplicas(int Count, bool MayGrow)
 {
-    /// <summary>A number of replicas that was certain on an earlier cluster stays
-    /// certain.</summary>
+    /// <summary>Keeps the earlier cluster's replica count if it is the same, and the framework had
+    /// finished scaling up there.</summary>
     public SeenReplicas After(SeenReplicas? earlier) =>
         earlier is { MayGrow: false } && earlier.Count == Count ? earlier : this;
 }

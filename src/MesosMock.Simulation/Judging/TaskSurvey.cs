@@ -36,7 +36,7 @@ internal sealed class TaskSurvey
     /// <summary>A long-running task that is starting or being killed; null for none.</summary>
     public ClusterTask? Busy { get; private set; }
 
-    /// <summary>A task whose agent has an outage that the master has not yet given up on; null for
+    /// <summary>A task whose agent has an outage, but is not yet marked unreachable; null for
     /// none.</summary>
     public ClusterTask? Away { get; private set; }
 

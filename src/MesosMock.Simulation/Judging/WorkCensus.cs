@@ -66,14 +66,15 @@ internal sealed class WorkCensus
     public bool IsByNames =>
         !HasNameless && _pieces.Count > 0 && _pieces.TrueForAll(piece => piece.Key.IsName);
 
-    /// <summary>Whether some tasks belong to no piece of work, so that only their number
-    /// counts.</summary>
+    /// <summary>Whether some tasks cannot be matched to their replacements by name or id, so that
+    /// only their number is compared.</summary>
     public bool HasNameless => _nameless.Count > 0;
 
     /// <summary>An id without its trailing counter: <c>web-2</c> of <c>web-2.17</c>.</summary>
     public static string WithoutCounter(string id) => WorkKey.WithoutCounter(id).ToString();
 
-    /// <summary>The piece of work that a task is for; its name if that is not known.</summary>
+    /// <summary>The key that a task shares with its replacements; the task's name if no key is
+    /// known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)
     {
         if (known is null)
@@ -106,7 +107,8 @@ internal sealed class WorkCensus
         return [.. largest.Select(task => task.Id.Value)];
     }
 
-    /// <summary>The work that ran, was not meant to end, and has no live task.</summary>
+    /// <summary>The names of the jobs and services whose task ended against the framework's will
+    /// and has no live replacement.</summary>
     public IReadOnlyList<string> FindMissing()
     {
         var changes = FindLosses().Concat(FindArrivals()).OrderBy(change => change.At);
@@ -119,7 +121,8 @@ internal sealed class WorkCensus
             }
             else
             {
-                // Some frameworks give each launch a new name, so new work may replace lost work.
+                // Count a launch under a new name as replacing the oldest lost task, since some
+                // frameworks rename each launch.
                 missing.TryDequeue(out _);
             }
         }
@@ -229,7 +232,8 @@ internal sealed class WorkCensus
             return false;
         }
 
-        // A framework that has subscribed again in between may have forgotten the task.
+        // A framework that has resubscribed since the launch may have forgotten the task, so it
+        // does not count as knowing that the task runs.
         var hasResubscribed = task.Framework.ReregisteredAt is { } resubscribedAt
             && task.LaunchedAt < resubscribedAt
             && resubscribedAt <= time;
@@ -292,7 +296,8 @@ internal sealed class WorkCensus
     private sealed record Piece(WorkKey Key, IReadOnlyList<ClusterTask> Tasks);
 }
 
-/// <summary>The work of a framework at a time when it was steady.</summary>
+/// <summary>How a framework's tasks were grouped into jobs and services when it was
+/// steady.</summary>
 /// <param name="Keys">For each name and id that was examined, whether it is one piece of
 /// work.</param>
 /// <param name="Nameless">How many running tasks belonged to no piece of work.</param>

@@ -96,7 +96,8 @@ internal sealed class WorkComparison
             State = task.Kill is null ? task.State : TaskState.Killing,
         };
 
-    /// <summary>The framework is steady, so it has recovered from its earlier losses.</summary>
+    /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
+    /// longer count as lost.</summary>
     public void OnSteady() => _steadyAt = _simulator.Now;
 
     /// <summary>The lost jobs after which the framework has launched nothing.</summary>

@@ -73,7 +73,8 @@ internal sealed class WorkHistory
 
         bool IsLater(ClusterTask task) => task.LaunchedAt > lost.LaunchedAt;
 
-        // If an earlier job with another name had the same key, the key identifies a kind of job.
+        // A later task with the same command or id stem is a retry, unless an earlier finished job
+        // with another name had it too.
         bool HasRetry(IEnumerable<ClusterTask> tasks) => tasks.Any(IsLater) && !tasks.Any(
             task => task.State == TaskState.Finished && task.Info.Name != name && !IsLater(task));
     }

@@ -20,8 +20,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
         {
-            // While a fault refuses its calls, the framework may have tried to acknowledge, and now
-            // waits for a resend.
+            // Forget the unacknowledged updates: while a fault refuses its calls, the framework may
+            // have tried to acknowledge, and now waits for a resend.
             _pending.Clear();
         }
 

@@ -186,7 +186,8 @@ public sealed class Linter
             takesOver = false;
         }
 
-        // A closed stream is also no evidence that two frameworks share the name.
+        // End the same-named frameworks' streams that their clients have closed, so that the linter
+        // does not see two live frameworks with one name.
         foreach (var namesake in name.Frameworks)
         {
             if (known is null && namesake.Stream is { } stream && HasClientClosed(stream.Id))

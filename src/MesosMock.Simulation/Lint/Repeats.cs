@@ -60,7 +60,8 @@ internal sealed class RecentMap<T>
     {
         if (_newGeneration.Count >= Kept)
         {
-            // The full generation becomes the old one, whose dictionary is reused.
+            // Swap the two dictionaries: the full one now holds the older values, and the other is
+            // reused for new ones.
             (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
             _newGeneration.Clear();
         }

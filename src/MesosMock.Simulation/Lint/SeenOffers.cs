@@ -180,7 +180,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
                 return;
             }
 
-            // The old generation is dropped, except for the offers that are still held.
+            // Forget the older batch of offers, except those that the framework still holds.
             foreach (var offer in held)
             {
                 if (_oldGeneration.TryGetValue(offer.Number, out var seen))

@@ -62,7 +62,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             simulator.Allocator.ClearFilters(agent);
         }
 
-        // An agent that keeps its id can only gain resources.
+        // Only added resources need handling: an agent that keeps its id cannot lose any.
         var added = ResourceSet.FromWire(info.Resources)
             .Subtract(ResourceSet.FromWire(agent.Info.Resources));
         agent.Info = info;

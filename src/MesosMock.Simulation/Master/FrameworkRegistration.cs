@@ -144,7 +144,8 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         if (framework.StreamId is { } stream && simulator.InternalStreams.Contains(stream))
         {
-            // This framework runs inside the simulator and reconnects at once.
+            // A framework that runs inside the simulator keeps its stream in a master failover, as
+            // if it had reconnected at once.
             simulator.Offers.DiscardAll(framework);
             framework.RegisteredAt = simulator.Now;
             framework.ReregisteredAt = simulator.Now;

@@ -13,7 +13,8 @@ internal sealed class RangeSet : IEquatable<RangeSet>
 {
     public static readonly RangeSet Empty = new([], isJoined: true);
 
-    // Begin and end alternate: one array keeps a port list of an offer in one allocation.
+    // Each range's begin and end in turn, in one array, so that an offer's port list takes one
+    // memory allocation.
     private readonly ulong[] bounds;
 
     // The same numbers, sorted and joined; null until first use. A second computation gives the

@@ -27,7 +27,7 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     private readonly ResourceItem[] items;
 
-    // This and some properties are computed on first use. A second computation gives the same
+    // The hash and some properties are computed on first use. A second computation gives the same
     // result, so concurrent readers of a published snapshot do no harm.
     private int hash;
 

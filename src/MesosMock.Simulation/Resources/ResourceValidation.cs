@@ -86,7 +86,7 @@ internal static class ResourceValidation
         return error;
     }
 
-    // Count and Any() would visit all numbers in the SortedSet's view.
+    // Avoids Count and Any(), which would visit all numbers in the SortedSet's view.
     private static bool HasAny(SortedSet<ulong> numbers, ulong begin, ulong end)
     {
         using var between = numbers.GetViewBetween(begin, end).GetEnumerator();

@@ -14,8 +14,8 @@ namespace MesosMock.Simulation.Targets;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Selector
 {
-    // With many names in a selector, as from rows marked in the console, this avoids comparing each
-    // with every target.
+    // A set of the selector's exact names, so that many names, as from rows marked in the console,
+    // are not each compared with every target.
     private readonly HashSet<string>? _exactNames;
 
     internal Selector(

@@ -103,7 +103,7 @@ internal static class SelectorMatcher
             _ => MatchesFrameworkField(condition, framework.Id, framework.Info, framework.StreamId),
         };
 
-    // The next three methods serve both the live objects and their snapshots.
+    // The methods that match a selector's fields serve both the live objects and their snapshots.
     private static bool MatchesAgentField(
         FieldCondition condition, AgentId id, AgentInfo info, IEnumerable<string> states) =>
         condition.Field switch

@@ -134,15 +134,15 @@ internal enum StoryStepKind
 
 internal enum StoryOutcome
 {
-    /// <summary>The story has no verdict yet: more effects may follow, or the judge has a
-    /// doubt.</summary>
+    /// <summary>The story has no verdict yet: more effects may follow, or the framework may not be
+    /// to blame for its problem.</summary>
     Open,
 
     /// <summary>The story's outcome while a framework is not steady.</summary>
     Disturbed,
 
-    /// <summary>The framework is recovering: it only remains for tasks to start or end, or for the
-    /// calm time to pass.</summary>
+    /// <summary>The framework is recovering: it only remains for tasks to start or end, or for it
+    /// to stay healthy for <c>calm_time</c>.</summary>
     Recovering,
 
     Recovered,

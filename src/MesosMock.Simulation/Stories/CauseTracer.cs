@@ -108,7 +108,8 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         if (entry is { Kind: JournalKind.Draw, State: { } state }
             && entry.TaskState != TaskState.Finished)
         {
-            // A ratio has the name of the state that it draws, such as task_failed.
+            // Find the action that set the ratio for this task state; the ratio is named after the
+            // state, such as task_failed.
             return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
                 ?? FindRememberedCause(entry.Cause);
         }

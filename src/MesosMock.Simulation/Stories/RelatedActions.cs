@@ -98,8 +98,8 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
         }
     }
 
-    /// <summary>Whether a past action's fault rule is spent. An exported test would arm it again,
-    /// and so hit targets that it had spared.</summary>
+    /// <summary>Whether a past action's fault rule can fire no more. An exported test would arm the
+    /// rule again, and so hit targets that it had spared.</summary>
     private bool IsSpentFault(PastAction past)
     {
         if (past.Result.Facts.RuleAdded is not { } number)

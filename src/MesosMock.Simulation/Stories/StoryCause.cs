@@ -29,7 +29,7 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether the action repairs or adds something, and breaks nothing.</summary>
     public required bool IsRepair { get; init; }
 
-    /// <summary>Whether the action matters only through the tasks that it affects.</summary>
+    /// <summary>Whether the action counts as having hit nothing unless it affects a task.</summary>
     public required bool NeedsTask { get; init; }
 
     public bool HasReachedTask { get; set; }

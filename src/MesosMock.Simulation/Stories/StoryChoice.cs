@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="Title">A few words that name the story.</param>
 internal sealed record StoryChoice(long Sequence, string Title)
 {
-    /// <summary>The newest story that went wrong, or else the one that was played again.</summary>
+    /// <summary>Chooses the newest story in which the framework failed, or else the story that was
+    /// replayed.</summary>
     /// <returns>Null if no story went wrong or was played again, or if only the whole run can
     /// explain a crash.</returns>
     public static StoryChoice? FindFailed(ClusterView view)

@@ -41,7 +41,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryEnd End { get; } = new(head.Time, cause, simulator);
 
-    /// <summary>Whether the frameworks' current activity belongs to this story.</summary>
+    /// <summary>Whether this story is being recorded, so that the frameworks' current calls and
+    /// events become its steps.</summary>
     public bool IsFollowed { get; private set; }
 
     /// <summary>The real time of the action's newest effect.</summary>
@@ -76,7 +77,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>An <c>undo</c> or a <c>heal</c> has ended the action.</summary>
+    /// <summary>Records in the story that an <c>undo</c> or a <c>heal</c> has ended its
+    /// action.</summary>
     public void OnRepair(long action, string title)
     {
         OnNextAction();
@@ -125,10 +127,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public bool IsRelated(long action) => _related.Contains(action);
 
-    /// <summary>Whether the story has named a task, or its framework has launched it.</summary>
+    /// <summary>Whether this action's story tracks the task, having seen its update, its KILL, or
+    /// its launch as a service or a replacement.</summary>
     public bool Knows(string task) => _states.ContainsKey(task);
 
-    /// <summary>Whether a new task may replace one that the story has named.</summary>
+    /// <summary>Whether a newly launched task may be the replacement of a task that this action's
+    /// story tracks.</summary>
     public bool MayBeReplacedBy(ClusterTask task)
     {
         if (_states.Count == 0)
@@ -182,7 +186,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         End.OnJudgement(judgement, changedAt, running);
         if (recoveryBefore is { } time && End.FirmRecovery is null)
         {
-            // A new problem has ended the recovery, which stays in the story as a step.
+            // The framework has a new problem, so its earlier recovery moves from the story's last
+            // line to a step.
             var step = new StepText(StoryStepKind.Recovered, $"recovered{End.Running}");
             Steps.Add(time, step, isCaused: false);
         }
@@ -267,8 +272,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         ? judgement with { Problem = problem with { Tasks = [.. problem.Tasks.Take(NamesMax)] } }
         : judgement;
 
-    /// <summary>A story stays open while the linter waits for a call that the framework
-    /// owes.</summary>
+    /// <summary>Keeps a story's outcome open while the linter still waits for a call that the
+    /// framework must make.</summary>
     private static LastLine WithOwed(LastLine line, string? owed)
     {
         if (owed is null)

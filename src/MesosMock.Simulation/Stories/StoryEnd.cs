@@ -39,8 +39,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public FailureCount Failures { get; } = new();
 
-    /// <summary>The framework's problem at the judge's last poll; null if there was none, or if
-    /// only the calm time had yet to pass.</summary>
+    /// <summary>The framework's problem at the judge's last poll; null if there was none, or if it
+    /// only had yet to stay healthy for <c>calm_time</c>.</summary>
     public Problem? Problem =>
         Judgement is { Problem.Kind: ProblemKind.RecentChange, Verdict: not Verdict.Fail }
             ? null
@@ -141,7 +141,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="planned">The next step of the failure; null for none.</param>
     public LastLine Conclude(bool isFollowed, PlannedStep? planned)
     {
-        // A framework may die even from the loss of an agent that has no tasks.
+        // A framework's death counts even if the action hit no task, since the loss of an empty
+        // agent may crash it.
         var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
         var isDead = isFatal && Judgement.Doubt is null;
         var wasHarmless = cause.HasHitNothing && !isDead;
@@ -217,7 +218,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (problem.Kind == ProblemKind.AgentAway)
         {
-            // The agent may be back before any task is affected.
+            // A fault that took a task's agent away counts as having hit the task, even if the
+            // agent is back before the task changes state.
             if (cause.Rules.Count > 0 && !cause.IsUnfired)
             {
                 cause.HasReachedTask = true;

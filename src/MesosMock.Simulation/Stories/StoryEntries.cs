@@ -25,8 +25,8 @@ internal static class StoryEntries
         _ => false,
     };
 
-    /// <summary>Whether an update without a known cause is outside a task's normal
-    /// lifecycle.</summary>
+    /// <summary>Whether a status update without a known cause belongs in a story: a failure always
+    /// does, and running, killed or finished only for a task that a story tracks.</summary>
     public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.TaskState switch
     {
         TaskState.Staging or TaskState.Starting or TaskState.Killing => false,

@@ -144,7 +144,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         if (earlierJudgement is not null)
         {
-            // If this action ends an earlier problem at once, its story also shows a recovery.
+            // Give the stories the judgement from before this action, so that they show a recovery
+            // if the action ends an earlier problem at once.
             foreach (var followed in _followed)
             {
                 followed.OnJudgement(earlierJudgement, simulator.Now, running: null, _followed);
@@ -231,7 +232,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             return;
         }
 
-        // A batch framework has only recovered if it does not give up soon afterwards.
+        // Reopen the last story if a batch framework gives up soon after it seemed to recover.
         if (!IsFollowing && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
         {
             Follow(_lastFollowed);

@@ -2,8 +2,8 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Begins the story of an action that has just run: says what it waits for, and suggests
-/// another action if this one will hit nothing.</summary>
+/// <summary>Begins the story of an action that has just run: says what must happen before the
+/// action takes effect, and suggests another action if this one will hit nothing.</summary>
 internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
 {
     private ActionRole Role => action.Action.Info.Role;

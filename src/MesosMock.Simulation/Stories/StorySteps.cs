@@ -14,7 +14,8 @@ internal sealed class StorySteps(Instant start)
     private const int NamesMax = 3;
     private const int CharactersMax = 200;
 
-    // A text may shrink much when its ids are shortened, so more of it is read than is shown.
+    // The most characters of a text that are read for a story's line: more than are shown, since
+    // shortening ids may shrink the text.
     private const int ReadCharactersMax = 8 * CharactersMax;
 
     private static readonly TimeSpan SameLineGapMax = TimeSpan.FromSeconds(3);

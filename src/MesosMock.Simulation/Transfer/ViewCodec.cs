@@ -485,7 +485,7 @@ internal sealed class ViewReleaser(SharedObjects objects) : ViewCodec
         {
             Forgotten.Add(freedNumber.Value);
 
-            // Walking the object releases those that it refers to.
+            // Walk the released snapshot object, to release the objects that it refers to as well.
             shape.Walk(this, value);
         }
 

@@ -8,7 +8,8 @@ internal sealed class ViewWriter(SharedObjects objects, ByteBuffer output) : Vie
 {
     private readonly bool[] _hasSentNames = new bool[byte.MaxValue + 1];
 
-    // An object within another one is written before the outer one is complete.
+    // One buffer per nesting level, since an inner object is serialized before the outer one is
+    // complete.
     private readonly List<Level> _levels = [new()];
     private int _depth;
 

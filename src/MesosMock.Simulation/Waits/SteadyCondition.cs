@@ -85,8 +85,8 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.False;
         }
 
-        // The waiting client may just have disturbed the framework without a visible effect yet, so
-        // the calm time must pass.
+        // Require the framework to stay steady for calm_time: the waiting client may just have
+        // disturbed it without a visible effect yet.
         var calmTime = simulator.Options.Design.CalmTime;
         var isKnownHealthy = Question.PrecedesAction && !simulator.Options.Design.NeedsLearning();
         if (now - _began < calmTime && !isKnownHealthy)

@@ -62,7 +62,8 @@ internal static class CommandLineProgram
                 return await result.InvokeAsync(invocation, cancellationToken);
             }
 
-            // Reading a file or a pipe may block; this lets the first Ctrl-C stop it, too.
+            // Runs the command on another thread, so that the first Ctrl-C works even if reading a
+            // file or a pipe blocks.
             return await Task.Run(() => result.Invoke(invocation), CancellationToken.None)
                 .WaitAsync(cancellationToken);
         }

@@ -39,7 +39,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         List<string> problems = [];
         List<string> warnings = [];
 
-        // Reading a pipe may block; this lets Ctrl-C stop it.
+        // Reads the input on another thread, so that Ctrl-C works even if a pipe blocks.
         var plan = await Task.Run(
             () => _options.Read(line, problems, warnings),
             CancellationToken.None).WaitAsync(cancellationToken);

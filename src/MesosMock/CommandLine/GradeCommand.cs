@@ -71,7 +71,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         List<string> problems = [];
         List<string> warnings = [];
 
-        // Reading a pipe may block; this lets Ctrl-C stop it.
+        // Reads the inputs on another thread, so that Ctrl-C works even if a pipe blocks.
         var reading = Task.Run(() => ReadInputs(line, problems, warnings), CancellationToken.None);
         var (plan, baseline) = await reading.WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
@@ -249,7 +249,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             return true;
         }
 
-        // The user may have edited the baseline file during the grade.
+        // Reload the baseline file before updating it, since the user may have edited it during the
+        // grade.
         List<string> problems = [];
         var isFile = File.Exists(path) && !UserFile.IsDevice(path);
         var baseline = isFile ? Baseline.Load(path, problems).After(grade) : grade.Baseline;

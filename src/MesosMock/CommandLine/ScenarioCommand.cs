@@ -75,7 +75,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var problems = new List<string>();
         var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
 
-        // Reading a pipe may block; this lets Ctrl-C stop it.
+        // Loads the scenarios on another thread, so that Ctrl-C works even if a pipe blocks.
         var loading =
             Task.Run(() => Load(line, seed, problems, context.Error), CancellationToken.None);
         var scenarios = await loading.WaitAsync(cancellationToken);

@@ -96,7 +96,8 @@ internal sealed class Announcement(
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The port file cannot be removed if it is mounted into a container as a single file.
+            // Ignore the error: the port file cannot be removed if it is mounted into a container
+            // as a single file.
         }
     }
 

@@ -17,7 +17,8 @@ internal static class JobControl
     {
         try
         {
-            // The shell is the parent of the group's first process, and is in the same session.
+            // A job-control shell would be the parent of the process group's leader, and in the
+            // same session.
             var own = StatusOf("self");
             var leader = StatusOf(FieldOf(own, "NSpgid"));
             var parent = StatusOf(FieldOf(leader, "PPid"));

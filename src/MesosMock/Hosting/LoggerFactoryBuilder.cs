@@ -131,10 +131,11 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
         }
         catch (IOException) when (HasBrokenFile)
         {
-            // Writing these log lines failed before, which was reported then.
+            // Ignore the failed flush: the log file's write error was already reported.
         }
 
-        // A logger does not dispose of the logger that it writes to.
+        // Dispose of the screen logger separately, since the main logger that writes to it does
+        // not.
         if (screen != logger)
         {
             screen.Dispose();

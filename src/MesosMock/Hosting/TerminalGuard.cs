@@ -13,8 +13,9 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal sealed class TerminalGuard : IDisposable
 {
-    // The guard ignores signals that end or stop the whole job. A line on its input dismisses it.
-    // If the input ends without one, it prints the escapes in $1 and restores the settings in $2.
+    // The shell script that restores the terminal if the mock dies. It ignores signals that end or
+    // stop the whole job, and exits on a line of input. If the input ends without one, it prints
+    // the escapes in $1 and restores the settings in $2.
     private const string Script =
         "trap '' HUP INT QUIT TERM TSTP TTIN TTOU; read -r word && exit 0; "
         + "printf '%b' \"$1\" >/dev/tty; stty \"$2\" </dev/tty || stty sane </dev/tty";

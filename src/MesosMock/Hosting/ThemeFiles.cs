@@ -55,7 +55,7 @@ internal sealed class ThemeFiles
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // An unreadable file counts as unchanged; reading it reports the error.
+            // An unreadable theme file counts as unchanged; loading the theme reports the error.
             return default;
         }
     }

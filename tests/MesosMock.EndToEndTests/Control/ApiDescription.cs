@@ -82,7 +82,8 @@ internal sealed class ApiDescription(string text)
             closed["additionalProperties"] = false;
         }
 
-        // JSON Schema knows neither this hint for Kiota nor OpenAPI's formats of numbers.
+        // Remove Kiota's x-ms-primary-error-message and OpenAPI's number formats, which JSON Schema
+        // does not know.
         closed.Remove("x-ms-primary-error-message");
         if (closed["format"] is JsonValue format && $"{format}" is "int32" or "int64" or "double")
         {

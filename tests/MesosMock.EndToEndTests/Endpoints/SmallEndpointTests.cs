@@ -228,7 +228,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         Assert.Contains("/master/state", links);
         foreach (var link in links)
         {
-            // Endpoints that need a parameter answer with an error that says so.
+            // Accept 400, since some endpoints need a parameter.
             var status = (await AskAsync("GET", link)).Status;
             Assert.True(status is 200 or 307 or 400, $"{link}: {status}");
         }
@@ -252,7 +252,7 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         Assert.Contains("/master/state", paths);
         foreach (var path in paths)
         {
-            // Some endpoints need a parameter, and some a POST.
+            // Accept 400 and 405, since some endpoints need a parameter, and some a POST.
             var status = (await AskAsync("GET", path)).Status;
             Assert.True(status is 200 or 307 or 400 or 405, $"{path}: {status}");
         }

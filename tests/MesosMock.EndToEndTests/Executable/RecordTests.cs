@@ -33,7 +33,8 @@ public sealed class RecordTests
             ],
             commands.Distinct());
 
-        // On a slow machine an update comes again, and is acknowledged again.
+        // Allow extra ACKNOWLEDGE calls: on a slow machine an update is resent, and acknowledged
+        // again.
         Assert.InRange(commands.Count(one => one == "Scheduler ACKNOWLEDGE"), 3, int.MaxValue);
         var moments = lines.Skip(1).Select(line => line.GetProperty("at").GetInt64())
             .Prepend(header.GetProperty("start").GetInt64()).ToList();

@@ -18,8 +18,8 @@ public sealed class ReloadTests
         await UntilHeardAsync(mock, "the previous configuration stays");
         var afterBroken = await FailedAsync(mock.Control);
 
-        // The file is overwritten in place. On a busy computer the program may briefly see it
-        // empty.
+        // Overwrites the configuration file in place, so on a busy computer the mock may briefly
+        // see it empty.
         await File.WriteAllTextAsync(file.Path, WithFailed(0.5));
         await UntilFailedIsAsync(mock.Control, 0.5);
         var (_, _, errors) = await mock.StopAsync("TERM");

@@ -57,7 +57,8 @@ public sealed class PageTests
             master.Port, "POST", "/teardown", host, ("Origin", $"http://{host}"));
         var (client, _) = await AskAsync(master.Port, "POST", "/teardown", host);
 
-        // A mock in a container is reached by host names that it does not know.
+        // Only a web page is refused for an unknown Host header: other clients reach a mock in a
+        // container by names that it does not know.
         Assert.Equal((403, 400), (page, client));
     }
 

@@ -103,7 +103,8 @@ public sealed class SlowReaderTests
         };
         await paused.LaunchAsync(Lives.Ids(new string('p', 200), 2500));
 
-        // These tasks end after those of the framework that does not read.
+        // Runs a second framework's task to its end, by when the tasks of the framework that does
+        // not read have ended too.
         await TaskRunner.RunAsync(own.Port, "reading", ["t"]);
         await paused.ReadToEndsAsync();
 

@@ -38,7 +38,8 @@ public sealed partial class FailedStartTests : IDisposable
             File.Open(record, FileMode.Open, FileAccess.ReadWrite, FileShare.None));
         var port = Port().Match(await reader.ReadToEndAsync()).Groups[1].Value;
 
-        // For ProtocolType.Tcp, .NET would share the port with a socket that does not listen.
+        // Avoids ProtocolType.Tcp, with which .NET would bind even if a socket that does not listen
+        // still held the port.
         using var socket = new Socket(
             AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Unspecified);
         socket.Bind(IPEndPoint.Parse($"127.0.0.1:{port}"));

@@ -49,8 +49,8 @@ internal static class ReplayCommand
             mock.Press("d");
             await mock.WaitForAsync("exited with code 1", ending);
 
-            // For a moment the console shows the framework's exit alone, and not yet as a part of
-            // the story.
+            // Wait until the story appears, since for a moment the console shows the framework's
+            // exit without it.
             await mock.WaitForAsync("told sample-python", ending);
             await File.WriteAllTextAsync(script, source, ending);
 

@@ -79,7 +79,8 @@ internal sealed class YardstickCall
 
         if (NextState > 0)
         {
-            // The agent id may come before the task id in this call.
+            // Pair the acknowledgement's task id and agent id only now, since they may come in
+            // either order.
             Tasks.Clear();
             Tasks.Add((taskId, agentId));
         }

@@ -137,7 +137,7 @@ public sealed class BindingTests
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // The process has ended, or it belongs to another user.
+                // Skip a process that has ended or belongs to another user.
             }
         }
 

@@ -96,7 +96,8 @@ public sealed class MountTests : IDisposable
         var question = $"""{Shell($"mountpoint -q {disk}; echo $?")},"resources":[{Cpus}]""";
         Assert.Equal("0", await RunAsync(scheduler, question, "question"));
 
-        // The sandboxes of a killed mock would be deleted while the test deletes its folder.
+        // Stop the mock and wait until its sandboxes are gone; after a kill, their cleanup would
+        // race with the test's deletion of its folder.
         var sandboxes = Assert.Single(Directory.GetDirectories(_temporary, "mesosmock-tasks-*"));
         await mock.StopAsync("TERM");
         await WaitUntilDeletedAsync(sandboxes);

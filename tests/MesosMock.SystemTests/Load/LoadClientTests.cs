@@ -14,7 +14,7 @@ public sealed class LoadClientTests
             new() { Frameworks = 2, TasksPerOffer = 2, InFlightMax = 4, Connections = 2 },
             seen => seen.Tasks >= TasksEnough);
 
-        // STAGING, STARTING, RUNNING and an end, each acknowledged.
+        // Each task has four acknowledged updates: STAGING, STARTING, RUNNING and a terminal state.
         Assert.True(tally.Updates >= 4 * TasksEnough, $"{tally.Updates} updates");
         Assert.True(tally.Calls >= tally.Tasks, $"{tally.Calls} calls");
         Assert.True(tally.Errors == 0, tally.FirstError);

@@ -11,7 +11,8 @@ internal sealed class RecipeRun : IDisposable
     {
         IsBroken = isBroken;
 
-        // Recipes name the sample by its path in a checkout, or by its name.
+        // Save the sample framework twice, since recipes refer to it by its path in a checkout or
+        // by its file name.
         var source = isBroken ? bug.BrokenSource : Recipe.TextOf(bug.Sample);
         new FileInfo(Folder.PathOf(bug.Sample)).Directory?.Create();
         Save(bug.Sample, source);

@@ -25,7 +25,8 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
         var url = await StartImageAsync(["demo"], new() { [variable] = "127.0.0.2" });
 
-        // Through a published port, clients name an address that is not the container's.
+        // Sends a Host header that is not the container's address, as a client of a published
+        // Docker port does.
         using var http = new HttpClient { DefaultRequestHeaders = { Host = "127.0.0.1:32768" } };
         using var state = await http.GetAsync(new Uri(url, "mesosmock/v1/state"));
         Assert.Equal(("127.0.0.2", HttpStatusCode.OK), (url.Host, state.StatusCode));

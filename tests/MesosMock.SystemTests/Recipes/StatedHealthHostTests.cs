@@ -7,7 +7,7 @@ public sealed class StatedHealthHostTests
     private const string Partition =
         "agents partition agent(framework=*) --mode one --detect 1s --return-after 12s";
 
-    // The time limit is only short where it is meant to run out.
+    // A generous recovery timeout; only tests that expect it to run out shorten it.
     private const string Table = "[framework]\nkind = 'service'\ncalm_time = '2s'\ntimeout = '2m'";
 
     private const string Probe = """

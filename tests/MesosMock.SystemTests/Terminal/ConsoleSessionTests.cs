@@ -49,7 +49,7 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("f", "f");
         await screen.WaitForAsync("forced to TASK_FAILED");
 
-        // The traffic pane shows the update.
+        // Find the TASK_FAILED update in the traffic pane.
         await screen.PressAsync("7", "/");
         await screen.TypeAsync("type:UPDATE state:FAILED");
         await screen.PressAsync("Enter");

@@ -13,7 +13,8 @@ public sealed class FirstStepsTests
 
         await screen.PressAsync("D");
 
-        // Without the demo's task rules a task would have finished by then.
+        // Wait for a batch task to finish: without the demo's task rules, a web task would have
+        // finished by then too.
         using var control = new RawControl(screen.Url.Port);
         var (status, _) = await control.PostAsync("wait", """
             {"expr":"event(UPDATE, task=batch-*, state=FINISHED)","after":0,"timeout":"2m"}

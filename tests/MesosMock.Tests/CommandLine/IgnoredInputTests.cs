@@ -22,7 +22,7 @@ public sealed class IgnoredInputTests
     [InlineData("fault add update.duplicate --mode one --max 1", false)]
     [InlineData("fault add update.duplicate --mode 2", false)]
     [InlineData("fault add conn.silent --mode one", false)]
-    public void Adding_a_fault_says_so_if_its_mode_option_does_not_limit_what_it_affects(
+    public void A_passive_fault_with_mode_one_warns_that_it_may_hit_more(
         string line, bool isTold)
     {
         var effect = new TestCluster().Act(line);

@@ -23,7 +23,8 @@ public sealed class BoardTests
 
             Assert.Equal(line, console.Lines[^1]);
 
-            // The verdict on a partition comes when the agent is back.
+            // After a partition the story shows the sign for an open verdict, since the agent is
+            // not back yet.
             var sign = keys == "c" ? "◐" : "✓";
             Assert.Matches(@$"{sign} recovered after \d\.\d s, 3 of 3 running", console.Screen);
         }

@@ -86,8 +86,8 @@ public sealed class KeyDocumentTests
             return "everywhere";
         }
 
-        // Every console page has the keys of the plain page, and only the Ratios pane lacks those
-        // of a list.
+        // Name the places of a key in general terms: a key of the plain console page works on every
+        // page, and a list key in every pane but Ratios.
         var isOfPages = places.Contains("a page");
         var isOfLists = lists.Except(places).Count() <= 1;
         return string.Join(", ", places.Select(Generalize).Distinct());

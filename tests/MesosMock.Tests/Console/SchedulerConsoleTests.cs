@@ -51,7 +51,8 @@ public sealed class SchedulerConsoleTests
         _console.Run.Act("agents add 1", 100);
         var simulator = _console.Run.Cluster.Simulator;
 
-        // A line that is run as a part of another action gets no story.
+        // Fail the tasks without starting a story, by running the line as if it were part of
+        // another action.
         simulator.Actions.Run("tasks force all FAILED", sequence: 0);
         _console.Wait(1);
         Show(Crashed);

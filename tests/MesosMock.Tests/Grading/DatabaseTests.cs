@@ -12,7 +12,8 @@ public sealed class DatabaseTests
             IdOf = (work, launch) => $"{work}.k{launch}x",
         };
 
-        // The task that fails at the end of the check is relaunched away from its volume.
+        // The stream-closed check ends by failing a task, which this framework relaunches away from
+        // its volume.
         var grade = await SimulatedGrade.RunAsync(traits, SimulatedGrade.Only("stream-closed"));
 
         Assert.Equal("VOLUME-ABANDONED", grade.Checks[0].Rule);

@@ -15,7 +15,7 @@ public sealed class ExploreTests
 
         Assert.Empty(result.Findings);
 
-        // The framework holds no offer that could time out.
+        // Explore may never trigger offer.timeout, since the framework holds no offers.
         Assert.Empty(result.Unreached.Except(["offer.timeout"]));
         Assert.Equal(0, result.ExitCode);
     }

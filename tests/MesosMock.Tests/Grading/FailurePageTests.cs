@@ -35,7 +35,8 @@ public sealed class FailurePageTests
 
         """;
 
-    // The other faults, and the checks that add a fault by its id, come from the catalogues.
+    // The table's explicit rows. The remaining faults, and the grade checks that add a fault by its
+    // id, come from the catalogues.
     private static readonly Row[] Known =
     [
         new("An agent dies", "agents kill", "agent-dies", "agent_killed"),

@@ -50,7 +50,8 @@ public sealed class EveryFaultTests
         new("kill.slow", Trigger.TaskFails, Excused, Bug.LeavesAfterReplacing, "Fail Left"),
         new("kill.unknown", Trigger.TaskFails, Excused, Bug.LeavesAfterReplacing, "Fail Left"),
 
-        // Only a reused id fires it, and the broken framework takes a new one for its retry.
+        // Only a reused task id fires launch.duplicate-id, and the broken framework takes a new id
+        // for its retry.
         new("launch.duplicate-id", Trigger.TaskLost, "Unclear NotInjected",
             Bug.ReusesTaskIds, Excused),
         new("launch.lost", Trigger.TaskFails, Excused, Bug.HasNoLaunchTimeout, LosesWorkOnceHealed),
@@ -195,13 +196,15 @@ public sealed class EveryFaultTests
 
     private static FrameworkTraits TraitsFor(string fault, Bug bug) => fault switch
     {
-        // A gang kills its other tasks when one fails.
+        // These faults need a KILL, so use a gang scheduler, which kills its other tasks when one
+        // fails.
         "kill.slow" or "kill.unknown" => new(bug) { Design = Design.Gang },
 
-        // The framework's last RESERVE comes after the fault has begun.
+        // Space out the launches, so that the framework's last RESERVE comes after the fault has
+        // begun.
         "operation.dropped" => new(bug) { Design = Design.Reserving, Ramp = 14 },
 
-        // These faults fire when a task ends by itself.
+        // Use a job queue, since these faults fire only when a task ends by itself.
         "task.result-lost" or "update.rare-states" => new(bug, Purpose.Queue),
         _ => new(bug),
     };

@@ -17,7 +17,7 @@ public sealed class JudgeRuleTests
         var run = new HandRun(new FrameworkTraits(Purpose: Purpose.Autoscaler), seconds: 0);
         Assert.True(run.Ask(Steady).HasRecovered);
 
-        // The fourth task is launched after 30 s.
+        // The autoscaling framework grows from three tasks to four after 30 s.
         var judge = run.Cluster.Simulator.Observers.Awaited.Judge;
         run.Wait(38 - run.Runner.Now.TotalSeconds);
         var early = judge?.Steady?.Replicas;

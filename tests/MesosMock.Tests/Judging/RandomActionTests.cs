@@ -63,7 +63,8 @@ public sealed class RandomActionTests
     public void The_verdict_on_a_buggy_framework_says_if_it_lost_or_duplicated_tasks(
         Bug bug, string damage, int runsMin)
     {
-        // Not every seed draws an action that meets the bug, and a later action may undo its harm.
+        // Only some seeds must show the damage: not every seed draws an action that triggers the
+        // bug, and a later action may undo its harm.
         var runs = Enumerable.Range(1, Runs).Count(seed => Play(bug, seed).Any(HasDamage));
 
         Assert.InRange(runs, runsMin, Runs);

@@ -19,7 +19,8 @@ public sealed class ReleasedThemeTests
         Assert.Equal("", problem);
         var looks = Describe(theme!).Select(line => $"{name} {line}"); // no problem, so there
 
-        // The second release has the themes of the first.
+        // Themes did not change between the first two releases, so both use the first release's
+        // themes.txt.
         var described = release == ReleasedFiles.Second ? ReleasedFiles.First : release;
         var released = ReleasedFiles.Read(described, "themes.txt").Split('\n')
             .Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));

@@ -18,7 +18,8 @@ public sealed class ResourceAlgebraTests
     public void The_sum_of_two_resource_sets_contains_both() =>
         Holds((a, b, _) => a.Add(b).Contains(a) && a.Add(b).Contains(b));
 
-    // Ranges and sets overlap instead of adding up, so they are left out here.
+    // Tests only scalars: ranges and sets may overlap, so subtracting them does not undo adding
+    // them.
     [Fact]
     public void Adding_and_then_subtracting_scalar_resources_restores_the_original_set() =>
         Holds((a, b, _) => Scalars(a).Add(Scalars(b)).Subtract(Scalars(b)).Equals(Scalars(a)));

@@ -186,7 +186,8 @@ public sealed class HeldMessageTests
 
         _cluster.Subscribe(TestCluster.InfoOf("demo") with { Id = _framework.Id });
 
-        // The agent resends the update, and it is held again.
+        // After the framework resubscribes, the agent resends the update, which is held again under
+        // a new number.
         Assert.Equal([2], Held.Select(one => one.Number));
     }
 

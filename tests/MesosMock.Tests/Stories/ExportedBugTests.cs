@@ -116,8 +116,8 @@ public sealed class ExportedBugTests
         return hasFailed;
     }
 
-    /// <summary>Injects the trial failures one by one, waiting after each as a user would, until a
-    /// story fails.</summary>
+    /// <summary>Injects the failures of <c>grade</c> one by one as actions, waiting after each as a
+    /// user would, until a story fails.</summary>
     /// <returns>The trial whose story ended badly; null if there is none.</returns>
     private static string? TryAll(HandRun run)
     {

@@ -54,13 +54,13 @@ internal static class Trials
             "frameworks disconnect {framework}"),
         new("remove the framework", "frameworks expire {framework}"),
 
-        // A correct framework may exit in this trial.
+        // A correct framework may exit when another scheduler takes its id.
         new("let another scheduler take its id; it may leave, but not fight",
             Add("framework.duel", "--for 20s steal_for=20s flip_every=2s")),
     ];
 
-    /// <summary>Each trial with its action lines, which aim at a task that runs when the trial's
-    /// turn comes. Ends early if no task runs.</summary>
+    /// <summary>Yields each failure's name and action lines, aimed at a task that is running at
+    /// that moment. Ends early if no task runs.</summary>
     public static IEnumerable<(string Name, string[] Lines)> For(HandRun run)
     {
         foreach (var (index, trial) in All.Index())
@@ -80,8 +80,8 @@ internal static class Trials
     private static string Add(string fault, string options) =>
         $"fault add {fault} --target {{framework}} {options}";
 
-    /// <summary>A trial that adds a fault and then fails a task, so that the framework's relaunch
-    /// triggers the fault.</summary>
+    /// <summary>A failure to inject that adds a fault and then fails a task, so that the
+    /// framework's relaunch triggers the fault.</summary>
     private static Trial BeforeFailure(string text, string fault, string options) =>
         new(text, Add(fault, options), Fail);
 

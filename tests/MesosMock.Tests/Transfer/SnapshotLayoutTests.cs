@@ -63,7 +63,8 @@ public sealed class SnapshotLayoutTests
             return;
         }
 
-        // This is a constructor or a lambda, which may have captured its codec.
+        // The copy method is a constructor or a lambda, so it needs an instance, with the codec
+        // that a lambda may have captured.
         var target = RuntimeHelpers.GetUninitializedObject(type);
         type.GetField(nameof(codec))?.SetValue(target, codec);
         copy.Invoke(target, [codec, null]);

@@ -74,7 +74,8 @@ internal static class ChaosMenus
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
         context.Check(all);
 
-        // Pressing the letter of an unlisted action still shows what the action needs.
+        // Pressing the letter of an action that the menu does not list still shows what the action
+        // needs.
         var whole = new Menu(title, note, all)
         {
             Unlisted = [.. byIsListed[false].Select(info => EntryOf(info, noun, ids, context))],
@@ -276,7 +277,8 @@ internal static class ChaosMenus
 
         var preset = parameter.Default ?? parameter.Preset;
 
-        // The text parameters of actions without targets are IDs, selectors and file names.
+        // Keep blanks only in message fields. The text parameters of actions without targets are
+        // IDs, selectors and file names.
         var isMessage = info.Targets is not null
             && parameter is { Type: ParameterType.Text, Meaning: null };
         return new FormField(name, help, preset) { KeepsBlanks = isMessage };

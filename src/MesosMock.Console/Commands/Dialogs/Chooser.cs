@@ -292,7 +292,8 @@ internal sealed class Palette(
             return Begins(line, entry.Name) ? int.MaxValue : byWords;
         }
 
-        // The text after "fault add" searches the faults, so faults come first.
+        // Text typed after "fault add" searches the faults, so rank the "fault add" entry itself
+        // below them.
         var searchesFaults = entry.Name == PaletteEntry.AddFault
             && firstWords == entry.Name && line != entry.Name;
         return searchesFaults ? 1 : Math.Max(byWords, Fuzzy.Score(firstWords, entry.Name));

@@ -75,8 +75,8 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         ];
         var help = new Help($"help · {pane.Number} {pane.Title}", lines, new KeyOverview(app))
         {
-            // A key of the classic keymap has several meanings, so only the help's full list can
-            // show it.
+            // With the classic keymap, open the help's full list, since only that can show the
+            // several meanings of a key.
             _showsMore = context.Facts.HasClassicKeys,
         };
         help.Select(help.ShowsOverview ? KeyBinding.EndOfList : 0);

@@ -7,7 +7,7 @@ internal static class TableNote
     /// <summary>Why the oldest rows are missing.</summary>
     public const string OlderDropped = "older ones were dropped";
 
-    // Minimum width needed to mention missing rows.
+    // The minimum width at which a list's note mentions missing rows.
     private const int NoteRoomMin = 60;
     private const int FilterMin = 6;
     private const string FilterPrefix = " · /";

@@ -45,7 +45,8 @@ internal sealed class BoardHead(ConsoleSources sources)
             right.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
         }
 
-        // The frameworks end where the right part begins, and keep at least a third of the row.
+        // The framework names end where the right-aligned figures of the board's top row begin, and
+        // keep at least a third of the row.
         var end = Math.Max(picture.Size.Width / 3, picture.Size.Width - right.Span.Length - 1);
         picture.Put(end, 0, right.Span.Length, right.Finish());
 

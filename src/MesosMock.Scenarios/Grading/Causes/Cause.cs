@@ -61,8 +61,8 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     public Blame? Find(CheckResult result) =>
         Checks.FirstOrDefault(found => found.Result.Check == result.Check);
 
-    /// <summary>Drops a circumstance from a mistake if the framework also makes the mistake without
-    /// that circumstance.</summary>
+    /// <summary>Drops a circumstance, such as the injected fault, from a mistake if another check
+    /// shows the same mistake without it.</summary>
     private static Mistake Generalize(Blame found, List<Blame> all)
     {
         var mistake = found.Mistake;
@@ -90,13 +90,13 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
                 new(MistakeKind.DroppedWorkAtSubscribe),
             ],
 
-            // A framework that has forgotten its tasks both kills and duplicates them, in any
-            // order.
+            // Report kills and duplicate launches as one mistake, since a framework that has
+            // forgotten its tasks does both, in any order.
             MistakeKind.LaunchAtRestart or MistakeKind.KillAtSubscribe =>
                 [new(MistakeKind.LaunchAtSubscribe)],
 
-            // The last event before an exit may be OFFERS by chance, while an earlier update is
-            // crashing the process.
+            // Group an exit after OFFERS with another check's exit after UPDATE, since OFFERS may
+            // arrive by chance while an update is crashing the process.
             MistakeKind.Exited when mistake.Subject == Timeline.Offers =>
                 [mistake with { Subject = "UPDATE", Fault = "" }, mistake with { Fault = "" }],
             _ => [mistake with { Fault = "" }],

@@ -53,8 +53,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private static bool IsInbound(JournalEntry entry) =>
         entry.Kind is JournalKind.Event or JournalKind.Refusal or JournalKind.End;
 
-    /// <summary>Whether a lint error counts as a root cause. The excluded rules only report damage
-    /// that shows sooner without the linter.</summary>
+    /// <summary>Whether a lint error counts as a root cause. Rules such as TASK-TWO-COPIES do not,
+    /// since they only report damage that shows sooner without the linter.</summary>
     private static bool IsRootError(ProvenFinding proven) => proven.Finding is
     {
         Severity: Severity.Error,
@@ -250,7 +250,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return null;
         }
 
-        // After an ERROR, the mistake is that the framework continued at all.
+        // Do not blame a launch that follows an ERROR event: the mistake is that the framework
+        // continued at all.
         if (Wire.UpTo(accept).Any(entry => entry.Is(EventType.Error)))
         {
             return DescribeSymptom() with { Last = accept };
@@ -286,7 +287,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return FindUnreportedEnd() ?? (mayBeCopy ? FindCopy() : null);
         }
 
-        // The last launch of a periodic job may just have had no time for an update.
+        // Ignore an unconfirmed launch just before the check's end: a periodic job's last launch
+        // may have had no time for an update.
         var hasTried = _ends.UnconfirmedAccept is { } accept
             && accept.Sequence > end.First.Sequence
             && (accept.Time - Wire.Start + BackoffTime).TotalSeconds < result.Timeline.Seconds;
@@ -334,7 +336,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var offers = later.Latest(entry => entry.Is(EventType.Offers));
         var hasLateOffers = (offers?.Time - Wire.Start)?.TotalSeconds > halfTime;
 
-        // A REVIVE before a launch, or the first after SUBSCRIBED, may have had another reason.
+        // Count a REVIVE as an unmet request for offers only if it follows the last ACCEPT or
+        // SUBSCRIBED, and is not the first to do so. Other REVIVEs may have had another reason.
         var other = later.Latest(
             entry => entry.Is(CallType.Accept) || entry.Is(EventType.Subscribed));
         var revives = Wire.After(other ?? end.First).Count(entry => entry.Is(CallType.Revive));

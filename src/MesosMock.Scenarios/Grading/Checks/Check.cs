@@ -36,10 +36,11 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     public Ending Ending { get; init; }
 
-    /// <summary>Whether the framework's process may exit.</summary>
+    /// <summary>Whether a correct framework's process may exit during this check.</summary>
     public bool MayExit => Ending == Ending.Open && !IsFromStart;
 
-    /// <summary>Whether a batch job may give up, if its exit code says so.</summary>
+    /// <summary>Whether a batch job may give up during this check, provided that its exit code
+    /// reports the failure.</summary>
     public bool MayGiveUp { get; init; }
 
     /// <summary>The sentence reported for a pass that needed no steady state at the end, or no
@@ -130,8 +131,8 @@ internal enum Ending
     /// <summary>At the end of the check, the framework must be steady again.</summary>
     Steady,
 
-    /// <summary>The framework is steady, or is still waiting for its work, which gets the verdict
-    /// weak.</summary>
+    /// <summary>At the end of the check the framework must be steady. If it is still waiting for
+    /// its work, the verdict is weak.</summary>
     SteadyOrWaiting,
 
     /// <summary>At the end of the check only its steps' own conditions must hold. The framework may

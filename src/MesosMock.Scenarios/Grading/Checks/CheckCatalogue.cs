@@ -28,7 +28,7 @@ internal static class CheckCatalogue
         "away-handshake", "away-mute", "away-task-failed", "away-task-returns", "away-agent-gone",
         "away-agent-new-id", "away-agent-missing", "away-reconcile", "away-record",
 
-        // After these checks the framework may be gone.
+        // These checks run last, since the framework may be gone after them.
         "executor-message", "refused-credentials", "down-new-id", "takeover", "id-removed",
     ];
 

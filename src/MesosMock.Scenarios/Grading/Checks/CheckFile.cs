@@ -52,8 +52,11 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
     ];
 
-    /// <summary>The liveness test that ends a check in the <c>full</c> profile. A framework that
-    /// does nothing also looks steady, and only a restart shows what it has stored.</summary>
+    /// <summary>
+    /// The liveness test that ends a check in the <c>full</c> profile. It fails a task, since a
+    /// framework that does nothing also looks steady, and may restart the framework to show what it
+    /// has stored.
+    /// </summary>
     public IReadOnlyList<CheckStep> Liveness
     {
         get
@@ -118,8 +121,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
         && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
 
-    /// <summary>Whether nothing in the check gives the framework a reason to kill or duplicate a
-    /// healthy task. For a gang, the end of a task is such a reason.</summary>
+    /// <summary>
+    /// Whether nothing in the check gives the framework a reason to kill or duplicate a healthy
+    /// task. For a gang-scheduled framework, the end of any task is such a reason.
+    /// </summary>
     public bool MustKeepTasks => check.KeepsTasks
         && facts is { Kind: FrameworkKind.Service, HasTimeLimit: false, IsGang: false };
 
@@ -224,7 +229,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
     }
 
-    /// <summary>Makes the steps wait for a task of the chosen sort, and target that task.</summary>
+    /// <summary>Makes the check's steps wait for a task of the chosen category, and target that
+    /// task.</summary>
     private IEnumerable<CheckStep> Aim(IEnumerable<CheckStep> steps)
     {
         if (facts.Victim is null)

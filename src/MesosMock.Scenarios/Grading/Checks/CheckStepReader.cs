@@ -9,8 +9,8 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
     private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
         OptionTypes.Choice<Predicate<FrameworkFacts>>(
 
-            // Unlike a batch job, these kinds of framework surely still run after the earlier
-            // steps.
+            // A step for "service" also applies to a job queue: unlike a batch job, both surely
+            // still run after the check's earlier steps.
             ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),
@@ -48,7 +48,8 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             Id = ReadText("id"),
             Since = ReadText("since"),
 
-            // A scenario has no variable for the count, so its text has the letter N there.
+            // Replace {count} in the step's "because" text by the letter N, since a scenario has no
+            // such variable.
             Because = because?.Replace(CheckStep.CountPlaceholder, "N", StringComparison.Ordinal),
         };
         var pause = step.After ?? TimeSpan.Zero;

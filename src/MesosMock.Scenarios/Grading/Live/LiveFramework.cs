@@ -23,7 +23,8 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; private set; }
 
-    /// <summary>The names of some services, for a selector.</summary>
+    /// <summary>The names of some of the framework's long-running tasks, for a task
+    /// selector.</summary>
     public string ServiceNames { get; private set; } = "";
 
     /// <summary>The values of a scenario's built-in variables, chosen to target a long-running

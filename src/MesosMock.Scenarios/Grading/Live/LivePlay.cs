@@ -144,8 +144,8 @@ internal sealed class LivePlay(
 
     private static Task<ScenarioResult> AwaitSteadyAsync(TestBed bed, GradePlan plan)
     {
-        // Unless the user has stated the kind, only the steady state shows whether the framework
-        // has a service.
+        // Assume an idle framework unless the user has stated that it is a service, since only its
+        // steady state shows whether it has long-running tasks.
         var kind = plan.Kind == FrameworkKind.Service ? FrameworkKind.Service : FrameworkKind.Idle;
         var limit = Durations.Max(plan.Design.Timeout ?? TimeSpan.Zero, StartTimeMin);
         return bed.PlayAsync(
@@ -221,8 +221,8 @@ internal sealed class LivePlay(
 
         if (check == CheckCatalogue.Baseline || check.Delay > TimeSpan.Zero)
         {
-            // Add a wait for the steady state, which these checks expect an earlier scenario to
-            // have learned.
+            // Add a wait for steady, since the baseline check and checks with a delay expect an
+            // earlier scenario to have learned the steady state.
             steps.Add(CheckStep.Wait(CheckStep.Steady, TimeSpan.FromSeconds(60)));
         }
 
@@ -334,7 +334,8 @@ internal sealed class LivePlay(
 
         foreach (var change in before.ActiveChanges)
         {
-            // An agent that is gone for good was already gone when the steady state was learned.
+            // An agent that is gone for good does not disturb the check, since it was already gone
+            // when the steady state was learned.
             var isAgentAwayForGood = change is { Kind: ActiveChangeKind.Agent, Until: null };
             var isHarmless = isAgentAwayForGood || change.Kind == ActiveChangeKind.Clock;
             if (!isHarmless)

@@ -2,8 +2,8 @@ namespace MesosMock.Scenarios.Grading;
 
 /// <summary>
 /// Lets a replay begin as soon as the framework runs as many services as on the previous cluster.
-/// That number may be too low: the code has changed, or the story began while tasks were still
-/// starting. Then the replay has no verdict, and must learn the number.
+/// That number is too low if the framework's code now launches more, or the story began while tasks
+/// were still starting. Then the replay has no verdict, and must learn the number.
 /// </summary>
 /// <param name="seen">The services on the previous cluster.</param>
 internal sealed class QuickStart(SeenReplicas seen)
@@ -34,7 +34,8 @@ internal sealed class QuickStart(SeenReplicas seen)
             return false;
         }
 
-        // A task that had yet to start can look like a replacement or a duplicate.
+        // Doubt the verdict if what looks like a replacement or a duplicate may be a task that had
+        // yet to start when the replay began.
         var mayBeLateTask = framework.Problem is null
             ? framework.IsByNumber
             : framework.Problem.Kind is ProblemKind.WorkTwice or ProblemKind.OtherTasks;

@@ -206,7 +206,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         if (check == CheckCatalogue.Baseline)
         {
-            // This check takes no extra time, since it is part of the initial fault-free
+            // The baseline check takes no extra time, since it is part of the initial fault-free
             // observation.
             return 0;
         }

@@ -143,8 +143,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
         json.WriteString("repetition", result.Repetition);
 
-        // Format 1 of the JSON report has this field. Each check has a fresh start now, so the
-        // field is always null.
+        // Write "started_anew" only because format 1 of the JSON report has it. Each check has a
+        // fresh start now, so it is always null.
         json.WriteNull("started_anew");
         json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
         json.WriteString("console", ConsoleCommandOf(result));

@@ -7,7 +7,8 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed record GradeResult(
     GradePlan Plan, FrameworkFacts Facts, IReadOnlyList<CheckResult> Checks)
 {
-    /// <summary>Prerequisite checks that did not pass. They are not counted.</summary>
+    /// <summary>Checks that ran only as prerequisites of others, and did not pass. The grade's
+    /// totals leave them out.</summary>
     public IReadOnlyList<CheckResult> Unplanned { get; init; } = [];
 
     /// <summary>All checks that ran only because others needed them.</summary>
@@ -183,8 +184,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     /// run.</summary>
     public FrameworkFacts? Facts { get; init; }
 
-    /// <summary>The check's first run, if this run targeted another sort of task; otherwise
-    /// null.</summary>
+    /// <summary>The result of the check's first run, if this result is of a rerun for another
+    /// category of task; otherwise null.</summary>
     public CheckResult? FirstSort { get; init; }
 
     /// <summary>The result of rerunning a failed check; null if it was not rerun.</summary>
@@ -208,8 +209,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
 
     public WireLog Wire => Played?.Wire ?? WireLog.Empty;
 
-    /// <summary>The fault that the check tests; may be empty. A <c>crash</c> step's helper fault
-    /// does not count.</summary>
+    /// <summary>The fault that the check tests; may be empty. A fault that a <c>crash</c> step adds
+    /// only to time the crash does not count.</summary>
     public string Fault => Check.Steps.Any(step => step.IsCrash) ? "" : Wire.LastFault;
 
     /// <summary>Whether the check restarted the framework's process.</summary>
@@ -230,7 +231,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     public string VerdictWord =>
         Verdict == Verdict.Unclear ? Unclear : ScenarioResult.WordOf(Verdict);
 
-    /// <summary>The most specific label: the damage, the weakness, or else the verdict.</summary>
+    /// <summary>The most specific word for a check's result: the kind of damage, the reason for a
+    /// weak verdict, or else the verdict.</summary>
     public string Word => this switch
     {
         { Damage: { } damage } => TextTypes.WordOf(damage),

@@ -193,7 +193,7 @@ internal static partial class GradeText
         List<string> lines = [.. FormatEvidence(DecisiveOf(result)), .. remedies];
         if (result.Output.Count > 0)
         {
-            // The output begins with an empty line, which is not wanted here.
+            // Skip the empty line that OutputOf puts before the framework's output.
             lines.AddRange(OutputOf(result.ExitCode, result.Output).Skip(1));
         }
 

@@ -68,7 +68,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var facts = await ObserveAsync();
         if (StaleState.IsShownBy(_results[0].Framework) && !plan.IsByHand)
         {
-            // With stale state the framework may do less than it is meant to, or nothing.
+            // Warn that the framework has kept state from an earlier mock, since it may then launch
+            // fewer tasks than it should, or none.
             listener.OnNote($"warning: {StaleState.Advice}");
             if (facts.Kind == FrameworkKind.Idle && plan.Kind is null)
             {
@@ -365,7 +366,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
                 + "to, give --kind batch");
         }
 
-        // The last step has also waited for the quiet time, unless the process has exited.
+        // Subtract from the job's duration the quiet time spent confirming its end. There was none
+        // if its process has exited.
         var quiet = LastRun.Framework.HasExited ? TimeSpan.Zero : Steadiness.JobEndTime;
         var time = LastRun.Steps[^1].Duration;
         if (time > quiet)

@@ -40,7 +40,8 @@ internal sealed class FreshPlayer(
     /// its result is requested, using the facts known at that time.</summary>
     public void StartEarly(FrameworkFacts facts)
     {
-        // In the full profile, the steps of a check depend on the results of other checks.
+        // Start no check early in the full profile, where the steps of a check depend on the
+        // results of other checks.
         if (plan.Profile == Profile.Full)
         {
             return;
@@ -215,8 +216,8 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         var assumptions = new Assumptions { Kind = facts.Kind };
         if (last is { HasRecovered: false })
         {
-            // A check that ended early may have left agents deactivated. If not, their reactivation
-            // is refused.
+            // Reactivate any agents that a check left deactivated by ending early. If there are
+            // none, the action is just refused.
             await bed.PlayAsync(
                 assumptions, CheckStep.Do("agents reactivate agent(state=deactivated)"));
         }
@@ -339,7 +340,8 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)
     {
-        // A failed start is not retried, since the old state would make the next start fail, too.
+        // A framework that failed to start is not started again, since its saved state would make
+        // the next start fail, too.
         if (_lastStart is { Verdict: not Verdict.Pass } failedStart)
         {
             return CheckVerdict.JudgeFailedStart(check, failedStart);

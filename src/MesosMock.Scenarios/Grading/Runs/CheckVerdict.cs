@@ -19,7 +19,8 @@ internal sealed class CheckVerdict(
 
     private SeenFramework Framework => result.Framework;
 
-    /// <summary>The last step before those of the liveness test.</summary>
+    /// <summary>The result of the check's last own step, before the liveness test fails a task or
+    /// restarts the framework.</summary>
     private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
 
     private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
@@ -86,7 +87,8 @@ internal sealed class CheckVerdict(
     {
         var judged = JudgeSteps();
 
-        // A lint warning may be about the framework's reaction to a stall of the mock.
+        // If the mock has stalled, a weak verdict becomes unclear, since a lint warning may be
+        // about the framework's reaction to the stall.
         var isExcusable = judged.Verdict is Verdict.Weak or Verdict.Unclear;
         if (isExcusable && result.Standstill is { } doubt)
         {
@@ -279,7 +281,8 @@ internal sealed class CheckVerdict(
             Rule = finding.Rule,
         };
 
-        // A job with a new id leaves tasks behind, but only its outcome tells whether work is lost.
+        // A batch job with a new framework id gets the damage "wrong": it leaves tasks behind, but
+        // only its outcome tells whether work is lost.
         var isJobWithNewId = isJob && finding.Rule == NewIdRule;
         var damage = isJobWithNewId ? Damage.Wrong : DamageOf(finding.Rule);
         return severity == Severity.Error

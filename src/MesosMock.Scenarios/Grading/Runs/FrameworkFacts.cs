@@ -9,7 +9,8 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="How">How the kind was determined.</param>
 internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 {
-    // The usual limits already allow for a wait shorter than this.
+    // A framework's own wait below this is ignored, since the default time limits already allow for
+    // it.
     private static readonly TimeSpan LongWaitMin = TimeSpan.FromSeconds(10);
 
     /// <summary>The typical framework for which <c>--show</c> writes a check: all steps apply to
@@ -163,7 +164,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         };
     }
 
-    /// <summary>Adds what a plain check has shown of the framework's design.</summary>
+    /// <summary>Adds what a single-failure check has shown of the framework's design, such as how
+    /// many tasks it restarts when one fails.</summary>
     public FrameworkFacts LearnDesign(CheckResult result)
     {
         if ((result.FirstSort ?? result) is not { HasRecovered: true, Played: { } played })

@@ -254,7 +254,8 @@ internal sealed class Grader(
         return JudgeAsync(check, player, earlier, LearnFactsAsync(check, player));
     }
 
-    /// <summary>Runs the checks that show which liveness tests the framework can pass.</summary>
+    /// <summary>Runs the checks that show whether the framework survives a failed task and a
+    /// restart, which the liveness test relies on.</summary>
     private async Task<FrameworkFacts> LearnFactsAsync(Check check, ICheckPlayer player)
     {
         var mayProbeLiveness = plan.Profile == Profile.Full
@@ -267,7 +268,8 @@ internal sealed class Grader(
                 : _facts;
         }
 
-        // Both checks start before the first await, and so on the caller's thread.
+        // Start the task-failure check and the restart check before the first await, and so on the
+        // caller's thread.
         var failureRun = RunOnceAsync(CheckCatalogue.TaskFailed, player);
         var restartRun = check.IsDeep ? RunOnceAsync(CheckCatalogue.Restart, player) : null;
         var afterFailure = await failureRun;
@@ -338,7 +340,8 @@ internal sealed class Grader(
     /// </summary>
     private string? FindUnmetRequirement(Check check, CheckResult[] earlier)
     {
-        // Later checks hit the same sort of task as the first run.
+        // Ignore a prerequisite's reruns for other task categories, since dependent checks target
+        // the same category as its first run.
         var firstRuns = earlier.Select(result => result.FirstSort ?? result);
         var unrecovered = firstRuns.FirstOrDefault(BlocksLaterChecks);
         if (unrecovered is not null)

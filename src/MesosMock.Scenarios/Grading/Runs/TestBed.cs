@@ -84,7 +84,8 @@ internal sealed class TestBed(
 
         CheckFile FileOf(FrameworkFacts known) => new(check, known, plan) { IsSteady = true };
 
-        // Only a batch job is compared with its earlier work.
+        // Leave the expected job outcome out of the comparison, since only a batch job is judged by
+        // it.
         (Assumptions, string) DescribePlay(FrameworkFacts known) => (
             AssumptionsOf(check, known, FileOf(known), plan) with { Job = null },
             TextOf(FileOf(known)));

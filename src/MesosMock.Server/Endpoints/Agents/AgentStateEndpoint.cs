@@ -53,7 +53,8 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
 
     private static void WriteResources(AgentProcessView process, ref JsonOutput json)
     {
-        // Only the master includes revocable resources (src/slave/slave.hpp, totalResources).
+        // An agent's total leaves out revocable resources; only the master includes them
+        // (src/slave/slave.hpp, totalResources).
         var total = process.Agent.Total.NonRevocable;
         ResourceSums.Write("resources"u8, total.ToWire(), ref json);
         AgentModel.WriteReservations(total, ref json);

@@ -177,7 +177,7 @@ internal static class AuthorityFiles
             catch (IOException) when (
                 File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockTimeout)
             {
-                // Another mock holds the lock.
+                // Another mock holds the lock on the key file, so wait and retry.
                 Thread.Sleep(LockPause);
             }
         }

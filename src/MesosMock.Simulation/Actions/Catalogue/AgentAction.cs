@@ -205,8 +205,8 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "uncordon node",
         })
         {
-            // Unlike the operator's call, this action also ends a running drain: that is how a
-            // drain is undone.
+            // Unlike the operator's REACTIVATE_AGENT call, the reactivate action also ends a
+            // running drain: that is how a drain is undone.
             Refuse = (agent, _) =>
                 agent.IsDeactivated ? null : $"agent {NameOf(agent)} is active already",
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)

@@ -209,7 +209,7 @@ internal static class ClusterActions
 
     private static ActionOutcome StartRecord(ActionContext context)
     {
-        // The name may come over the network, so it must not lead to another directory.
+        // The file name may come over the network, so it must not lead to another directory.
         var name = context.Arguments.Required(FileName);
         if (name is "" or "." or ".." || name.AsSpan().ContainsAny("/\\:\0"))
         {

@@ -429,7 +429,8 @@ internal sealed class FaultShortcut(
             return $"mode=all target={ActionLexer.Quote(picked)}";
         }
 
-        // The selector "all" has no kind. A rule without a target means the same.
+        // Leave out the selector "all", which has no target kind: a fault rule without a target
+        // already applies to everything.
         var targets = context.Line.Selectors
             .Where(selector => selector.Kind is not null)
             .Select(selector => $" target={ActionLexer.Quote(selector.ToString())}");

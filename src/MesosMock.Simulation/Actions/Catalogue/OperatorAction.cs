@@ -5,7 +5,8 @@ internal static class OperatorAction
 {
     public static AgentAction Of(AgentAction call) => new(call.Info)
     {
-        // An operator call that still waits for a leader may change whether the action is possible.
+        // Do not refuse the action while an operator call for this agent still waits for a leader,
+        // since that call may make the action possible.
         Refuse = (agent, context) => context.Simulator.Masters.WaitingCalls.Concern(agent)
             ? null
             : call.Refuse(agent, context),

@@ -92,7 +92,8 @@ internal sealed class ExecutorCalls(Simulator simulator)
         var (agentId, streamId, call) = command;
         if (Refuse(agentId, call, simulator) is { } refusal)
         {
-            // The executor or its agent has ended after the executor's stream was accepted.
+            // Close the refused executor's stream: the executor or its agent ended after the stream
+            // was accepted.
             if (streamId is not null)
             {
                 simulator.Emit(new Effect.EndExecutorStream(streamId));
@@ -104,7 +105,7 @@ internal sealed class ExecutorCalls(Simulator simulator)
         var connection = Find(agentId, call)!; // not refused
         if (streamId is not null)
         {
-            // Only a SUBSCRIBE comes with a stream.
+            // The executor's call is a SUBSCRIBE, since no other call has a stream id.
             connection.Subscribe(streamId, call);
         }
         else if (call is { Type: CallType.Update, Update.Status: var status })

@@ -96,7 +96,7 @@ internal sealed class ExecutorConnection(
     {
         if (!Agent.IsRunning)
         {
-            // The agent's sockets close with its process.
+            // Drop the executor's stream, since the agent's sockets close with its process.
             StreamId = null;
             IsRegistered = false;
             _isRecovering = true;
@@ -349,7 +349,8 @@ internal sealed class ExecutorConnection(
         var isOfNewTask = isIdReused && !answersKill;
         if (isOfNewTask)
         {
-            // The executor will send no more updates about the old task.
+            // This update is for a new task that reuses the id, so forget the old task: the
+            // executor will report no more about it.
             _endedByMock.Remove(status.TaskId);
             return false;
         }

@@ -73,7 +73,7 @@ internal sealed class RealProcess(long number, ClusterTask first)
         View = new ProcessView(Program?.Directory, runningId, IsPaused && IsRunning);
         foreach (var task in Connection?.Tasks ?? [first])
         {
-            // The setter marks the task's snapshot as out of date.
+            // Assigning task.Process marks the task's snapshot as out of date.
             task.Process = this;
         }
     }

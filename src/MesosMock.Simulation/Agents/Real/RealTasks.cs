@@ -139,7 +139,8 @@ internal sealed class RealTasks(Simulator simulator)
     /// <summary>Synchronizes tasks and processes after each command and each timer.</summary>
     public void EndTurn()
     {
-        // The end of one task may end others, such as the rest of its group.
+        // Repeat until no more tasks end, since one task's end may end others, such as the rest of
+        // its group.
         int endedCount;
         do
         {

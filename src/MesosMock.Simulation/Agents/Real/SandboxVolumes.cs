@@ -56,7 +56,8 @@ internal sealed class SandboxVolumes(Simulator simulator)
 
     private bool DeleteIfDestroyed(PersistentVolume volume)
     {
-        // A host keeps its disk when its agent gets a new id.
+        // Move the volume to the agent's successor, since a host keeps its disk when its agent gets
+        // a new id.
         if (volume.Agent.IsReplaced)
         {
             var listener = volume.Agent.Listener;

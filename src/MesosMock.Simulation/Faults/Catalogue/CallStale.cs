@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class CallStale : CallFault
 {
-    // The server adds the header Location.
+    // The HTTP server adds the Location header to this redirect.
     private static readonly CallReply Redirect = new(307, "");
 
     private static readonly TypedParameter<AnswerKind> Kind = Parameter.Choice(

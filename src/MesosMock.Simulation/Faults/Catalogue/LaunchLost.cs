@@ -16,7 +16,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
 
     private static readonly object UnusedValue = new();
 
-    // A set that does not keep its tasks from being garbage collected.
+    // The tasks whose launch was lost, held weakly so that they can be garbage collected.
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
     public override FaultDefinition Definition => new()
@@ -65,7 +65,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         {
             foreach (var member in members)
             {
-                // This stage keeps an agent that re-registers from starting the lost task.
+                // Mark the lost task as staging, so that its agent does not start it on
+                // re-registration.
                 member.Stage = TaskStage.Staging;
                 member.IsLaunchLost = true;
                 _lost.Add(member, UnusedValue);

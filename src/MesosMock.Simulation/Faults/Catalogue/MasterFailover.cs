@@ -171,7 +171,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         {
             _pendingRestarts.Remove(Restart);
 
-            // A later failover may have restarted this master already.
+            // Leave the old leader alone if a later failover has restarted it already.
             if (oldLeader.Restarts == restartCount)
             {
                 masters.Group.Restart(oldLeader);

@@ -41,7 +41,7 @@ internal sealed class MasterSplitBrain : MasterFault
 
         void Undo()
         {
-            // A later failover may have restarted this master already.
+            // Leave the deposed leader alone if a later failover has restarted it already.
             if (oldLeader.Deposed == deposed)
             {
                 Group.Restart(oldLeader);

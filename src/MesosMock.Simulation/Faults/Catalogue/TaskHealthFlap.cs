@@ -47,7 +47,8 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     {
         if (PlanFlapIfFires(task))
         {
-            // The first change comes at once: a failing task turns healthy, any other unhealthy.
+            // The task's health toggles at once: a task that fails its health checks turns healthy,
+            // any other unhealthy.
             var turnsHealthy = TaskChecks.FailsHealthChecks(task);
             Simulator.TaskChecks.SetHealth(task, turnsHealthy);
             Simulator.TaskChecks.BeginFlap(task);

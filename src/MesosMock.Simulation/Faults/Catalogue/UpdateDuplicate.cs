@@ -116,7 +116,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
                 _repeated.Clear();
             }
 
-            // Each lost acknowledgement causes one delivery after this first one.
+            // Drop one acknowledgement for each extra copy of the update, since each makes the
+            // agent resend it.
             _repeated[repeatedUuid] = (Left: Value(Copies) - 1, framework, Lost: null);
         }
         else

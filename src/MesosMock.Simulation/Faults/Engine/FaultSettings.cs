@@ -120,7 +120,7 @@ internal abstract record FaultSetting(ActionParameter Parameter)
         ParameterType.Distribution => ReadOrNull(TextTypes.Distribution, text),
         ParameterType.Flag => ReadOrNull(TextTypes.Boolean, text),
 
-        // The catalogue checks selectors and modes, and reports errors in them.
+        // Pass other values on as text: the fault catalogue validates selectors and target modes.
         _ => text,
     };
 

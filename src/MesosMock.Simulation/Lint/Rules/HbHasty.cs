@@ -74,7 +74,8 @@ internal sealed class HbHasty : FrameworkRule
 
     private TimeSpan SilenceOf(SeenStream stream, TimeSpan at)
     {
-        // The server sends heartbeats by itself, from SUBSCRIBED on.
+        // Compute the time of the last heartbeat, since the HTTP server sends heartbeats by itself,
+        // at a fixed interval from SUBSCRIBED on.
         var interval = Simulator.Options.HeartbeatInterval;
         var sinceBeat = (at - stream.SubscribedAt).Ticks % interval.Ticks;
         var sinceEvent = (at - stream.LastEventAt).Ticks;

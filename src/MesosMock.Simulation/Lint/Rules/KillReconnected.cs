@@ -154,8 +154,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     private void NoteKill(SeenTask task, TimeSpan age, SeenStream stream, long entry)
     {
-        // Tasks that came back with an agent while the framework was away are known only to the
-        // master.
+        // Count tasks from the master's lists: only they include tasks that came back with an agent
+        // while the framework was disconnected.
         _taskCountsByName ??= Framework.Record.Tasks
             .Concat(Framework.Record.UnreachableTasks)
             .CountBy(known => known.Info.Name)

@@ -81,8 +81,8 @@ internal sealed class LaunchNoPause : FrameworkRule
         var hasFailedBefore = _byName.Find(name).Failures.Count > 0;
         if (hasFailedBefore)
         {
-            // Task names that recur belong to separate replicas, and each replica has its own
-            // backoff.
+            // A task name that fails again identifies one replica with its own backoff, so reset
+            // the failure count shared by similar names.
             _byNameStem.Set(nameStem, Chain.Empty);
         }
 

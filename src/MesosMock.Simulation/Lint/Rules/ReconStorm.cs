@@ -35,7 +35,8 @@ internal sealed class ReconStorm : FrameworkRule
             && Framework.Stream is { IsBlocked: false };
         if (reconcile.Tasks.IsEmpty)
         {
-            // A new master says nothing of tasks whose agents are not back yet.
+            // An implicit RECONCILE counts as unanswered while a new master waits for agents, since
+            // it reports nothing about their tasks.
             CountCall(AllTasks, answerArrives && !Simulator.Masters.IsAwaitingAgents, seen.Entry);
         }
 

@@ -15,7 +15,8 @@ internal sealed class ReservationLeak : FrameworkRule
 
     private readonly Dictionary<AgentId, List<Reservation>> _reservations = [];
 
-    // The last RESERVE without a launch on each agent. It is for the task that uses it first.
+    // The last RESERVE without a launch on each agent. The reservation is attributed to the first
+    // task that uses it.
     private readonly Dictionary<AgentId, (ResourceSet Resources, long Entry)> _reservedAhead = [];
 
     public override LintRuleInfo Info => field ??= new()

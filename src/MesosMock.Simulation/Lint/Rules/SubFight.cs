@@ -57,8 +57,8 @@ internal sealed class SubFight : FrameworkRule
     {
         var earlier = Framework.Streams.SkipLast(1); // without the current stream
 
-        // The rival scheduler that the fault framework.duel simulates is not in the framework's
-        // list of streams.
+        // Find the stream before the rival scheduler's. A rival that the fault framework.duel
+        // simulates has no stream in this list to skip.
         var beforeRival = current.TakesOverInternalStream ? earlier : earlier.SkipLast(1);
         var stream = beforeRival.LastOrDefault();
 

@@ -6,7 +6,8 @@ internal sealed class SubHotLoop : AttemptRule
 
     private const int Leader = 0;
 
-    // Failed SUBSCRIBEs fit into this time window if they are less than 1 s apart.
+    // The failed SUBSCRIBEs count as a hot loop if they fit into this window, which allows 1 s
+    // between two.
     private static readonly TimeSpan Window = Seconds(FailuresMin - 1);
 
     // Failed SUBSCRIBEs are counted per master, since asking each master in turn is one attempt.

@@ -45,8 +45,8 @@ internal sealed class SubNoCheckpoint : FrameworkRule
 
             _lost.Remove(agent);
 
-            // An agent that the master considers lost loses its tasks even if their framework
-            // checkpoints.
+            // Report the tasks' loss only if the agent is connected: a lost agent loses its tasks
+            // even if their framework checkpoints.
             if (agent.IsConnected)
             {
                 var name = Short(agent.Id.Value);

@@ -132,7 +132,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
         var others = tasksOfKey.Where(task => task != old).ToArray();
         var earlier = others.Where(task => task.LaunchedAt < back.LostAt);
 
-        // An earlier task ran beside the old one if it is still live, or ended after that launch.
+        // A name or id stem cannot identify a duplicate if another task with it ran beside the lost
+        // task: one that is still live, or ended after the lost task's launch.
         var isKeyShared = earlier.Any(task => task.IsLive || task.StateSince > old.LaunchedAt);
         var live = Array.FindAll(others, task => task.IsLive);
         if (isKeyShared || live.Length != 1)

@@ -27,8 +27,8 @@ internal static class ExecutorDifference
 
     private static Difference Find(ExecutorInfo running, ExecutorInfo launched)
     {
-        // Tries the new ExecutorInfo's fields on the running one singly, to skip differences that a
-        // master ignores.
+        // Copies the new ExecutorInfo's fields into the running executor's one at a time, to find a
+        // difference that a master does not ignore.
         var command = running.Command ?? new();
         var other = launched.Command ?? new();
         ExecutorInfo[] variants =

@@ -93,7 +93,7 @@ internal sealed class OfferConstraintsFilter
             group => ValidateGroup(role, group.AttributeConstraints, regexSizeMax));
     }
 
-    // The first error message lacks a space, as it does in Mesos.
+    // The error for an empty constraint group lacks a space, as it does in Mesos.
     private static string? ValidateGroup(
         string role, Repeated<AttributeConstraint> group, int regexSizeMax)
     {

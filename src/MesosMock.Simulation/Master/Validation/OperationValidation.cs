@@ -104,8 +104,8 @@ internal static class OperationShapeValidation
             ? ResourceValidation.Validate(destroy.Volumes)
             : Missing("A DESTROY offer", "destroy"),
 
-        // As in Mesos, these two error messages have no final period, and the first lacks the word
-        // "offer".
+        // As in Mesos, the errors for GROW_VOLUME and SHRINK_VOLUME have no final period, and the
+        // one for GROW_VOLUME lacks the word "offer".
         OfferOperationType.GrowVolume => operation.GrowVolume is { } grow
             ? ResourceValidation.Validate(grow.Volume) ?? ResourceValidation.Validate(grow.Addition)
             : Missing("A GROW_VOLUME", "grow_volume", end: ""),

@@ -176,7 +176,8 @@ internal static class ResourceRules
             return null;
         }
 
-        // An empty list of resources gets this error in Mesos, too, with no provider listed.
+        // As in Mesos, an empty list of resources gets the "multiple resource providers" error,
+        // with no provider listed.
         return providers.Contains(null)
             ? "Some resources have a resource provider and some do not"
             : "The resources have multiple resource providers: "

@@ -47,7 +47,8 @@ internal sealed class OfferReasons(Simulator simulator)
 
     public OfferDecision Decide(RoleSubscription role, Agent agent)
     {
-        // With a quota, starting a dry run of the allocator goes through all tasks.
+        // Try the cheap reasons for no offer first: with a quota, starting a dry run of the
+        // allocator scans all tasks.
         if (simulator.Allocator.FindCause(role, agent) is { } cause)
         {
             return new(cause);

@@ -29,7 +29,8 @@ internal static class CompletionCommand
         };
         command.SetAction(result =>
         {
-            // A user asks for the script; only the script itself passes --line.
+            // Without --line, print the shell's completion script; that script passes --line to get
+            // completions.
             if (result.GetValue(line) is not { } typed)
             {
                 return PrintScript(result.GetRequiredValue(shell), context);

@@ -84,7 +84,7 @@ internal sealed class CtlArguments
             }
             else
             {
-                // The value is the next word.
+                // Skip the next word, which is this option's value.
                 i++;
                 onOption(pair[0], words.ElementAtOrDefault(i));
             }

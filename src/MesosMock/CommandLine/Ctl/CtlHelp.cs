@@ -77,7 +77,8 @@ internal static class CtlHelp
             return startingWithName;
         }
 
-        // Selectors and options may follow the name, so words are dropped until one matches.
+        // Selectors and options may follow the action's name, so trailing words are dropped until
+        // the rest matches a name.
         for (var count = words.Count - 1; count > 0; count--)
         {
             var shorter = string.Join(' ', words.Take(count));

@@ -121,7 +121,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
         string text;
         try
         {
-            // A pipe may block; this lets Ctrl-C stop it.
+            // Reads the script on another thread, so that Ctrl-C works even if a pipe blocks.
             var bytes = await Task.Run(() => InputFile.Read(path)).WaitAsync(cancellationToken);
             text = TextFile.Decode(bytes);
         }
@@ -195,8 +195,8 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             return Refuse($"{place}: {problem}");
         }
 
-        // A wait counts from the script's last action, whose effects may be over before the wait
-        // begins.
+        // A wait searches the journal from the script's last action on, since that action's effects
+        // may be over before the wait begins.
         if (request.IsWait && _lastActionSequence is not null)
         {
             request.Body?.TryAdd("after", _lastActionSequence.DeepClone());

@@ -82,7 +82,8 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
                 body["timeout"] = left.TotalSeconds;
             }
 
-            // The mock starts after the wait has begun, so its whole journal counts.
+            // The mock was not yet running when ctl began to wait, so the wait searches its journal
+            // from the start.
             body["after"] ??= 0;
         }
     }

@@ -67,7 +67,8 @@ internal static partial class ComposeFlags
         }
         catch (InvalidOperationException error)
         {
-            // The YAML library throws this for some malformed texts, without a position.
+            // The YAML library throws InvalidOperationException, without a position, for some
+            // malformed texts.
             throw new FormatException("it is not YAML", error);
         }
     }
@@ -88,7 +89,8 @@ internal static partial class ComposeFlags
                 lengths.Remove(node.Anchor);
             }
 
-            // A YAML alias inside or before its anchor's node may expand to any length.
+            // Reject a YAML alias inside or before its anchor's node, since it may expand to any
+            // length.
             length += parser.Current switch
             {
                 AnchorAlias alias => lengths.TryGetValue(alias.Value, out var known)

@@ -110,7 +110,8 @@ internal static partial class FlagsText
 
     private static List<SavedFlag> FlagsOf(List<SavedWord> words)
     {
-        // SSL_CERT_FILE is a variable of OpenSSL, too, and means something else there.
+        // Ignore SSL_ variables unless SSL_ENABLED is set: OpenSSL also uses SSL_CERT_FILE, with
+        // another meaning.
         var hasOldTls = words.Exists(word => word.Text.StartsWith(
             $"{OldTlsPrefix}ENABLED=", StringComparison.Ordinal));
         if (!hasOldTls)

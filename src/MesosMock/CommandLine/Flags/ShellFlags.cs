@@ -281,7 +281,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             return "";
         }
 
-        // The output of env does not quote multi-line JSON either.
+        // An unquoted JSON value may span several lines, as in the output of env.
         var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
         var length = FindJsonLength() ?? LengthBefore(end);
         var value = text.AsSpan(_position, length);
