@@ -49,6 +49,6 @@ public sealed class FirstStepsTests
         await screen.WaitForPromptAsync();
         await screen.EnterAsync($"clear; PAGER=no-such-pager {MockProgram.Path} help limits");
 
-        _ = await screen.WaitForMatchAsync("\n +connected `?mesosmock console");
+        _ = await screen.WaitForMatchAsync("\n +Linux with musl");
     }
 }
