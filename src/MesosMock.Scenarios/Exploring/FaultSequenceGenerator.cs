@@ -63,8 +63,8 @@ internal sealed class FaultSequenceGenerator(
         // Sometimes add an extra fault, which is the only way to get two overlapping interruptions.
         if (Uniform("more") < ExtraFaultRatio)
         {
-            // The extra fault alternates between the faults that leave something pending and those
-            // that interrupt.
+            // The extra fault comes in turn from the groups "pending" and "interruption" of
+            // troubles.toml.
             var group = _groups[_drawn % 2];
             faults.Add(Pick(group, Uniform("which")));
         }

@@ -212,7 +212,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         return hitting is null ? null : Doubt.OfRatio(hitting.Ratio.Name);
     }
 
-    /// <summary>What a fault rule keeps the framework from doing.</summary>
+    /// <summary>The activities that an injected fault blocks, for which the framework is not
+    /// blamed.</summary>
     private Blocks BlockedBy(FaultRule rule)
     {
         var blocked = rule.Fault.BlocksNow(framework);

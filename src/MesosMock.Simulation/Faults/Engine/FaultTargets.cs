@@ -137,7 +137,7 @@ public enum FaultTargetKind
     /// <summary>Offers as targets of a fault.</summary>
     Offer,
 
-    /// <summary>Scheduler calls as targets of a fault.</summary>
+    /// <summary>The fault acts on calls that a scheduler sends.</summary>
     Call,
 
     /// <summary>Events sent to frameworks, as targets of a fault.</summary>
