@@ -14,6 +14,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private bool _isDisturbed;
     private bool _hasHadBaseline;
     private TimeSpan _lookedAt = TimeSpan.MinValue;
+    private TimeSpan _recoveredAt = TimeSpan.MinValue;
     private TimeSpan _pause;
     private TimeSpan _idlePause;
 
@@ -30,7 +31,9 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
-    private bool AreStoriesOpen => simulator.Observers.Stories.IsFollowing;
+    // A story may stay undecided for a moment after a wait has passed. It counts as open again only
+    // if its failure has another effect.
+    private bool AreStoriesOpen => simulator.Observers.Stories.FollowsEffectSince(_recoveredAt);
 
     public void BeforeAction()
     {
@@ -59,6 +62,15 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     }
 
     public void OnTurnEnded() => LookBetweenWaits(_idlePause);
+
+    /// <summary>Ends the failure because a wait has passed. The test goes on at once, and what it
+    /// does to its framework next is no consequence of that failure.</summary>
+    public void OnRecovered()
+    {
+        simulator.Observers.Stories.LookEarly();
+        _recoveredAt = _lookedAt;
+        _isDisturbed = AreStoriesOpen;
+    }
 
     /// <param name="began">The real time at which the wait began.</param>
     public Observation Observe(TimeSpan began)

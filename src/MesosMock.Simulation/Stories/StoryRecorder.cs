@@ -81,6 +81,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     public PlannedStep? FindPlannedStep() =>
         PlannedStep.Earliest(_stories.Select(story => story.Cause.FindPlannedStep()));
 
+    /// <summary>Whether a story without a verdict has had an effect since a real time.</summary>
+    public bool FollowsEffectSince(TimeSpan time) =>
+        _undecided.Exists(story => story.LastEffect >= time);
+
     /// <summary>Whether failures were injected after a journal entry, and none of them has affected
     /// a target.</summary>
     public bool HasOnlyMissed(long entry)
@@ -248,6 +252,16 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             // recovery are kept current.
             judges.AssumeBaselines(learnsWork: false);
             _hasChanged = false;
+        }
+    }
+
+    /// <summary>Polls ahead of time because a wait has found the framework steady. The stories must
+    /// get their verdicts before the test changes the framework again.</summary>
+    public void LookEarly()
+    {
+        if (IsFollowing && judges.MayLook)
+        {
+            Look();
         }
     }
 

@@ -37,6 +37,11 @@ internal sealed class SteadyCondition : StateCondition
         {
             var truth = scenario.EvaluateSteady(out var whyNot);
             WhyNot = truth == Truth.True ? null : $"not steady: {whyNot}";
+            if (truth == Truth.True)
+            {
+                facts.Simulator?.Observers.Stories.LookEarly();
+            }
+
             return truth;
         }
 
@@ -95,6 +100,7 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.Unknown;
         }
 
+        simulator.Observers.Awaited.OnRecovered();
         WhyNot = null;
         return Truth.True;
     }
