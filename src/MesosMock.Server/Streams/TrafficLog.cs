@@ -25,6 +25,10 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>The most bytes of a call's raw body that the traffic log keeps.</summary>
     public const int BodyBytesMax = 16 * 1024;
 
+    // After a second with more than BytesMax, larger messages are only counted. They would leave
+    // the log within a second, and until then the garbage collector has to copy them.
+    private const int MessageBytesOfFloodMax = 64 * 1024;
+
     // A ring buffer indexed by message number, and the cost of each message. Writing is lock-free:
     // a thread that is suspended while it holds a lock would block all responses.
     private readonly TrafficRecord?[] _records = new TrafficRecord?[RecordsMax];
@@ -40,6 +44,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     private int _keptThisSecond;
     private int _limitThisSecond = RecordsMax;
     private long _messagesBeforeSecond;
+    private long _bytesThisSecond;
+    private volatile bool _isFloodOfBytes;
 
     // The newest message that was dropped to stay within the limit of bytes.
     private long _lastForgotten;
@@ -118,27 +124,19 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>Adds a sent event or an answered call to the traffic log.</summary>
     public void Add(TrafficRecord record)
     {
-        var arrivedAt = time.GetUtcNow() - record.Latency;
-        var number = Interlocked.Increment(ref _addedCount);
+        Interlocked.Add(ref _bytesThisSecond, record.Size);
+        if (_isFloodOfBytes && record.Size > MessageBytesOfFloodMax)
+        {
+            _missed.Add();
+        }
+        else
+        {
+            Keep(record);
+        }
+
         if (record.IsCall)
         {
             CountCall(isAcknowledgement: record.Message?.UpdateUuid is not null);
-        }
-
-        var index = IndexOf(number);
-        var missed = _missed.Value;
-        var numbered = record with { Sequence = number, Time = arrivedAt, Missed = missed };
-        if (!TryPut(index, numbered))
-        {
-            return;
-        }
-
-        var cost = (int)Math.Min(int.MaxValue, (long)record.Size + record.Body.Length);
-        var replacedCost = Interlocked.Exchange(ref _costs[index], cost);
-        var totalBytes = Interlocked.Add(ref _bytes, cost - replacedCost);
-        if (totalBytes > BytesMax)
-        {
-            Forget(lastDroppable: number - 1);
         }
     }
 
@@ -235,6 +233,27 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         return new(header, $"{value[..secretStart]}***");
     }
 
+    private void Keep(TrafficRecord record)
+    {
+        var arrivedAt = time.GetUtcNow() - record.Latency;
+        var number = Interlocked.Increment(ref _addedCount);
+        var index = IndexOf(number);
+        var missed = _missed.Value;
+        var numbered = record with { Sequence = number, Time = arrivedAt, Missed = missed };
+        if (!TryPut(index, numbered))
+        {
+            return;
+        }
+
+        var cost = (int)Math.Min(int.MaxValue, (long)record.Size + record.Body.Length);
+        var replacedCost = Interlocked.Exchange(ref _costs[index], cost);
+        var totalBytes = Interlocked.Add(ref _bytes, cost - replacedCost);
+        if (totalBytes > BytesMax)
+        {
+            Forget(lastDroppable: number - 1);
+        }
+    }
+
     private void CountCall(bool isAcknowledgement)
     {
         _calls.Add();
@@ -279,6 +298,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         var followsDirectly = second == lastSecond + 1;
         var isFlood = followsDirectly && messagesOfLastSecond > RecordsMax;
         _limitThisSecond = isFlood ? RecordsOfFloodMax : RecordsMax;
+        var bytesOfLastSecond = Interlocked.Exchange(ref _bytesThisSecond, 0);
+        _isFloodOfBytes = followsDirectly && bytesOfLastSecond > BytesMax;
         _messagesBeforeSecond = messages;
         Volatile.Write(ref _keptThisSecond, 0);
     }

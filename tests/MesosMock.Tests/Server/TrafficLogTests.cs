@@ -154,13 +154,34 @@ public sealed class TrafficLogTests
         Assert.Equal(0, log.Missed);
     }
 
-    private static void SendMany(TrafficLog log, int count)
+    [Theory]
+    [InlineData(32, 1, 0)]
+    [InlineData(33, 1, 1)]
+    [InlineData(33, 2, 0)]
+    public void A_large_message_is_only_counted_right_after_a_second_with_more_bytes_than_are_kept(
+        int mebibytes, int seconds, int missed)
+    {
+        var time = new FakeTimeProvider();
+        var log = new TrafficLog(time);
+        log.Watch();
+        SendMany(log, mebibytes, size: 1 << 20);
+
+        time.Advance(TimeSpan.FromSeconds(seconds));
+        SendMany(log, 1, size: 1 << 20);
+        SendMany(log, 1, size: 100);
+
+        Assert.Equal(missed, log.Missed);
+        Assert.Equal(100, log.Read(0)[^1].Size);
+        Assert.Equal(mebibytes + 2, log.Totals.Messages);
+    }
+
+    private static void SendMany(TrafficLog log, int count, int size = 0)
     {
         for (var i = 0; i < count; i++)
         {
             if (log.TryReserveEvent())
             {
-                log.Add(new TrafficRecord());
+                log.Add(new TrafficRecord { Size = size });
             }
         }
     }
