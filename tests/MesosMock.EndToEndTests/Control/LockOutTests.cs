@@ -4,6 +4,7 @@ namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>No injected failure blocks a test's access to the control API, even with TLS and
 /// credentials.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class LockOutTests
 {
     private static readonly string Protected =

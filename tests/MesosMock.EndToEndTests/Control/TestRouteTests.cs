@@ -4,6 +4,7 @@ namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>Tests the routes that the program has for the test libraries of other
 /// languages.</summary>
+[Trait(Tier.Name, Tier.Native)]
 public sealed class TestRouteTests
 {
     internal const string Stated = "framework = { replicas = 8, calm_time = '1s' }\n";
