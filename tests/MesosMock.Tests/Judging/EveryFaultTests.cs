@@ -180,6 +180,22 @@ public sealed class EveryFaultTests
         Assert.Equal((true, row.OfBroken), Play(row, row.Bug));
     }
 
+    [Theory]
+    [InlineData("offer.timeout timeout=0s")]
+    [InlineData("offer.rescind-race rescind_after=0s")]
+    [InlineData("offer.rescind-race rescind_after=0s race=silent")]
+    [InlineData("offer.hoard-pressure offer_timeout=0s competitor=false scarcity=0")]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void A_fault_that_rescinds_each_offer_at_once_excuses_a_framework_until_it_is_healed(
+        string rule)
+    {
+        var row = new Row(
+            rule, Trigger.TaskFails, Excused, Bug.DropsFailedWork, LosesWorkOnceHealed);
+
+        Assert.Equal((true, row.OfCorrect), Play(row, Bug.None));
+        Assert.Equal((true, row.OfBroken), Play(row, row.Bug));
+    }
+
     private static (bool HasFired, string Verdicts) Play(Row row, Bug bug)
     {
         var run = new HandRun(TraitsFor(row.Fault, bug), OptionsFor(row.Fault));

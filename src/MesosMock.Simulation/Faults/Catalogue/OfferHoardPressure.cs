@@ -35,6 +35,9 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         NeedsFiniteCapacity = "its competitor",
     };
 
+    public override Blocks BlocksWhenFiring =>
+        Value(OfferTimeout) is { IsZero: true } ? Blocks.Launches : Blocks.Nothing;
+
     public override void OnArmed()
     {
         _isWithholding = !Rule.Options.DryRun;

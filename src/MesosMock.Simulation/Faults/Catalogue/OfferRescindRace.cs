@@ -27,7 +27,9 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
     };
 
     public override Blocks BlocksWhenFiring =>
-        Value(Race) == RaceKind.OnAccept ? Blocks.Launches : Blocks.Nothing;
+        Value(Race) == RaceKind.OnAccept || Value(RescindAfter).IsZero
+            ? Blocks.Launches
+            : Blocks.Nothing;
 
     private enum RaceKind
     {

@@ -23,6 +23,9 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Parameters = [Timeout, Jitter],
     };
 
+    public override Blocks BlocksWhenFiring =>
+        Value(Timeout).IsZero && Value(Jitter).IsZero ? Blocks.Launches : Blocks.Nothing;
+
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
