@@ -22,15 +22,18 @@ internal sealed class HeadlessConsole : IDisposable
     public HeadlessConsole(
         int width = 100, int height = 30, bool isAscii = false, Theme? theme = null)
     {
-        _size = (width, height);
         App = new ConsoleApp(PaneTable.Create, Time);
         _gui = Application.Create(new VirtualTimeProvider()).Init(DriverRegistry.Names.ANSI);
-        _gui.Driver!.SetScreenSize(width, height);
+
+        // Begin draws a frame that no test reads, which takes little time on a small screen.
+        _gui.Driver!.SetScreenSize(1, 1);
         var look = theme is null
             ? new Look(Theme.Plain, ColorDepth.Mono, isAscii)
             : new Look(theme, ColorDepth.TrueColor, isAscii);
         _screen = new ConsoleScreen(_gui, App, look, _ => { });
         _gui.Begin(_screen.Window);
+        Resize(width, height);
+        _screen.Window.Layout();
         Settle();
         ClosesConsolesAttribute.Add(this);
     }
