@@ -86,6 +86,7 @@ public sealed class OpenApiTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Responses_of_the_control_routes_for_test_drivers_fit_their_OpenAPI_schemas()
     {
         using var file = new TemporaryFile(TestRouteTests.Stated + """

@@ -63,6 +63,7 @@ public sealed class CauseTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grade_report_shows_any_two_bugs_as_two_causes_on_its_first_screen()
     {
         var grades = await Task.WhenAll(Grades.Values.Select(grade => grade.Value));

@@ -33,6 +33,7 @@ public sealed class DesignTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_correct_framework_design_passes_the_quick_grading_profile(string name)
     {
         var grade = await GradeAsync(name, Quick());

@@ -32,6 +32,7 @@ public sealed class TaskSortTests
     [InlineData("agent-dies", TaskState.Unreachable, "weak")]
     [InlineData("agent-drained", TaskState.Killed, "lost")]
     [InlineData("away-agent-new-id", TaskState.Unknown, "lost")]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(
         string id, TaskState state, string expected)
     {
