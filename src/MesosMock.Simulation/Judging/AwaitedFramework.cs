@@ -2,8 +2,8 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>
 /// The framework that a wait for <c>steady</c> refers to: the oldest framework. It has a judge of
-/// its own, so a wait changes no story. The baseline follows the workload while nothing is broken,
-/// and is frozen from a failure until the recovery.
+/// its own, so a wait changes no story's baseline. Its own baseline follows the workload while
+/// nothing is broken, and is frozen from a failure until the recovery.
 /// </summary>
 internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 {
@@ -14,7 +14,6 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private bool _isDisturbed;
     private bool _hasHadBaseline;
     private TimeSpan _lookedAt = TimeSpan.MinValue;
-    private TimeSpan _recoveredAt = TimeSpan.MinValue;
     private TimeSpan _pause;
     private TimeSpan _idlePause;
 
@@ -31,9 +30,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
-    // A story may stay undecided for a moment after a wait has passed. It counts as open again only
-    // if its failure has another effect.
-    private bool AreStoriesOpen => simulator.Observers.Stories.FollowsEffectSince(_recoveredAt);
+    private bool AreStoriesOpen => simulator.Observers.Stories.IsFollowing;
 
     public void BeforeAction()
     {
@@ -63,13 +60,16 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     public void OnTurnEnded() => LookBetweenWaits(_idlePause);
 
-    /// <summary>Ends the failure because a wait has passed. The test goes on at once, and what it
-    /// does to its framework next is no consequence of that failure.</summary>
-    public void OnRecovered()
+    /// <summary>Lets the stories catch up with a wait that has found the framework steady. A test
+    /// may change its framework right after the wait, and an open story would blame that change on
+    /// the failure.</summary>
+    /// <returns>False while a story is about to get its verdict.</returns>
+    public bool TryEndStories()
     {
-        simulator.Observers.Stories.LookEarly();
-        _recoveredAt = _lookedAt;
+        var stories = simulator.Observers.Stories;
+        stories.LookEarly();
         _isDisturbed = AreStoriesOpen;
+        return !stories.IsVerdictImminent();
     }
 
     /// <param name="began">The real time at which the wait began.</param>

@@ -81,9 +81,15 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     public PlannedStep? FindPlannedStep() =>
         PlannedStep.Earliest(_stories.Select(story => story.Cause.FindPlannedStep()));
 
-    /// <summary>Whether a story without a verdict has had an effect since a real time.</summary>
-    public bool FollowsEffectSince(TimeSpan time) =>
-        _undecided.Exists(story => story.LastEffect >= time);
+    /// <summary>Whether a story sees no problem, and the calm time after its last effect is over or
+    /// nearly over. That does not last under a fault that keeps firing.</summary>
+    public bool IsVerdictImminent()
+    {
+        var half = Design.CalmTime / 2;
+        var nearlyCalmTime = Design.CalmTime - (half < IdlePause ? half : IdlePause);
+        return _undecided.Exists(
+            story => story.End.Problem is null && Now - story.LastEffect >= nearlyCalmTime);
+    }
 
     /// <summary>Whether failures were injected after a journal entry, and none of them has affected
     /// a target.</summary>

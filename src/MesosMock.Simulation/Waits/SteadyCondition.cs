@@ -94,13 +94,13 @@ internal sealed class SteadyCondition : StateCondition
         // disturbed it without a visible effect yet.
         var calmTime = simulator.Options.Design.CalmTime;
         var isKnownHealthy = Question.PrecedesAction && !simulator.Options.Design.NeedsLearning();
-        if (now - _began < calmTime && !isKnownHealthy)
+        var isTooEarly = now - _began < calmTime && !isKnownHealthy;
+        if (isTooEarly || !simulator.Observers.Awaited.TryEndStories())
         {
             WhyNot = $"steady needs a wait of {SpanText.Rough(calmTime)}";
             return Truth.Unknown;
         }
 
-        simulator.Observers.Awaited.OnRecovered();
         WhyNot = null;
         return Truth.True;
     }

@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Judging;
 /// failure's story polls less often than the wait, so it has no verdict yet.</summary>
 public sealed class AfterRecoveryTests
 {
-    private const double Step = 0.05;
+    private const double StepSeconds = 0.05;
 
     private readonly TestCluster _cluster;
     private readonly TestFramework _framework;
@@ -48,6 +48,25 @@ public sealed class AfterRecoveryTests
         Assert.Contains("3 tasks running, not 2", AwaitSteady());
     }
 
+    [Theory]
+    [InlineData(0.2, "^$")]
+    [InlineData(0.9, "3 tasks running, not 2")]
+    public void A_task_that_is_added_after_a_wait_is_blamed_only_if_a_fault_has_just_fired(
+        double firesAfter, string unmet)
+    {
+        Assert.Equal("", AwaitSteady());
+        _cluster.Act("fault add call.status-noise call=revive");
+        var steady = WaitExpression.Of(new SteadyQuestion());
+        Assert.False(steady.IsMet(_cluster.Cluster));
+        Pass(firesAfter);
+        Assert.False(_framework.Send(CallType.Revive).IsSuccess);
+        Assert.Equal("", AwaitSteady(steady));
+
+        Launch("db.1", offer: 3);
+
+        Assert.Matches(unmet, AwaitSteady());
+    }
+
     [Fact]
     public void A_teardown_right_after_a_recovery_is_not_blamed_on_the_failure()
     {
@@ -80,7 +99,8 @@ public sealed class AfterRecoveryTests
               { expect = "steady", within = "1m" },
             ]
             """;
-        var scenario = ScenarioReader.Read("a.toml", Text, ScenarioOverrides.None).Scenario!;
+        var loaded = ScenarioReader.Read("a.toml", Text, ScenarioOverrides.None);
+        var scenario = Assert.IsType<Scenario>(loaded.Scenario);
         var runner = new SimulatedRunner(scenario.Server, new FrameworkTraits());
 
         await runner.PlayAsync(scenario, default);
@@ -102,12 +122,12 @@ public sealed class AfterRecoveryTests
     }
 
     /// <returns>What was missing after 30 s; empty if the framework was steady.</returns>
-    private string AwaitSteady()
+    private string AwaitSteady(WaitExpression? steady = null)
     {
-        var steady = WaitExpression.Of(new SteadyQuestion());
-        for (var i = 0; !steady.IsMet(_cluster.Cluster) && i < 30 / Step; i++)
+        steady ??= WaitExpression.Of(new SteadyQuestion());
+        for (var i = 0; !steady.IsMet(_cluster.Cluster) && i < 30 / StepSeconds; i++)
         {
-            Pass(Step);
+            Pass(StepSeconds);
         }
 
         return string.Concat(steady.DescribeUnmet());
