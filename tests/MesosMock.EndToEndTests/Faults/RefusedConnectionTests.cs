@@ -8,7 +8,8 @@ public sealed class RefusedConnectionTests
     [LinuxFact(Linux.Sockets)]
     public async Task No_other_program_can_bind_the_port_while_a_fault_refuses_connections()
     {
-        await using var master = await OwnMaster.StartAsync();
+        // The mock runs apart: a child that another test forks would briefly hold the old socket.
+        await using var master = await MockProcess.StartAsync();
         await master.Control.DoAsync("fault add conn.refused lasts=1h");
         using var other = new TcpListener(IPAddress.Loopback, master.Port);
 
