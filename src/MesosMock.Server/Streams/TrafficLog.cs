@@ -25,8 +25,9 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>The most bytes of a call's raw body that the traffic log keeps.</summary>
     public const int BodyBytesMax = 16 * 1024;
 
-    // After a second with more than BytesMax, larger messages are only counted. They would leave
-    // the log within a second, and until then the garbage collector has to copy them.
+    // After a second with more than BytesMax, a message above this size is only counted. It would
+    // leave the log within a second, and until then the garbage collector has to copy it. In a
+    // profile of the load "offers", that took 6 % of the processor time.
     private const int MessageBytesOfFloodMax = 64 * 1024;
 
     // A ring buffer indexed by message number, and the cost of each message. Writing is lock-free:
