@@ -21,6 +21,7 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
     private PlannedStep? _planned;
     private TimeSpan _nextSearchAt;
     private TimeSpan? _plannedSeenAt;
+    private bool _wasStepAwaited;
     private bool _wasLate;
     private TimeSpan? _waitsSince;
     private bool _hasWaitedLong;
@@ -108,13 +109,17 @@ internal sealed class Recovery(Limits limits, Simulator simulator)
 
         var timeLeft = (Horizon < HorizonMax ? Horizon : HorizonMax) - Elapsed;
         var isLeftToUser = !AwaitsDefaultReturn && _planned is { IsDefaultReturn: true };
-        if (isLeftToUser || timeLeft < TimeSpan.Zero || !IsAwaited(_planned, timeLeft, simulator))
+        var isAwaited =
+            !isLeftToUser && timeLeft >= TimeSpan.Zero && IsAwaited(_planned, timeLeft, simulator);
+
+        // The calm time begins at the first poll after the step, so that a stall cannot use it up.
+        if (isAwaited || _wasStepAwaited)
         {
-            return null;
+            _plannedSeenAt = Now;
         }
 
-        _plannedSeenAt = Now;
-        return _planned;
+        _wasStepAwaited = isAwaited;
+        return isAwaited ? _planned : null;
     }
 
     private Judgement DecideMet(Observation seen, PlannedStep? awaited)

@@ -91,6 +91,22 @@ public sealed class RecoveryTests
         Assert.InRange((run.Cluster.Now - run.Stories[0].Time).TotalSeconds, 104, 135);
     }
 
+    [Fact]
+    public void A_stall_across_the_return_of_an_agent_does_not_count_as_calm_time()
+    {
+        var run = new HandRun();
+        run.Act("agents partition agent({agent}) --return-after 8s", 0);
+        var recovery = new Recovery(Limits.Of(new()), run.Cluster.Simulator) { AwaitsEnd = true };
+        recovery.Decide(Looks['h']);
+
+        run.Wait(20);
+        var afterStall = recovery.Decide(Looks['h']).Verdict;
+        run.Wait(5);
+        var afterCalmTime = recovery.Decide(Looks['h']).Verdict;
+
+        Assert.Equal((Verdict.Open, Verdict.Pass), (afterStall, afterCalmTime));
+    }
+
     [Theory]
     [InlineData("", true)]
     [InlineData("--return-after 60s", false)]
