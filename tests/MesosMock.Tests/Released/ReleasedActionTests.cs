@@ -63,6 +63,7 @@ public sealed class ReleasedActionTests
             {
                 "attributes" => ["rack:r1"],
                 "resources" or "revocable" => ["cpus:2;mem:512"],
+                "share" => ["0.5"],
                 _ => ["text"],
             },
             "json" => ["{}"],

@@ -63,12 +63,15 @@ public sealed class ReleasedConsoleTests
         Assert.Equal(". P b c d f h o r".Split(' '), changed.Order(StringComparer.Ordinal));
     }
 
-    [Fact]
-    public void Every_key_and_binding_name_of_the_default_console_key_map_is_as_released()
+    [Theory]
+    [InlineData(ReleasedFiles.Fourth)]
+    [InlineData(ReleasedFiles.Fifth)]
+    public void Every_key_and_binding_name_of_the_default_console_key_map_is_as_released(
+        string release)
     {
         var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
 
-        Assert.All(ReleasedPanes(ReleasedFiles.Fourth), pane =>
+        Assert.All(ReleasedPanes(release), pane =>
         {
             // A console command that is only in a menu has no keyboard key, but [keys] can bind one
             // to it.

@@ -8,8 +8,9 @@ internal static class ReleasedFiles
     public const string Second = "3218e98";
     public const string Third = "8c392f7";
     public const string Fourth = "0310462";
+    public const string Fifth = "864892c";
 
-    public static IReadOnlyList<string> All { get; } = [First, Second, Third, Fourth];
+    public static IReadOnlyList<string> All { get; } = [First, Second, Third, Fourth, Fifth];
 
     public static string Root => Path.Combine(Checkout.Root, "tests", "Released");
 

@@ -15,14 +15,17 @@ public sealed class ReleasedRecordTests
         Assert.Equal(100, result.Commands);
     }
 
-    [Fact]
-    public void A_recording_of_the_last_release_replays_without_a_difference()
+    [Theory]
+    [InlineData(ReleasedFiles.Fourth, 98)]
+    [InlineData(ReleasedFiles.Fifth, 95)]
+    public void A_recording_of_a_recent_release_replays_without_a_difference(
+        string release, long commands)
     {
-        var result = Run(ReleasedFiles.Fourth, "record.jsonl");
+        var result = Run(release, "record.jsonl");
 
         Assert.Null(result.Difference);
         Assert.False(result.IsCutShort);
-        Assert.Equal(98, result.Commands);
+        Assert.Equal(commands, result.Commands);
     }
 
     /// <summary>
