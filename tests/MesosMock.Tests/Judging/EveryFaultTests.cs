@@ -6,6 +6,8 @@ namespace MesosMock.Tests.Judging;
 /// <summary>Tests the verdicts on a correct and a broken framework under each fault.</summary>
 public sealed class EveryFaultTests
 {
+    private const string Fail = "tasks force task({task}) FAILED";
+
     // The verdict while the fault lasts, and then the verdict after healing if that differs.
     private const string Passes = "Pass";
     private const string PassesOnceHealed = "Open, Pass";
@@ -137,20 +139,36 @@ public sealed class EveryFaultTests
 
     public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];
 
-    [Theory]
-    [MemberData(nameof(Faults))]
+    /// <summary>The verdicts are those of the task's story, and of a test that expects a recovery
+    /// from both failures.</summary>
+    [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void No_fault_added_after_a_task_failure_gets_a_correct_framework_judged_failed(
-        string fault)
+    public void A_fault_added_after_a_task_failure_fires_and_does_not_fail_a_correct_framework()
     {
-        var run = new HandRun();
-        run.Act("tasks force task({task}) FAILED", 0);
+        var lines = new List<string>();
+        foreach (var row in Rows)
+        {
+            var run = new HandRun(TraitsFor(row.Fault, Bug.None), OptionsFor(row.Fault));
 
-        run.Act($"fault add {fault}", 200);
+            // Only a framework that is still starting has a reservation left to make.
+            if (row.Fault != "operation.dropped")
+            {
+                run.Ask(new() { PrecedesAction = true });
+            }
 
-        var story = run.Stories[0];
-        Assert.True(
-            story.Judgement?.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Unclear, story.End);
+            var action = run.Act(Fail, 1).Sequence;
+
+            var rule = AddAndTrigger(row, run);
+            var test = run.Ask(new() { Action = action, Timeout = TimeSpan.FromMinutes(1) });
+            run.Wait(200);
+
+            var story = run.Stories[0].Judgement;
+            Assert.Equal((row.Fault, MustFire(row.Fault)), (row.Fault, rule.Fired > 0));
+            lines.Add($"{row.Fault}: test {Describe(test)}; story {Describe(story)}\n");
+        }
+
+        Golden.Verify("Judging/fault-after-task-failure.txt", string.Concat(lines));
+        Assert.DoesNotContain(lines, line => line.Contains($" {Verdict.Fail}"));
     }
 
     [Fact]
@@ -165,9 +183,8 @@ public sealed class EveryFaultTests
     public void Each_fault_gives_a_correct_framework_the_expected_recovery_verdict(string fault)
     {
         var row = Rows.Single(row => row.Fault == fault);
-        var mustFire = fault != "launch.duplicate-id";
 
-        Assert.Equal((mustFire, row.OfCorrect), Play(row, Bug.None));
+        Assert.Equal((MustFire(fault), row.OfCorrect), Play(row, Bug.None));
     }
 
     [Theory]
@@ -196,12 +213,20 @@ public sealed class EveryFaultTests
         Assert.Equal((true, row.OfBroken), Play(row, row.Bug));
     }
 
-    private static (bool HasFired, string Verdicts) Play(Row row, Bug bug)
+    private static bool MustFire(string fault) => fault != "launch.duplicate-id";
+
+    private static FaultRule AddAndTrigger(Row row, HandRun run)
     {
-        var run = new HandRun(TraitsFor(row.Fault, bug), OptionsFor(row.Fault));
         run.Act($"fault add {row.Rule}", 0);
         var rule = run.Cluster.Simulator.Faults.Rules.Single();
         Apply(row.Trigger, run);
+        return rule;
+    }
+
+    private static (bool HasFired, string Verdicts) Play(Row row, Bug bug)
+    {
+        var run = new HandRun(TraitsFor(row.Fault, bug), OptionsFor(row.Fault));
+        var rule = AddAndTrigger(row, run);
         run.Wait(200);
         var during = Describe(run.Stories[0].Judgement);
 
@@ -249,7 +274,6 @@ public sealed class EveryFaultTests
 
     private static void Apply(Trigger trigger, HandRun run)
     {
-        const string Fail = "tasks force task({task}) FAILED";
         switch (trigger)
         {
             case Trigger.TaskFails:

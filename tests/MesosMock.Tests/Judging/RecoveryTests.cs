@@ -20,8 +20,6 @@ public sealed class RecoveryTests
         ['w'] = new(Holds: false, Missing, new Doubt(DoubtKind.MayWait)),
     };
 
-    public static TheoryData<string> Faults => [.. FaultCatalogue.All.Select(fault => fault.Id)];
-
     [Theory]
     [InlineData("ph", "Pass", true)]
     [InlineData("pph", "Weak", true)]
@@ -121,18 +119,5 @@ public sealed class RecoveryTests
         Assert.True(judgement.HasRecovered);
         Assert.Equal(lasts, run.Cluster.View.AllAgents.Any(agent => agent.IsPartitioned));
         Assert.Equal(lasts, judgement.Unverified.Count == 1);
-    }
-
-    [Theory]
-    [MemberData(nameof(Faults))]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public void No_injected_fault_gives_a_correct_framework_a_failed_verdict(string fault)
-    {
-        var run = new HandRun();
-
-        var judgement =
-            run.ExpectRecovery(60, "tasks force task({task}) FAILED", $"fault add {fault}");
-
-        Assert.True(judgement.Verdict != Verdict.Fail, run.Stories[^1].End);
     }
 }
