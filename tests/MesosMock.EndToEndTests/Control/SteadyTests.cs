@@ -25,6 +25,8 @@ public sealed class SteadyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_says_what_a_successful_wait_for_steady_has_not_verified()
     {
         await using var cluster = await RecoveryTests.StartAsync("replicas = 3\ntimeout = '2m'");
@@ -40,6 +42,8 @@ public sealed class SteadyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_waits_for_steady_for_the_configured_timeout_plus_the_calm_time()
     {
         await using var cluster = await RecoveryTests.StartAsync("replicas = 4\ntimeout = '4s'");

@@ -1,6 +1,8 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests <c>mesosmock ctl</c> and <c>console</c> against the executable.</summary>
+[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Native)]
 public sealed class CtlTests
 {
     [LinuxFact(Linux.Processes)]

@@ -1,6 +1,8 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests the demo as a user starts it without a terminal.</summary>
+[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Native)]
 public sealed class DemoCommandTests
 {
     private const string ServicesRun = "count(task(state=RUNNING,name=web-*)) == 3";

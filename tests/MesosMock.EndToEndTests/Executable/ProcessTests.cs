@@ -1,6 +1,8 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests how the executable starts, stops and reports errors.</summary>
+[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Native)]
 public sealed class ProcessTests
 {
     [LinuxTheory(Linux.Processes)]

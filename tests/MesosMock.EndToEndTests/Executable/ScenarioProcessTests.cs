@@ -4,6 +4,8 @@ using MesosMock.Server.Common;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>How scenarios start programs, end them, and count their time.</summary>
+[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Native)]
 public sealed class ScenarioProcessTests
 {
     private const string Awkward = "/tmp/a b/$(echo x)'\"`;.pem";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>All parts of the mock that start a framework treat its real process alike.</summary>
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class SupervisorTests : IDisposable
 {

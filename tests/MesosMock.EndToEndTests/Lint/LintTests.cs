@@ -76,6 +76,8 @@ public sealed class LintTests
     [InlineData("--fail-on warn --port 0", "allowed: hint, warning, error")]
     [InlineData("ctl --file LINES", "did you mean \"ACK-MISSING\"?")]
     [InlineData("config validate RULES", "did you mean \"OFFER-HELD\"?")]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task A_misspelt_lint_rule_or_severity_is_an_error(string line, string expected)
     {
         using var lines = new TemporaryFile("wait lint(ACK-MISING)");
@@ -111,6 +113,8 @@ public sealed class LintTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_linter_reports_a_missing_acknowledgement_even_while_time_is_paused()
     {
         await using var master = await OwnMaster.StartAsync();
@@ -125,6 +129,8 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Sockets)]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_linter_detects_a_framework_that_sends_calls_but_never_reads_its_socket()
     {
         // The agents' offers are 14 MB, more than the system buffers.
@@ -143,6 +149,8 @@ public sealed class LintTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_linter_reports_a_client_that_waits_forever_for_a_response()
     {
         await using var master = await OwnMaster.StartAsync();

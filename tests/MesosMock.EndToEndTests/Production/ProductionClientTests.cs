@@ -89,6 +89,8 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_heals_a_certificate_fault_only_with_verification_turned_off()
     {
         await using var cluster = await MockCluster.StartAsync(Protected);
@@ -101,6 +103,8 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_names_each_TLS_file_or_credential_that_it_lacks_for_a_secured_mock()
     {
         await using var cluster =
@@ -152,6 +156,8 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Native)]
     public async Task The_production_demo_accepts_the_credential_it_names_and_leaves_no_file()
     {
         using var folder = new TemporaryFolder();

@@ -5,6 +5,7 @@ namespace MesosMock.SystemTests.Bindings;
 
 /// <summary>Each binding is installed with the commands of docs/TESTING.md, and runs
 /// bindings/cases.json in its language's test runner.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class BindingTests
 {
     internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
@@ -32,21 +33,24 @@ public sealed class BindingTests
         {
             await AssertPassAsync(Binding.All
                 .Select(binding => binding.ReleasedIn(release))
-                .Select(binding => FindProblemsAsync(binding, ChooseCases(binding))));
+                .Select(binding => FindProblemsAsync(binding, ChooseCases(binding, ""))));
         }
     }
 
-    /// <summary>Skips the slow cases that run a sample framework, since the current binding tests
-    /// cover them. Skips Java, which has no package.</summary>
+    /// <summary>Skips the slow cases that run a sample framework, and unchanged cases of unchanged
+    /// tests, since the current binding tests cover them. Skips Java, which has no
+    /// package.</summary>
     [FactAfterPacking]
     public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
     {
         foreach (var release in ReleaseFolders.With("bindings"))
         {
-            var cases = Array.FindAll(CasesIn(release), one => !one.RunsSample);
-            await AssertPassAsync(Binding.All
-                .Where(binding => binding.Name != "java")
-                .Select(binding => FindProblemsAsync(binding.WithTestsOf(release), cases)));
+            await AssertPassAsync(
+                from binding in Binding.All
+                where binding.Name != "java"
+                let earlier = binding.WithTestsOf(release)
+                let cases = ChooseCases(earlier, "tests").Where(one => !one.RunsSample)
+                select FindProblemsAsync(earlier, [.. cases]));
         }
     }
 
@@ -56,28 +60,32 @@ public sealed class BindingTests
 
     /// <summary>
     /// Chooses a released binding's test cases, skipping those that the current binding runs with
-    /// identical files. One short case stays, so that the installation is always tested.
+    /// identical files. One short case stays, so that the installation is always tested. A case
+    /// that only some languages play today is played in those alone.
     /// </summary>
-    private static BindingCase[] ChooseCases(Binding released)
+    /// <param name="released">The binding, whose root is the folder of a release.</param>
+    /// <param name="part">The binding's folder that comes from the release; empty for all.</param>
+    private static BindingCase[] ChooseCases(Binding released, string part)
     {
-        var cases = CasesIn(released.Root);
-        if (!IsUnchanged(released))
+        var cases = Array.FindAll(CasesIn(released.Root), one => !Cases.Any(
+            today => today.Name == one.Name && today.Except.Contains(released.Name)));
+        if (!IsUnchanged(released, part))
         {
             return cases;
         }
 
         var played = Cases.Select(one => JsonSerializer.Serialize(one));
         var changed = cases.ExceptBy(played, one => JsonSerializer.Serialize(one));
-        return [.. changed.Union([cases.First(one => one.Steps is not null)])];
+        return [.. changed.Union([cases.First(one => !one.RunsSample)])];
     }
 
-    private static bool IsUnchanged(Binding released)
+    private static bool IsUnchanged(Binding released, string part)
     {
         var folder = Path.Combine(released.Root, "bindings");
         var shared = Directory.GetFiles(folder)
             .Where(file => Path.GetFileName(file) != "cases.json");
         var own = Directory.GetFiles(
-            Path.Combine(folder, released.Name), "*", SearchOption.AllDirectories);
+            Path.Combine(folder, released.Name, part), "*", SearchOption.AllDirectories);
         var sample = Path.Combine(released.Root, "samples", released.Sample);
         return shared.Concat(own).Append(sample).All(file =>
         {
@@ -163,7 +171,7 @@ internal sealed record BindingCase(
     public string[] Lacks { get; init; } = [];
 
     /// <summary>The language bindings that skip this test case, because they lack the functions
-    /// that it needs.</summary>
+    /// that it needs, or because another language shows the same verdict of the server.</summary>
     public string[] Except { get; init; } = [];
 
     /// <summary>Whether <c>MESOSMOCK_TOKEN</c> is set.</summary>

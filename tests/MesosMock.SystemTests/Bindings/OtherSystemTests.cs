@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Bindings;
 
 /// <summary>The bindings as on macOS and Windows: no package has a program that runs there, and a
 /// signal does not shut the mock down cleanly.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class OtherSystemTests
 {
     private const string AsOnMacOS = """

@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Bindings;
 
 /// <summary>In each common test runner, a sample framework passes, and fails once it is changed to
 /// forget its framework id. The tests are in each binding's folder <c>runners</c>.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class RunnerTests
 {
     private const string Pytest = "../venv/bin/python3 -m pytest";

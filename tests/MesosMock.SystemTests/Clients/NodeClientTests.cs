@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace MesosMock.SystemTests.Clients;
 
+[Trait(Tier.Name, Tier.System)]
 public sealed class NodeClientTests
 {
     [FactWith("node")]

@@ -5,6 +5,7 @@ using MesosMock.Testing;
 namespace MesosMock.SystemTests.Clients;
 
 /// <summary>Tests other programs that a cluster of the test library starts as frameworks.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class StartedProgramTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

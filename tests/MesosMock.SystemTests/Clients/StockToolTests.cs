@@ -4,6 +4,7 @@ using MesosMock.EndToEndTests.Production;
 namespace MesosMock.SystemTests.Clients;
 
 /// <summary>How curl and promtool work with the mock.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class StockToolTests
 {
     private const string Subscribe =

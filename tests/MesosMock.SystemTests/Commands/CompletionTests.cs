@@ -4,6 +4,7 @@ using MesosMock.SystemTests.Terminal;
 namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Real shells complete words when set up as the command line page describes.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class CompletionTests
 {
     [FactWith("tmux", "bash")]

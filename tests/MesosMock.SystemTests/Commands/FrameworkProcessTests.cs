@@ -2,6 +2,7 @@ using MesosMock.Scenarios.Processes;
 
 namespace MesosMock.SystemTests.Commands;
 
+[Trait(Tier.Name, Tier.System)]
 public sealed class FrameworkProcessTests
 {
     [FactWith("bash", "setsid")]

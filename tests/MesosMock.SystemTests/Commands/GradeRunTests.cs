@@ -5,6 +5,7 @@ using MesosMock.SystemTests.Page;
 namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Tests <c>mesosmock grade</c> with real processes.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class GradeRunTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new("samples/python/framework.py");

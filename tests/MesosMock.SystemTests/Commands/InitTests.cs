@@ -3,6 +3,7 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Tests the mock as process 1, as in a container without an init process.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class InitTests
 {
     private static readonly string[] Unshare =

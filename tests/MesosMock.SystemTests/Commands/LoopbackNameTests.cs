@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Tests the program in a network namespace that has only 127.0.0.1, as macOS
 /// does.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class LoopbackNameTests
 {
     private const string Script = """

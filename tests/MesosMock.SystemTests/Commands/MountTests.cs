@@ -5,6 +5,7 @@ namespace MesosMock.SystemTests.Commands;
 
 /// <summary>When the mock deletes one of its folders, a user's folder that is mounted inside it
 /// stays intact.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class MountTests : IDisposable
 {
     // The mounts end with the mock's own namespace, and need no root.

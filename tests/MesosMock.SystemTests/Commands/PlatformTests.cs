@@ -3,6 +3,8 @@ using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Tests the native program with glibc 2.28. A program for arm64 runs in QEMU.</summary>
+[Trait(Tier.Name, Tier.System)]
+[Trait(Tier.Name, Tier.Arm64)]
 public sealed class PlatformTests
 {
     [FactAfterPacking]

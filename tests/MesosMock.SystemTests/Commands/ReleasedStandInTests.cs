@@ -4,6 +4,7 @@ namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Test suites and <c>stand-ins</c> scripts from earlier releases still work after an
 /// upgrade.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ReleasedStandInTests
 {
     [FactWith("python3")]

@@ -6,6 +6,7 @@ namespace MesosMock.SystemTests.Commands;
 
 /// <summary><c>mesosmock scenario</c> with the Python sample. Expected events have timeouts of
 /// minutes; a short timeout is used only where the event never happens.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ScenarioTests : IDisposable
 {
     private const string Recovery = """

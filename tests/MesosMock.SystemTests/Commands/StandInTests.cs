@@ -4,6 +4,7 @@ namespace MesosMock.SystemTests.Commands;
 
 /// <summary>Tests the stand-ins with a user's test suite that starts <c>mesos-master</c> and
 /// <c>mesos-agent</c> from its PATH.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class StandInTests : IAsyncLifetime, IDisposable
 {
     private const string ThreeRun = "count(task(state=RUNNING)) == 3";

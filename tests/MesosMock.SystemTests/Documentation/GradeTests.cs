@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>Runs the example command in docs/GRADE.md, in real time.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class GradeTests
 {
     /// <summary>The code block of docs/GRADE.md in a given language.</summary>

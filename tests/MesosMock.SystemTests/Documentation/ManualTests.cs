@@ -9,6 +9,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// mock, need a terminal, or install something. Only ports and the paths of built programs are
 /// replaced.
 /// </summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ManualTests : IDisposable
 {
     private const string Port = "5050";

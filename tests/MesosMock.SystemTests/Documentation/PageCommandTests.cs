@@ -7,6 +7,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// a mock; unless a comment right above it says otherwise: <c>not run: why</c>, or
 /// <c>run by: TestClass</c>. With <c>shows: text</c> the output must have the text.
 /// </summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class PageCommandTests
 {
     // The port that the documentation uses; the test replaces it with a free one.

@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>Tests the scripts of docs/CONTAINERS.md and docs/CONTROL.md, in a plain
 /// shell.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ReadmeScriptTests
 {
     private static readonly CodeBlock[] Blocks =

@@ -3,6 +3,7 @@ using MesosMock.SystemTests.Terminal;
 namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>Follows docs/TUTORIAL.md, with its commands and keys.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class TutorialTests
 {
     [FactWith("tmux", "bash", "python3")]

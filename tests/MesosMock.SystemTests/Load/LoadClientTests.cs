@@ -3,6 +3,7 @@ using System.Net;
 namespace MesosMock.SystemTests.Load;
 
 /// <summary>Short runs of the load client: everything that it counts must have happened.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class LoadClientTests
 {
     private const int TasksEnough = 20;

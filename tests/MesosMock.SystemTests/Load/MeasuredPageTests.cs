@@ -2,6 +2,7 @@ using MesosMock.Load.Commands;
 
 namespace MesosMock.SystemTests.Load;
 
+[Trait(Tier.Name, Tier.System)]
 public sealed class MeasuredPageTests : IDisposable
 {
     private readonly TemporaryFile _file = new();

@@ -10,6 +10,7 @@ namespace MesosMock.SystemTests.Load;
 
 /// <summary>Checks that the load tests' reference server sends the same events as the mock, so that
 /// both do the same work.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class YardstickTests : IDisposable
 {
     private const string Subscribe =

@@ -7,6 +7,7 @@ using MesosMock.Simulation.Transfer;
 namespace MesosMock.SystemTests.Packages;
 
 /// <summary>Tests the installation methods, exactly as documented, outside the checkout.</summary>
+[Trait(Tier.Name, Tier.Packages)]
 public sealed class InstallTests : IDisposable
 {
     // The smoke test that every installed mesosmock must pass without access to the sources.

@@ -6,6 +6,7 @@ namespace MesosMock.SystemTests.Packages;
 /// <summary>The test library as its users get it: packed from the build output, installed from a
 /// local folder without a network, and used.</summary>
 [Collection(PackedLibrary.Users)]
+[Trait(Tier.Name, Tier.Packages)]
 public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
     private const int TestsOfASample = 3;

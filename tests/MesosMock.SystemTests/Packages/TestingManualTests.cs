@@ -5,6 +5,7 @@ namespace MesosMock.SystemTests.Packages;
 /// <summary>Follows docs/DOTNET.md as a new user would, by copying its code blocks into an empty
 /// folder.</summary>
 [Collection(PackedLibrary.Users)]
+[Trait(Tier.Name, Tier.Packages)]
 public sealed partial class TestingManualTests(PackedLibrary library)
 {
     private static readonly CodeBlock[] Commands =

@@ -14,14 +14,6 @@ internal static class Recipe
 
     public static string TextOf(string file) => File.ReadAllText(Path.Combine(Checkout.Root, file));
 
-    /// <summary>Replaces a text, and fails unless it occurs exactly once.</summary>
-    public static string ReplaceOnce(this string text, string old, string replacement)
-    {
-        var parts = text.Split(old);
-        Assert.True(parts.Length == 2, $"'{old}' occurs {parts.Length - 1} times in:\n{text}");
-        return string.Join(replacement, parts);
-    }
-
     /// <summary>Reads a YAML file as JSON, with every scalar as a string.</summary>
     public static JsonNode Read(string file) => JsonSerializer.SerializeToNode(
         new DeserializerBuilder().WithDuplicateKeyChecking().Build()

@@ -8,6 +8,7 @@ namespace MesosMock.SystemTests.Recipes;
 /// The commands of the recipes, without containers: on the loopback and a free port, with the
 /// <c>Host</c> header that the container's name would give.
 /// </summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class RecipeTests : IAsyncLifetime, IDisposable
 {
     private const string Listening = "listening on ";

@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Recipes;
 
 /// <summary>With real processes and a real probe, the verdicts are the same as in the simulated
 /// tests.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class StatedHealthHostTests
 {
     private const string Partition =

@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Samples;
 
 /// <summary>Tests the files in samples/scenarios, with fewer repetitions and shorter
 /// outages.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class SampleScenarioTests
 {
     // A variant of the sample framework that runs one task for each line of the file "jobs".

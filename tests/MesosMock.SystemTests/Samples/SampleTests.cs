@@ -5,6 +5,7 @@ using Xunit.Sdk;
 namespace MesosMock.SystemTests.Samples;
 
 /// <summary>Runs the sample frameworks with the commands in docs/SAMPLES.md.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class SampleTests
 {
     private const string Master = "http://127.0.0.1:5050";
@@ -87,21 +88,6 @@ public sealed class SampleTests
                 "wait", JsonSerializer.Serialize(wait));
             Assert.True(status == 200, $"{expr}: {body}\n{sample.Output}");
         }
-    }
-
-    /// <summary>Tests a copy of the sample outside the checkout, where it does not inherit the
-    /// build settings shared by all projects.</summary>
-    [FactWith("bash", "setsid")]
-    public async Task The_C_sharp_sample_builds_outside_the_checkout()
-    {
-        using var folder = new TemporaryFolder("samples/csharp/Framework.cs");
-        var variables = NoServers();
-        variables["XDG_DATA_HOME"] = folder.Path; // where a single file is built
-
-        await using var build = new BackgroundProgram(
-            ["dotnet", "build", "Framework.cs"], folder.Path, variables);
-
-        await build.SucceedsAsync();
     }
 
     private static string CommandOf(string start) =>

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests terminals and runs that break while the console is open.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class BrokenTerminalTests
 {
     [TheoryWith("tmux")]

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests A one-minute user session, with a stock framework connected.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ConsoleSessionTests
 {
     private const string LongLives =

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>The console in a real terminal: it opens, acts, and leaves nothing behind.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ConsoleTerminalTests
 {
     [TheoryWith("tmux")]

@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests how the console handles failing tests and debuggers, with the Python sample at
 /// 80x24.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class DebugTerminalTests
 {
     private const string Sample = "-- python3 framework.py {url}";

@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests exporting a scenario file from the console.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ExportTerminalTests
 {
     [FactWith("tmux")]

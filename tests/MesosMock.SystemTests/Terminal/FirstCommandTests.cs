@@ -4,6 +4,7 @@ namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests the README's first command, with the key presses that the README
 /// suggests.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class FirstCommandTests
 {
     [FactWith("tmux")]

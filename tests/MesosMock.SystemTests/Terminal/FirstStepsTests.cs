@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>What a user sees right after starting the program.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class FirstStepsTests
 {
     [FactWith("tmux")]

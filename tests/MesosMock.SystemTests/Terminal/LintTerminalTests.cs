@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests how the console shows a lint finding about a framework's call.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class LintTerminalTests
 {
     private const string Scheduler = "/api/v1/scheduler";

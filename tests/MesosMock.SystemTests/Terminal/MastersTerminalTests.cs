@@ -1,6 +1,7 @@
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests several masters, as the console shows them.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class MastersTerminalTests
 {
     [FactWith("tmux")]

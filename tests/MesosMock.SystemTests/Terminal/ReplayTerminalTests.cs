@@ -6,6 +6,7 @@ namespace MesosMock.SystemTests.Terminal;
 /// Tests the console workflow from a crash of the Python sample to a test for that bug. The
 /// README's picture is made of these screens, and written to the file that MESOSMOCK_PICTURE names.
 /// </summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ReplayTerminalTests
 {
     private static readonly SampleBug CrashesAtDrop = new(

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>A terminal is sent only colours and characters that it supports.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class TerminalColorTests
 {
     [TheoryWith("tmux")]

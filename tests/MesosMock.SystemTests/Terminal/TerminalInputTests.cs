@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>What real terminals send: keys of all kinds, pasted texts, noise and new sizes.
 /// </summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class TerminalInputTests
 {
     [TheoryWith("tmux")]

@@ -10,6 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.SystemTests.ZooKeeper;
 
 /// <summary>Tests the masters in a real ZooKeeper, as a stock client reads them.</summary>
+[Trait(Tier.Name, Tier.System)]
 public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKeeperServer>
 {
     private readonly string _path = $"/tests/{Guid.NewGuid():N}/mesos";

@@ -1,34 +1,36 @@
 using MesosMock.Testing;
 
-namespace MesosMock.SystemTests.Bindings;
+namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>The .NET test library gives the same recovery verdicts on the Python sample as the
+/// <summary>The .NET test library gives the same recovery verdicts on a sample framework as the
 /// other language bindings.</summary>
-public sealed class DotNetRecoveryTests : IDisposable
+[Trait(Tier.Name, Tier.Races)]
+public sealed class DotNetRecoveryTests(EditedSample sample)
+    : IClassFixture<EditedSample>, IDisposable
 {
     private const string Partition =
         "agents partition agent(framework=*) --mode one --detect 1s --return-after 8s";
 
-    private static readonly string Sample = Recipe.TextOf("samples/python/framework.py");
-    private static readonly string Stated = Recipe.TextOf("bindings/stated.toml");
+    private static readonly string Stated =
+        File.ReadAllText(Path.Combine(Checkout.Root, "bindings", "stated.toml"));
 
     private readonly TemporaryFolder _folder = new();
 
-    [FactWith("python3")]
+    [Fact]
     public async Task ExpectRecovery_passes_once_the_sample_framework_kills_a_duplicate_task()
     {
-        await using var cluster = await StartAsync(Sample, Stated);
+        await using var cluster = await StartAsync(Stated);
 
         await cluster.ExpectRecoveryAsync(Partition, Patience.Max);
 
         await cluster.ExpectCallAsync("KILL", within: TimeSpan.Zero);
     }
 
-    [FactWith("python3")]
+    [Fact]
     public async Task ExpectRecovery_times_out_as_configured_if_a_duplicate_task_is_never_killed()
     {
-        var broken = Sample.ReplaceOnce("if now() >= due]", "if False]");
-        await using var cluster = await StartAsync(broken, Stated);
+        await File.WriteAllTextAsync(_folder.PathOf(EditedSample.KeepsCopies), "");
+        await using var cluster = await StartAsync(Stated);
 
         var error = await Assert.ThrowsAsync<ExpectationException>(
             () => cluster.ExpectRecoveryAsync(Partition));
@@ -37,19 +39,13 @@ public sealed class DotNetRecoveryTests : IDisposable
         Assert.Contains("run for the same work", error.Message);
     }
 
-    [FactWith("python3")]
+    [Fact]
     public async Task A_test_may_change_the_workload_between_two_ExpectRecovery_calls()
     {
-        const string Method = "def do_what_is_due(self):";
-        var scaling = Sample.ReplaceOnce(Method, $"""
-            {Method}
-                    if len(self.slots) == 3 and os.path.exists("{_folder.PathOf("more")}"):
-                        self.slots.append(Slot("web-3"))
-            """);
-        await using var cluster = await StartAsync(scaling, "framework.calm_time = '1s'");
+        await using var cluster = await StartAsync("framework.calm_time = '1s'");
         await cluster.ExpectRecoveryAsync("tasks kill task(web-0)");
 
-        await File.WriteAllTextAsync(_folder.PathOf("more"), "");
+        await File.WriteAllTextAsync(_folder.PathOf(EditedSample.ScalesUp), "");
         await cluster.WaitForAsync("count(task(state=RUNNING)) == 4", Patience.Max);
         await cluster.ExpectRecoveryAsync("tasks kill task(web-3)");
 
@@ -58,15 +54,13 @@ public sealed class DotNetRecoveryTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private async Task<MockCluster> StartAsync(string sample, string configuration)
+    private async Task<MockCluster> StartAsync(string configuration)
     {
-        var program = _folder.PathOf("framework.py");
         var file = _folder.PathOf("cluster.toml");
-        await File.WriteAllTextAsync(program, sample);
         await File.WriteAllTextAsync(file, configuration);
         var cluster = await MockCluster.StartAsync(
             new() { ConfigFile = file, Agents = 3, LikeMesos = true });
-        cluster.StartFramework("python3", program, "{url}");
+        cluster.StartFramework("dotnet", sample.Program, "{url}", _folder.Path);
         return cluster;
     }
 }

@@ -1,0 +1,10 @@
+namespace MesosMock.SystemTests;
+
+/// <summary>No test of this project is left out in silence.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class SystemTierTests
+{
+    [Fact]
+    public void Every_test_is_in_a_tier_that_CI_runs() =>
+        Assert.Empty(Tier.FindMisplaced(GetType().Assembly, isFastByDefault: false));
+}
