@@ -14,22 +14,27 @@ env:
   DOTNET_NOLOGO: 1
 
 jobs:
+  # native and system share the compilation of the native program.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        tiers: [gate, fuzz, native system, packages]
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 40
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v2
       # Some tests mount folders in a user namespace.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # It installs the rest by .ci/install.
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.tiers }}
 
   # Tests that need Linux are skipped here, and all others must pass.
   elsewhere:
@@ -40,8 +45,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
       - run: dotnet test
@@ -49,7 +54,7 @@ jobs:
   image:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: docker build -t mesosmock .
       - name: It gets healthy
         run: |
@@ -68,41 +73,40 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run arm64
 
   pack:
-    needs: test
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/install
       - run: SYSROOTS=~/.cache/mesosmock-ci/sysroots packaging/make artifacts
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: artifacts
 
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [pack, image, arm64]
+    needs: [test, elsewhere, image, arm64, pack]
     runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: packages
           path: artifacts
