@@ -188,7 +188,9 @@ internal sealed class Breakpoints(Simulator simulator)
             return false;
         }
 
-        var hits = _all.FindAll(breakpoint => breakpoint.TryHit(entry, message.TaskIds));
+        var perTask = message.TaskIds.DefaultIfEmpty()
+            .Select(id => simulator.Journal.TaskNames.AddTo(entry with { Task = id }, framework));
+        var hits = _all.FindAll(breakpoint => breakpoint.TryHit(perTask));
         if (hits.Count == 0 && Current is null)
         {
             return false;
@@ -275,12 +277,13 @@ internal sealed class Breakpoint(
 
     /// <summary>Feeds a call or event in transit to the breakpoint; true if that makes its
     /// expression true.</summary>
-    public bool TryHit(in JournalEntry message, IEnumerable<string> taskIds)
+    /// <param name="perTask">The message, once for each of its tasks.</param>
+    public bool TryHit(IEnumerable<JournalEntry> perTask)
     {
         var isCounted = false;
         foreach (var counter in expression.Counters)
         {
-            isCounted |= counter.TryCount(message, taskIds);
+            isCounted |= counter.TryCount(perTask);
         }
 
         return isCounted && TryHit();

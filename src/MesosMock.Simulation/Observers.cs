@@ -25,7 +25,7 @@ internal sealed class Observers
         Scheduler = new SchedulerWatch(simulator, judges);
         Stories = new StoryRecorder(simulator, judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
-        Awaited = new AwaitedFramework(simulator, judges);
+        Awaited = judges.Awaited;
         if (simulator.Options.Design.Healthy is { } condition)
         {
             Health = new HealthCondition(condition, simulator);
@@ -39,6 +39,8 @@ internal sealed class Observers
     public CallHistory? History { get; set; }
 
     public StoryRecorder Stories { get; }
+
+    public IInjectedFailures Failures => Stories;
 
     public AwaitedFramework Awaited { get; }
 
@@ -58,6 +60,14 @@ internal sealed class Observers
     /// real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
 
+    /// <summary>Polls the judges for a wait. The open stories see the same poll, so they have their
+    /// verdicts before the test changes its framework again.</summary>
+    public void PollForWait()
+    {
+        Awaited.OnAwaited();
+        Stories.Poll();
+    }
+
     /// <summary>Tells the observers that a simulator command has arrived; it is the journal's
     /// newest entry.</summary>
     public void OnCommand(Command command)
@@ -65,6 +75,10 @@ internal sealed class Observers
         _commandEntry = _simulator.Journal.Last;
         Linter?.Turn.Begin(command);
         History?.OnCommand(command);
+        if (command is Command.ShortenOutages)
+        {
+            Stories.BeforeShortening();
+        }
     }
 
     public void OnCommandApplied(Command command, CallReply reply)
@@ -98,11 +112,12 @@ internal sealed class Observers
     public void OnAction(ActionInfo action)
     {
         _related.BeforeAction();
-        Stories.BeforeAction(action);
         if (action.HasStory)
         {
             Awaited.BeforeAction();
         }
+
+        Stories.BeforeAction(action);
     }
 
     /// <param name="action">The action that has run.</param>
@@ -114,14 +129,10 @@ internal sealed class Observers
         if (isDisturbance)
         {
             Health?.RestartCounts();
-        }
-
-        Stories.AfterAction(action, result, repaired);
-        if (isDisturbance)
-        {
             Awaited.AfterAction();
         }
 
+        Stories.AfterAction(action, result, repaired);
         if (result is not null)
         {
             _related.AfterAction(result);

@@ -51,12 +51,13 @@ internal sealed class Expectations(ControlClient control, Uri url)
             .ConfigureAwait(false);
         if (report.IsMet)
         {
+            ShowUnverified(report);
             return report.Sequence.Value;
         }
 
         var unmet = UnmetOf(report, expression);
         var time = report.IsFinal
-            ? $"because {FailureText.CannotRecover}"
+            ? report.NotMet ?? $"because {FailureText.CannotRecover}"
             : $"within {timeout.TotalSeconds:0.###} s";
         var failed = new FailedExpectation(time, expression, unmet, after)
         {
@@ -83,6 +84,8 @@ internal sealed class Expectations(ControlClient control, Uri url)
                 $"within {during.TotalSeconds:0.###} s", $"never {expression}", unmet, after);
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
+
+        ShowUnverified(report);
     }
 
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
@@ -143,6 +146,15 @@ internal sealed class Expectations(ControlClient control, Uri url)
         return new($"{report}\njournal: {file}\nagain: {TestRun.CommandFor(Test, seed)}", journal);
     }
 
+    private static void ShowUnverified(WaitReport report)
+    {
+        foreach (var clause in report.Unverified ?? [])
+        {
+            // Writes to standard output, the only channel that all test runners support.
+            System.Console.WriteLine($"not verified: {clause}");
+        }
+    }
+
     private static Unmet[] UnmetOf(WaitReport report, string expression)
     {
         if (report.Unmet is null)
@@ -181,12 +193,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
 
-        foreach (var clause in report.Unverified ?? [])
-        {
-            // Writes to standard output, the only channel that all test runners support.
-            System.Console.WriteLine($"not verified: {clause}");
-        }
-
+        ShowUnverified(report);
         return true;
     }
 
@@ -263,7 +270,26 @@ internal sealed class Expectations(ControlClient control, Uri url)
                 ? [command, $"after a new start of the mock with --seed {state.Seed}"]
                 : [command],
         };
-        return new(FailureReport.Of(failed, url, state, journal, file), journal);
+        var stories = await ReadIfOfferedAsync(control.GetStoriesAsync(stop.Token))
+            .ConfigureAwait(false);
+        var lint = await ReadIfOfferedAsync(control.GetLintAsync(cancellationToken: stop.Token))
+            .ConfigureAwait(false);
+        return new(FailureReport.Of(failed, url, state, journal, file, stories, lint), journal);
+    }
+
+    /// <returns>Null if the mock refuses: an older one has no stories, and the linter may be off.
+    /// </returns>
+    private static async Task<T?> ReadIfOfferedAsync<T>(Task<T> request)
+        where T : class
+    {
+        try
+        {
+            return await request.ConfigureAwait(false);
+        }
+        catch (ControlException)
+        {
+            return null;
+        }
     }
 }
 
@@ -281,31 +307,6 @@ public sealed class ExpectationException : Exception
 
     /// <summary>The journal of the cluster, oldest first.</summary>
     public IReadOnlyList<MockJournalEntry> Journal { get; }
-}
-
-/// <summary>Builds the report of a failed expectation from the control API's answers.</summary>
-internal static class FailureReport
-{
-    public static string Of(
-        FailedExpectation failed,
-        Uri url,
-        MockState state,
-        IReadOnlyList<MockJournalEntry> journal,
-        string file) => FailureText.Format(failed with { JournalFile = file }, new ReportedCluster
-        {
-            Address = url.Authority,
-            Seed = state.Seed,
-            Clock = (state.Clock.Now, state.Clock.Speed, state.Clock.Paused),
-            Frameworks = state.Frameworks.Select(item => (item.Name, item.State)),
-            Agents = state.Agents.Select(item => (item.State, item.Partitioned)),
-            Tasks = [.. state.Tasks.Select(item => new ReportedTask(
-                item.Id, item.Name, EnumNames<TaskState>.Name(item.State), item.AgentId))],
-            Faults =
-                [.. state.Faults.Select(item => (item.Number, item.Fault, item.State, item.Fired))],
-            Waits = state.Waits.Select(item => item.Text),
-            Journal = journal.Select(
-                item => new ReportedEntry(item.Sequence, item.Time, item.Kind, () => item.Text)),
-        });
 }
 
 /// <summary>Writes a journal to a file that remains after the test.</summary>

@@ -285,8 +285,8 @@ public sealed class ControlClient : IDisposable
     /// <param name="expression">
     /// For example <c>count(task(state=RUNNING)) == 6 and not event(ERROR)</c>.
     /// </param>
-    /// <param name="timeout">Timeout in real time; null for 30 s, or for <c>steady</c> the mock's
-    /// <c>[framework] timeout</c> if it has one.</param>
+    /// <param name="timeout">Timeout in real time; null for 30 s, but <c>steady</c> then waits for
+    /// its verdict.</param>
     /// <param name="after">
     /// Only events and calls after this journal entry count; null for new ones only.
     /// </param>

@@ -108,6 +108,9 @@ internal sealed record Step(Verb Verb)
 
     public TimeSpan Within { get; init; } = WithinDefault;
 
+    /// <summary>Whether <see cref="Within"/> comes from <c>[framework] timeout</c>.</summary>
+    public bool HasStatedTimeout { get; init; }
+
     public TimeSpan? Late { get; init; }
 
     public TimeSpan Hold { get; init; }

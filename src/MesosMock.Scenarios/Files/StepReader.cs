@@ -136,7 +136,7 @@ internal sealed class StepReader(
         if (step.IsOnlySteady && !hasOwnLimit && design.Timeout is { } timeout)
         {
             var rest = step.Verb == Verb.Expect ? FrameworkDesign.CalmTimeDefault : StartTime;
-            step = step with { Within = timeout + rest };
+            step = step with { Within = timeout + rest, HasStatedTimeout = true };
         }
 
         var id = RegisterId(table, step);

@@ -50,6 +50,21 @@ internal static class ProcessTable
         await exit;
     }
 
+    /// <returns>The fields after the name, which may have any character.</returns>
+    public static string[] ReadStatus(string id, string root = "/proc")
+    {
+        try
+        {
+            var line = File.ReadAllText($"{root}/{id}/stat");
+            return WordsOf(line[(line.LastIndexOf(')') + 1)..]);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The process has just ended, or belongs to another user.
+            return [];
+        }
+    }
+
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
     private static IEnumerable<Row> ReadProc()
@@ -64,21 +79,6 @@ internal static class ProcessTable
                 var process = new ProcessIdentity(NumberOf(id), fields[StartField]);
                 yield return new Row(process, NumberOf(parent), NumberOf(session));
             }
-        }
-    }
-
-    /// <returns>The fields after the name, which may have any character.</returns>
-    private static string[] ReadStatus(string id)
-    {
-        try
-        {
-            var line = File.ReadAllText($"/proc/{id}/stat");
-            return WordsOf(line[(line.LastIndexOf(')') + 1)..]);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // The process has just ended, or belongs to another user.
-            return [];
         }
     }
 

@@ -229,7 +229,7 @@ internal sealed class SchedulerProcess(
                 await NoticeExitAsync();
             }
 
-            Starvation.Sample(Id, Now);
+            Starvation.Sample(_view.State == SchedulerState.Paused ? null : Id, Now);
             var view = UpdateOutput();
             if (!ReferenceEquals(view, published))
             {

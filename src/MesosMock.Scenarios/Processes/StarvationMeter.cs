@@ -2,8 +2,9 @@ using System.Globalization;
 
 namespace MesosMock.Scenarios.Processes;
 
-/// <summary>Measures how long a framework's processes were ready to run, but got no processor. Only
-/// Linux reports that. The thread that has waited longest counts.</summary>
+/// <summary>Measures how long a framework's processes were ready to run but got no processor, or
+/// were suspended from outside. Only Linux reports that. The thread that has waited longest
+/// counts.</summary>
 /// <param name="root">The folder with the kernel's files of processes.</param>
 internal sealed class StarvationMeter(string root = "/proc")
 {
@@ -18,16 +19,19 @@ internal sealed class StarvationMeter(string root = "/proc")
 
     private Dictionary<string, long> _waits = [];
     private TimeSpan _sampledAt;
+    private TimeSpan _statesReadAt;
     private long _ticks;
 
     /// <summary>The time that the framework lost waiting for a processor since the last call of
     /// this method. Thread-safe.</summary>
     public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
 
-    /// <param name="process">The framework's first process; null while it has none.</param>
+    /// <param name="process">The framework's first process; null while it has none, and
+    /// while the mock itself has paused it.</param>
     /// <param name="now">Real time.</param>
     public void Sample(int? process, TimeSpan now)
     {
+        CountSuspension(process, now);
         var interval = now - _sampledAt;
         if (interval < Interval || process is null || !Directory.Exists(root))
         {
@@ -42,6 +46,21 @@ internal sealed class StarvationMeter(string root = "/proc")
         if (longest >= interval.Ticks * ShareMin)
         {
             Interlocked.Add(ref _ticks, longest);
+        }
+    }
+
+    /// <summary>Counts the time since the last call if the framework's first process is suspended,
+    /// as by SIGSTOP or a debugger.</summary>
+    private void CountSuspension(int? process, TimeSpan now)
+    {
+        var interval = Durations.Min(now - _statesReadAt, Interval);
+        _statesReadAt = now;
+        var status = process is not null && Directory.Exists(root)
+            ? ProcessTable.ReadStatus($"{process}", root)
+            : [];
+        if (status is ["T" or "t", ..])
+        {
+            Interlocked.Add(ref _ticks, interval.Ticks);
         }
     }
 

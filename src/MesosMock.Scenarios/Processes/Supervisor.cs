@@ -30,6 +30,10 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private Action _tick = () => { };
     private Task? _disposal;
 
+    // The process of a test that ran when a framework last subscribed.
+    private SchedulerProcess? _subscriber;
+    private bool _hadSubscriber;
+
     public Supervisor(FrameworkPlan plan, TimeProvider time)
     {
         _plan = plan;
@@ -143,9 +147,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             }
         }
 
-        // Hide the exit of a process that a test started, since it may be only a helper or a
-        // standby scheduler.
-        return _own is null && view?.ExitCode is not null ? null : view;
+        return _own is null && !IsOfFramework(current, view, watch) ? null : view;
     }
 
     public TimeSpan TakeStarvedTime() => Process?.Starvation.Take() ?? TimeSpan.Zero;
@@ -245,6 +247,24 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// Whether the state of a process that a test has started says something about the framework.
+    /// The process may be only a helper or a launcher, so its exit counts only if a framework
+    /// subscribed while it ran, and has lost its stream when the process fails.
+    /// </summary>
+    private bool IsOfFramework(SchedulerProcess? process, SchedulerView? view, SchedulerWatch watch)
+    {
+        var hasSubscriber = watch.HasSubscriber;
+        if (hasSubscriber && !_hadSubscriber)
+        {
+            _subscriber = view?.ExitCode is null ? process : null;
+        }
+
+        _hadSubscriber = hasSubscriber;
+        return view?.ExitCode is not { } code
+            || (code != 0 && process == _subscriber && !hasSubscriber);
+    }
+
     private FrameworkSettings CreateSettings()
     {
         var settings = _settings();
@@ -285,7 +305,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             return rule(code);
         }
 
-        return watch.Name is not null && (code != 0 || watch.RunsServices());
+        return watch.Name is not null && !watch.MayBeDone(code);
     }
 
     private async Task EndAsync()

@@ -71,7 +71,7 @@ internal static class HtmlPage
                 """);
             if (section.Group is { } group)
             {
-                html.Add($"<td><b>{group.Title}</b><br>Fix: {group.Remedy}");
+                html.Add($"<td><b>{group.Title}</b><br>{group.Fix}");
                 WriteLinks(html, row[1..]);
             }
             else
@@ -128,7 +128,7 @@ internal static class HtmlPage
         {
             html.Add($"""
                 <p class="finding {ToneOf(section.Verdict)}"><b>{group.Title}</b><br>
-                Fix: {group.Remedy}</p>
+                {group.Fix}</p>
                 """);
         }
 
@@ -216,7 +216,10 @@ internal static class HtmlPage
 }
 
 /// <summary>A failure cause that several checks in the HTML report share.</summary>
-internal sealed record HtmlGroup(int Number, string Title, string Remedy);
+internal sealed record HtmlGroup(int Number, string Title, string Remedy)
+{
+    public string Fix => Remedy is "" ? "" : $"Fix: {Remedy}";
+}
 
 /// <summary>A check or a scenario in the HTML report.</summary>
 /// <param name="Name">The name of the check or scenario.</param>

@@ -117,6 +117,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     private IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
     {
         var before = run.Journal.Last;
+        run.FirstDo ??= before;
         _firstLineEntry = null;
         foreach (var line in lines)
         {

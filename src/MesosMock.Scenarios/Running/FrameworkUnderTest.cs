@@ -23,7 +23,6 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     private TimeSpan? _exitedAt;
     private TimeSpan _blamelessAt;
     private TimeSpan _standstillBefore;
-    private bool _wasStopped;
     private bool _isDisturbed;
     private bool _hasNewWork;
     private bool _hasPods;
@@ -72,7 +71,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified => Assumptions.Kind == FrameworkKind.Batch && IsByNumber
         ? [JudgementText.SameWork]
-        : _judge?.Observation.Unverified ?? [];
+        : _judge?.Evidence.OfLastPass ?? [];
 
     /// <summary>Says how long the mock has stalled in this scenario; null if it has not.</summary>
     public Doubt? Standstill
@@ -89,6 +88,23 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public bool LacksWork =>
         Record is { Launches: 0 } && Problem is { Damage: not Damage.Dead, EndsByItself: false }
         && Doubt is null;
+
+    /// <summary>Whether the judge's history can say if the framework is steady. It cannot if a
+    /// failure came before the replicas were learned.</summary>
+    public bool MayBeJudged => _judge is not null && !(IsLearning && _isDisturbed);
+
+    /// <summary>The judge's history. Read it only if <see cref="MayBeJudged"/>.</summary>
+    public HealthHistory History => _judge!.History; // as the summary says
+
+    /// <summary>The present on the time scale of <see cref="History"/>.</summary>
+    public TimeSpan JudgeTime => _judge?.Now ?? Now;
+
+    /// <summary>Whether a failure has a planned step that is yet to come.</summary>
+    public bool IsFailureUnderWay =>
+        _simulator.Observers.Failures.State.Planned is { At: not null };
+
+    /// <summary>Whether this scenario has restarted or paused the framework's process.</summary>
+    public bool WasStopped { get; private set; }
 
     public bool IsStarted => host.IsStarted;
 
@@ -116,6 +132,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     }
 
     public Timeline Timeline => _recorder.Close();
+
+    private bool IsLearning => Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
 
     private bool OutlivesProcess => IsDetached || CanAnswer;
 
@@ -149,7 +167,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _recorder = new TimelineRecorder(
             simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
         _standstillBefore = simulator.Observers.RealTime.Standstill;
-        _wasStopped = false;
+        WasStopped = false;
         _hitSorts.Clear();
         if (assumptions.LearnsAnew)
         {
@@ -159,7 +177,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _judge?.Expect(assumptions, assumptions.LearnsAnew);
     }
 
-    /// <inheritdoc cref="Recovery.Skip"/>
+    /// <inheritdoc cref="PollSource.Skip"/>
     public void Skip(TimeSpan span)
     {
         _judge?.Skip(span);
@@ -176,7 +194,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         if (_judge is null && Clients.FirstOrDefault(IsUnderTest) is { } first)
         {
             Info = first.Info;
-            _judge = new Judge(first, Assumptions, _simulator);
+            _judge = new Judge(first, Assumptions, _simulator, new HealthHistory());
         }
 
         if (!_isDisturbed)
@@ -201,6 +219,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             RepeatsAllowed = RepeatsAllowed,
         };
         _judge?.Look(_facts);
+
+        // The stories see the same moment, so that they have their verdicts when a step has.
+        _simulator.Observers.Stories.Poll();
         var isDeadByOwnFault = Problem is { Damage: Damage.Dead } && Doubt is null;
         if (!isDeadByOwnFault)
         {
@@ -232,7 +253,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         _judge?.OnAction(givesWork: line == Step.Work);
         _judge?.Look(_facts);
         _isDisturbed |= line != Step.Work;
-        _wasStopped |= line is Step.Restart or Step.Pause;
+        WasStopped |= line is Step.Restart or Step.Pause;
     }
 
     /// <summary>Learns the steady state again after new work was submitted, since the framework may
@@ -254,8 +275,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <returns>Unknown if it is too late to learn the replicas.</returns>
     public Truth EvaluateSteady(out string whyNot)
     {
-        var isLearning = Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
-        if (isLearning && _isDisturbed)
+        if (IsLearning && _isDisturbed)
         {
             whyNot = "its replicas were not counted before the first do";
             return Truth.Unknown;
@@ -267,7 +287,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
             return Truth.False;
         }
 
-        if (isLearning)
+        if (IsLearning)
         {
             _judge.LearnBaseline();
             _hasPods = Running.Any(TaskTraits.IsInPod);
@@ -281,7 +301,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <summary>Whether failures were injected after the given journal entry, but none of them had
     /// any effect.</summary>
     public bool IsUntested(long entry) =>
-        !_wasStopped && _simulator.Observers.Stories.HasOnlyMissed(entry);
+        !WasStopped && _simulator.Observers.Failures.State.HasOnlyMissed(entry);
 
     /// <summary>
     /// Makes a bad result unclear if the mock has stalled, since the framework may have reacted to
@@ -468,7 +488,8 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// succeeded is not.</summary>
     public bool IsRestartedAfter(int code)
     {
-        var isFinishedJob = code == 0 && Assumptions.Kind == FrameworkKind.Batch;
+        var isFinishedJob =
+            SchedulerWatch.MayBeDone(code, runsServices: Assumptions.Kind != FrameworkKind.Batch);
         return Assumptions.IsSupervised && Name is not null && !isFinishedJob;
     }
 

@@ -63,7 +63,12 @@ internal sealed class NeverSteps(ScenarioRun run)
         foreach (var never in ended)
         {
             _watches.Remove(never);
-            var result = run.ResultOf(never.Step, Verdict.Pass, never.Began);
+            var unmatched = never.FindUnmatched(run.Cluster.Simulator);
+            var result = run.ResultOf(never.Step, Verdict.Pass, never.Began) with
+            {
+                Unverified = unmatched,
+                Details = unmatched is [] ? [] : [JudgementText.NotVerified(unmatched, "")],
+            };
             if (never.IsForgotten)
             {
                 result = result with

@@ -112,6 +112,10 @@ internal sealed class ScenarioInterpreter
         if (!_run.IsOver)
         {
             _nevers.PassAll();
+            foreach (var turn in _waits.FinishRecovery())
+            {
+                yield return turn;
+            }
         }
 
         _run.End();

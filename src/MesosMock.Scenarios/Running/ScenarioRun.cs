@@ -61,6 +61,10 @@ internal sealed class ScenarioRun(
     /// it.</summary>
     public long NewestDo { get; set; }
 
+    /// <summary>The journal's last entry before the scenario's first action line; null until one
+    /// has run.</summary>
+    public long? FirstDo { get; set; }
+
     /// <summary>The journal's last entry when the newest wait ended.</summary>
     public long AwaitedUpTo { get; set; }
 

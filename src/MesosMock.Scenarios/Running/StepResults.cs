@@ -16,6 +16,12 @@ internal sealed class StepResults(
         {
             _results[result.Step.Number] = result;
         }
+        else if (result.Verdict == earlier.Verdict
+            && result.Unverified.Except(earlier.Unverified).Any())
+        {
+            _results[result.Step.Number] =
+                result with { Unverified = [.. earlier.Unverified.Union(result.Unverified)] };
+        }
     }
 
     /// <returns>Null if the step has no verdict yet.</returns>

@@ -53,6 +53,9 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     /// <summary>The short id of a task's agent; else empty.</summary>
     public string Agent { get; init; } = "";
 
+    /// <summary>A task's name; else empty.</summary>
+    public string TaskName { get; init; } = "";
+
     /// <summary>Whether this timeline row is for a task that did not exist at the start.</summary>
     public bool IsLaunch { get; init; }
 

@@ -72,6 +72,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             var lane = new Lane(LaneKind.Task, task.Id.Value, work)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
+                TaskName = task.Info.Name,
                 IsLaunch = _hasLooked,
             };
             _live[task] = lane;

@@ -4,12 +4,24 @@ namespace MesosMock.Scenarios.Running;
 /// Each <c>yield</c> lasts until the next turn.</summary>
 internal sealed class WaitSteps(ScenarioRun run)
 {
+    // The last expect of steady, if it has passed before its failure was judged as a whole.
+    private Step? _unfinished;
+    private bool _wasFailureUnderWay;
+
+    // Whether another expect has seen the events or calls that it asked for.
+    private bool _hasSeenEntries;
+
+    private bool IsCheck => run.Scenario.Assumptions.KnowsEndOfFailure;
+
+    private bool AwaitsEnd => !IsCheck && run.Scenario.Assumptions.Kind != FrameworkKind.Batch;
+
+    private bool ExpectsOnlySteady =>
+        run.Scenario.AllSteps.All(step => step.Verb != Verb.Expect || step.IsOnlySteady);
+
     /// <summary>Waits until a scenario step's expression holds.</summary>
     public IEnumerable<bool> Await(Step step)
     {
-        var watch = run.StartWatch(step);
-        run.CurrentWatch = watch;
-        if (watch is null)
+        if (run.StartWatch(step) is not { } watch)
         {
             yield break;
         }
@@ -19,16 +31,21 @@ internal sealed class WaitSteps(ScenarioRun run)
             run.Subject.ForgetBaselineAfterWork();
         }
 
-        var recovery = StartRecovery(step, watch);
-        while (watch.Decide(recovery, run) == Verdict.Open)
+        var isClosing = IsClosing(step);
+        var isWhole = isClosing && MayOutlastFailure(step);
+        foreach (var turn in Decide(watch, isWhole, judgesHit: isClosing && ExpectsOnlySteady))
         {
-            var stoppedBefore = run.Stops.Total;
-            yield return true;
-            recovery.Skip(run.Stops.Total - stoppedBefore);
+            yield return turn;
         }
 
-        run.CurrentWatch = null;
         run.AwaitedUpTo = run.Journal.Last;
+        var hasHeld = watch.Verdict is Verdict.Pass or Verdict.Weak;
+        _hasSeenEntries |= hasHeld && step.Verb == Verb.Expect && watch.HasSeenEntries;
+        if (isClosing && hasHeld && !IsCheck)
+        {
+            _unfinished = step;
+            _wasFailureUnderWay = AwaitsEnd && !isWhole && run.Subject.IsFailureUnderWay;
+        }
 
         // A "do" step whose "when" condition holds gets its verdict later, after its lines.
         var continuesWithLines = step.Verb == Verb.Do && watch.Verdict == Verdict.Pass;
@@ -45,6 +62,39 @@ internal sealed class WaitSteps(ScenarioRun run)
         if (run.Scenario.Assumptions.EndsAtFailure && watch.Verdict == Verdict.Fail)
         {
             run.End();
+        }
+    }
+
+    /// <summary>
+    /// Judges the rest of a failure once all other steps have ended. They may be valid only while
+    /// it lasts, such as a <c>never</c> for a KILL that is correct once an agent returns. Without
+    /// this, adding such a step would hide what the framework does afterwards.
+    /// </summary>
+    public IEnumerable<bool> FinishRecovery()
+    {
+        // A failure that has hit no task may still be what the scenario is about, as when it
+        // expects the FAILURE event of an empty agent.
+        var failures = run.Cluster.Simulator.Observers.Failures.State;
+        var testsMessages = _hasSeenEntries && failures.NewestTold > run.StartEntry;
+        var hasMissed = !testsMessages && run.Subject.IsUntested(run.StartEntry);
+        if (_unfinished is not { } step || !(hasMissed || _wasFailureUnderWay)
+            || run.StartWatch(step) is not { } watch)
+        {
+            yield break;
+        }
+
+        run.BackgroundSteps.Clear();
+        run.CurrentStep = step;
+        run.Notes.Clear();
+        foreach (var turn in Decide(watch, isWhole: true, judgesHit: !testsMessages))
+        {
+            yield return turn;
+        }
+
+        var earlier = run.Results.Find(step)?.Unverified ?? [];
+        if (watch.Verdict != Verdict.Pass || watch.Unverified.Except(earlier).Any())
+        {
+            run.Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
         }
     }
 
@@ -66,42 +116,70 @@ internal sealed class WaitSteps(ScenarioRun run)
         }
     }
 
-    private Recovery StartRecovery(Step step, Watch watch)
+    /// <param name="watch">The step's expression.</param>
+    /// <param name="isWhole">Whether the step asks about the whole failure.</param>
+    /// <param name="judgesHit">Whether a failure that has hit nothing breaks the step.</param>
+    private IEnumerable<bool> Decide(Watch watch, bool isWhole, bool judgesHit)
     {
-        // Extend the step's time limits by the excess of the framework's quiet period over the
-        // default one, which they already include.
-        var simulator = run.Cluster.Simulator;
-        var longerCalm = simulator.Options.Design.CalmTime - FrameworkDesign.CalmTimeDefault;
-        var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;
-        var limits = new Limits(step.Within + extra, (step.Late ?? step.Within) + extra);
-        var lastJudged = run.Scenario.Steps.LastOrDefault(other => other.Verb
-            is Verb.Do or Verb.Crash or Verb.Repeat
-            || other is { Verb: Verb.Expect, IsOnlySteady: true });
-        if (step.Verb != Verb.Expect || !ReferenceEquals(step, lastJudged))
+        var step = watch.Step;
+        var limits = FindLimits(watch);
+        var timeLeft = run.Scenario.Timeout - run.Now - limits.Timeout - step.Hold;
+        var policy = isWhole && AwaitsEnd ? VerdictPolicy.WholeFailure : VerdictPolicy.Moment;
+        var expectsRecovery = step is { Verb: Verb.Expect, IsOnlySteady: true } && !IsCheck;
+        var question = new RecoveryQuestion(watch.Start(run), limits, policy)
         {
-            return new Recovery(limits, simulator);
+            Horizon = Durations.Min(timeLeft, RecoveryQuestion.HorizonMax),
+            FailuresAfter = judgesHit && !run.Subject.WasStopped ? run.StartEntry : null,
+            LintAfter = expectsRecovery ? run.FirstDo : null,
+            Hold = step.Hold,
+        };
+
+        var soFar = question with { FailuresAfter = null };
+        run.CurrentWatch = watch;
+        while (watch.Decide(MayHitLater() ? soFar : question, run) == Verdict.Open)
+        {
+            var stoppedBefore = run.Stops.Total;
+            yield return true;
+            watch.Skip(run.Stops.Total - stoppedBefore);
         }
 
-        var expectsOnlySteady =
-            run.Scenario.AllSteps.All(other => other.Verb != Verb.Expect || other.IsOnlySteady);
-        var awaitsEnd = run.Scenario.Assumptions
-            is { KnowsEndOfFailure: false, Kind: not FrameworkKind.Batch };
-        var timeLeft = run.Scenario.Timeout - run.Now - limits.Timeout - step.Hold;
-        return new Recovery(limits, simulator)
+        run.CurrentWatch = null;
+
+        // FinishRecovery judges such a failure when it is over.
+        bool MayHitLater() => !isWhole && AwaitsEnd && run.Subject.IsFailureUnderWay;
+    }
+
+    private Limits FindLimits(Watch watch)
+    {
+        var step = watch.Step;
+        var design = run.Cluster.Simulator.Options.Design;
+        if (step is { Verb: Verb.Expect, HasStatedTimeout: true })
         {
-            AwaitsEnd = awaitsEnd,
-            Horizon = awaitsEnd && !MayOutlastFailure(step)
-                ? TimeSpan.Zero
-                : Durations.Min(timeLeft, Recovery.HorizonMax),
-            HasHitNothing = () => expectsOnlySteady && run.Subject.IsUntested(run.StartEntry),
+            return Limits.Of(design);
+        }
+
+        // Extend the step's time limits by the excess of the framework's quiet period over the
+        // default one, which they already include.
+        var longerCalm = design.CalmTime - FrameworkDesign.CalmTimeDefault;
+        var extra = watch.AsksJudge ? Durations.Max(longerCalm, TimeSpan.Zero) : TimeSpan.Zero;
+        return new(step.Within + extra, (step.Late ?? step.Within) + extra)
+        {
+            Grace = step.Late is null ? TimeSpan.Zero : Limits.Of(design).Grace,
         };
     }
 
-    /// <summary>
-    /// Whether the final wait may go on after the injected failure ends. Other steps may be valid
-    /// only while it lasts, such as a <c>never</c> for a KILL that is correct once an agent
-    /// returns.
-    /// </summary>
+    /// <summary>Whether a step is the <c>expect</c> of <c>steady</c> that follows the scenario's
+    /// last failure.</summary>
+    private bool IsClosing(Step step)
+    {
+        var lastJudged = run.Scenario.Steps.LastOrDefault(other => other.Verb
+            is Verb.Do or Verb.Crash or Verb.Repeat
+            || other is { Verb: Verb.Expect, IsOnlySteady: true });
+        return step.Verb == Verb.Expect && ReferenceEquals(step, lastJudged);
+    }
+
+    /// <summary>Whether no other step could notice if the closing step waited for the end of the
+    /// failure.</summary>
     private bool MayOutlastFailure(Step closing)
     {
         var later = run.Scenario.Steps.SkipWhile(step => !ReferenceEquals(step, closing)).Skip(1);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
@@ -18,7 +19,11 @@ internal sealed class Watch(
         [SteadyCondition.Word, ProcessCondition.Word];
 
     private readonly JournalCursor _cursor = new(journal, since);
-    private TimeSpan? _heldFrom;
+
+    // The history of an expression that the judge's history does not cover.
+    private readonly HealthHistory _ownHistory = new();
+    private PollSource? _ownPolls;
+    private bool _hasHeld;
     private bool _hasBrokenOff;
 
     public Step Step => step;
@@ -53,7 +58,10 @@ internal sealed class Watch(
 
     public bool AsksJudge => expression.Steady is not null;
 
-    public bool IsOnlySteady => expression.Words.SetEquals([SteadyCondition.Word]);
+    public bool IsOnlySteady => expression.IsOnlySteady;
+
+    /// <summary>Whether the expression has counted an event, a call or the like.</summary>
+    public bool HasSeenEntries => expression.Counters.Any(counter => counter.Count > 0);
 
     /// <summary>The conditions that were unmet at the last poll.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
@@ -67,8 +75,6 @@ internal sealed class Watch(
     public static string Text(TimeSpan span) =>
         string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.0} s");
 
-    private TimeSpan Limit => step.Late ?? step.Within;
-
     public bool Holds(in WaitFacts facts)
     {
         var isJournalComplete = _cursor.Read(Observe);
@@ -80,26 +86,51 @@ internal sealed class Watch(
         return expression.IsMet(facts);
     }
 
+    /// <summary>What a pass of the step cannot verify, because a selector has matched nothing in
+    /// the whole run.</summary>
+    public IReadOnlyList<string> FindUnmatched(Simulator simulator) =>
+        expression.FindUnmatched(simulator, isNever: step.Verb == Verb.Never);
+
+    /// <summary>Chooses the history from which the step gets its verdict.</summary>
+    /// <returns>The present on the time scale of that history.</returns>
+    public TimeSpan Start(ScenarioRun run)
+    {
+        var isJudged = IsOnlySteady && run.Subject.MayBeJudged;
+        _ownPolls = isJudged ? null : new PollSource(run.Cluster.Simulator);
+        return _ownPolls?.Now ?? run.Subject.JudgeTime;
+    }
+
+    /// <inheritdoc cref="PollSource.Skip"/>
+    public void Skip(TimeSpan span) => _ownPolls?.Skip(span);
+
     /// <summary>Evaluates the expression again.</summary>
-    /// <param name="recovery">Gives the verdict.</param>
+    /// <param name="question">The step's limits, and the failure that it asks about.</param>
     /// <param name="run">The scenario.</param>
     /// <returns>The verdict, which is <see cref="Verdict.Open"/> while the step is still
     /// waiting.</returns>
-    public Verdict Decide(Recovery recovery, ScenarioRun run)
+    public Verdict Decide(RecoveryQuestion question, ScenarioRun run)
     {
-        if (Holds(run.Facts))
+        var holds = Holds(run.Facts);
+        _hasBrokenOff |= _hasHeld && !holds;
+        _hasHeld = holds;
+
+        var revival = run.HasBackgroundSteps ? Revival.Any : Revival.None;
+        var history = RecordPoll(holds, run.Subject);
+        var decision = Recovery.Decide(history, question with { Revival = revival });
+        if (decision is { SoFar: not null, LintError: null })
         {
-            return DecideMet(recovery, run.Subject);
+            return decision.IsFinal ? ConcludeMet(decision, question.Limits, run) : Verdict.Open;
         }
 
-        if (_heldFrom is not null)
+        var isDecidedByExit =
+            !holds && !run.HasBackgroundSteps && run.Subject.HasExited && EndsAtExit(run.Subject);
+        if (!decision.IsFinal && !isDecidedByExit)
         {
-            _hasBrokenOff = true;
-            _heldFrom = null;
+            return Verdict.Open;
         }
 
-        var verdict = DecideUnmet(recovery, run.Subject, mayRevive: run.HasBackgroundSteps);
-        if (verdict != Verdict.Open && MayLackOffers())
+        var verdict = ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
+        if (decision.LintError is null && MayLackOffers())
         {
             var notes = LaunchReasons.Summarize(run.Cluster.Simulator);
             Details = [.. Details, .. notes.Select(note => $"offers: {note.FullText}")];
@@ -113,28 +144,28 @@ internal sealed class Watch(
     private bool MayLackOffers() =>
         Doubt is null && !expression.NeedsLinter && Problem is null or { MayNeedOffer: true };
 
-    private Verdict DecideUnmet(Recovery recovery, FrameworkUnderTest subject, bool mayRevive)
+    private HealthHistory RecordPoll(bool holds, FrameworkUnderTest subject)
     {
-        Problem? problem = null;
-        Doubt? doubt = null;
-        if (AsksJudge && !IsForgotten)
+        if (_ownPolls is null)
         {
-            problem = IsOnlySteady ? subject.Problem : null;
-            doubt = subject.Doubt;
+            return subject.History;
         }
 
-        // Do not end the wait early for a framework's problem while a background step may still fix
-        // that problem.
-        var decidingProblem = mayRevive ? null : problem;
-        var judgement = recovery.Decide(new Observation(Holds: false, decidingProblem, doubt));
-        var isDecidedByExit = !mayRevive && subject.HasExited && EndsAtExit(subject);
-        if (!recovery.IsOver && !isDecidedByExit)
+        var mayBeExcused = !holds && AsksJudge && !IsForgotten;
+        _ownHistory.Add(_ownPolls.Take() with
         {
-            return Verdict.Open;
-        }
+            Problem = holds ? null : new Problem(ProblemKind.ConditionUnmet, subject.Name ?? ""),
+            Doubt = mayBeExcused ? subject.Doubt : null,
+        });
+        return _ownHistory;
+    }
 
-        Problem = problem;
-        Doubt = judgement.Doubt;
+    private Verdict ConcludeUnmet(
+        Decision decision, Limits limits, bool isDecidedByExit, ScenarioRun run)
+    {
+        var subject = run.Subject;
+        Problem = _ownPolls is null ? subject.Problem ?? decision.Judgement.Problem : null;
+        Doubt = decision.Judgement.Doubt;
         if (isDecidedByExit && Doubt is { IsFinal: false })
         {
             // Blame the framework for its exit: drop any doubt about the verdict, unless that doubt
@@ -142,8 +173,11 @@ internal sealed class Watch(
             Doubt = null;
         }
 
+        var reason = decision.LintError is { } error
+            ? $"lint error {error.Rule}: {error.Message}"
+            : ExplainUnmet(limits, elapsed: run.Now - began);
         var notes = JudgementText.NotesOf(AsksJudge && Doubt is null ? subject.Problem : null);
-        return End(ChooseUnmetVerdict(), [ExplainUnmet(recovery), .. Unmet, .. notes]);
+        return End(ChooseUnmetVerdict(), [reason, .. Unmet, .. notes]);
     }
 
     private Verdict ChooseUnmetVerdict()
@@ -164,48 +198,41 @@ internal sealed class Watch(
     private bool EndsAtExit(FrameworkUnderTest subject) =>
         subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(SettledByExit);
 
-    private string ExplainUnmet(Recovery recovery)
+    private string ExplainUnmet(Limits limits, TimeSpan elapsed)
     {
         if (Doubt is not null)
         {
             return $"unclear: {Doubt.Text}";
         }
 
-        if (recovery.Elapsed < Limit)
+        var allowed = step.HasStatedTimeout ? limits.Timeout : step.Late ?? step.Within;
+        if (elapsed < allowed)
         {
             return "it can no longer hold";
         }
 
-        var limit = DurationText.Format(Limit);
-        return _hasBrokenOff
+        var limit = DurationText.Format(allowed);
+        return _hasBrokenOff && step.Hold > TimeSpan.Zero
             ? $"it did not hold for {DurationText.Format(step.Hold)} without a break within {limit}"
             : $"it did not hold within {limit}";
     }
 
-    private Verdict DecideMet(Recovery recovery, FrameworkUnderTest subject)
+    private Verdict ConcludeMet(Decision decision, Limits limits, ScenarioRun run)
     {
-        var unverified = step.Verb == Verb.Expect && AsksJudge ? subject.Unverified : [];
-        var judgement = recovery.Decide(new Observation(Holds: true) { Unverified = unverified });
-        if (!recovery.IsOver)
-        {
-            return Verdict.Open;
-        }
-
-        _heldFrom ??= recovery.Elapsed;
-        var from = _heldFrom.Value;
-        var heldFor = recovery.Elapsed - from;
-        if (heldFor < step.Hold)
-        {
-            return Verdict.Open;
-        }
-
+        var judgement = decision.Judgement;
         Doubt = judgement.Doubt;
-        Unverified = judgement.Unverified;
+        if (step.Verb == Verb.Expect)
+        {
+            var ofJudge = AsksJudge ? run.Subject.Unverified : [];
+            Unverified =
+                [.. ofJudge.Union(judgement.Unverified), .. FindUnmatched(run.Cluster.Simulator)];
+        }
+
         List<string> details = Doubt is null ? [] : [$"unclear: {Doubt.Text}"];
         if (judgement.Verdict == Verdict.Weak)
         {
-            var within = DurationText.Format(step.Within);
-            details.Add($"it held after {Text(from)}, not within {within}");
+            var within = DurationText.Format(step.HasStatedTimeout ? limits.Prompt : step.Within);
+            details.Add($"it held after {Text(decision.SteadyAfter)}, not within {within}");
         }
 
         if (Unverified is not [])

@@ -20,9 +20,6 @@ internal sealed record FailedExpectation(
     /// <summary>The frameworks that the test started.</summary>
     public IReadOnlyList<(string Status, IReadOnlyList<string> Output)> Started { get; init; } = [];
 
-    /// <summary>The stories of the actions, oldest first.</summary>
-    public IReadOnlyList<ActionStory> Stories { get; init; } = [];
-
     /// <summary>Why frameworks get no new offer.</summary>
     public IReadOnlyList<string> NoOffers { get; init; } = [];
 
@@ -55,7 +52,10 @@ internal sealed record ReportedCluster
     public required IEnumerable<ReportedEntry> Journal { get; init; }
 
     /// <summary>The remedy for each broken lint rule, the worst first.</summary>
-    public IEnumerable<string> Remedies { get; init; } = [];
+    public IEnumerable<(string Rule, string Remedy)> Remedies { get; init; } = [];
+
+    /// <summary>The stories of the actions, oldest first.</summary>
+    public IEnumerable<ReportedStory> Stories { get; init; } = [];
 
     public static ReportedCluster Of(
         string address, ClusterView view, IEnumerable<JournalEntry> journal) => new()
@@ -78,9 +78,15 @@ internal sealed record ReportedCluster
             Journal = journal.Select(Describe),
             Remedies = view.Lint.From(Severity.Hint)
                 .OrderByDescending(finding => finding.Severity)
-                .DistinctBy(finding => finding.Rule)
-                .Select(finding => $"{finding.Rule}: {finding.Remedy}"),
+                .Select(finding => (finding.Rule, finding.Remedy)),
+            Stories = view.Stories.Select(Describe),
         };
+
+    private static ReportedStory Describe(ActionStory story) => new(
+        story.Title,
+        story.Steps.Select(
+            step => (step.After.TotalSeconds, JournalJson.NameOf(step.Kind), step.Text)),
+        story.End);
 
     private static ReportedTask Describe(TaskView task) => new(
         task.Id.Value, task.Info.Name, EnumNames<TaskState>.Name(task.State), task.AgentId.Value);
@@ -93,6 +99,9 @@ internal sealed record ReportedCluster
 }
 
 internal sealed record ReportedTask(string Id, string Name, string State, string AgentId);
+
+internal sealed record ReportedStory(
+    string Title, IEnumerable<(double After, string Kind, string Text)> Steps, string End);
 
 /// <summary>The fields that a report needs from a journal entry of either the simulator or the
 /// client. Only the few entries that are shown need their texts.</summary>
@@ -115,6 +124,8 @@ internal static partial class FailureText
     // Timers, random draws and events for operators rarely help to understand a failed test.
     private static readonly string[] Kinds =
         ["call", "stream", "operator", "action", "fault", "event", "end", "note", "lint"];
+
+    public static string OfExit(int code) => $"the framework exited with code {code}";
 
     /// <summary>The full report.</summary>
     public static string Format(FailedExpectation failed, ReportedCluster state)
@@ -144,13 +155,14 @@ internal static partial class FailureText
         var entries = state.Journal
             .Where(entry => Kinds.Contains(entry.Kind) && entry.Time <= state.Clock.Now).ToArray();
         AddLast(text, "actions", entries.Where(entry => entry.Kind == "action"));
-        foreach (var story in failed.Stories.TakeLast(StoriesMax))
+        foreach (var story in state.Stories.TakeLast(StoriesMax))
         {
             AddStory(text, story);
         }
 
         AddLast(text, "findings", entries.Where(entry => entry.Kind == "lint"));
-        AddLines(text, "remedies", state.Remedies.Take(EntriesPerKindMax));
+        var remedies = state.Remedies.DistinctBy(item => item.Rule).Take(EntriesPerKindMax);
+        AddLines(text, "remedies", remedies.Select(item => $"{item.Rule}: {item.Remedy}"));
         AddState(text, state);
         AddLines(text, "offers", failed.NoOffers);
         NameTasks(text, ownStart, state.Tasks);
@@ -206,13 +218,13 @@ internal static partial class FailureText
         AddLines(text, title, lines);
     }
 
-    private static void AddStory(StringBuilder text, ActionStory story)
+    private static void AddStory(StringBuilder text, ReportedStory story)
     {
         // Leave the framework's output out of the story, since the failure report shows it
         // separately.
-        var steps = story.Steps.Where(step => step.Kind != StoryStepKind.Output)
+        var steps = story.Steps.Where(step => step.Kind != JournalJson.NameOf(StoryStepKind.Output))
             .Select(step => string.Create(
-                CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0s}  {step.Text}"));
+                CultureInfo.InvariantCulture, $"{step.After,7:+0.0s}  {step.Text}"));
         AddLines(text, "story", [story.Title, .. steps, story.End]);
     }
 

@@ -21,6 +21,8 @@ internal interface ITestHost
 /// <param name="Sentence">The reason for the verdict.</param>
 internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentence)
 {
+    public static PlayOutcome Cancelled { get; } = Refuse("it has no verdict");
+
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public IReadOnlyList<string> Unverified { get; init; } = [];

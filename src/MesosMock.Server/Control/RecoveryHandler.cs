@@ -46,7 +46,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
             context.RequestAborted, services.Stopping);
         try
         {
-            var question = new SteadyQuestion { Timeout = timeout };
+            var own = request.Find("timeout") is null ? (TimeSpan?)null : timeout;
+            var question = new SteadyQuestion { Timeout = timeout, OwnTimeout = own };
             return action?.Text() is { } line
                 ? await TestAsync(context, line, question with { LintAfter = after }, stop.Token)
                 : (await AskAsync(context, question, stop.Token)).Answer;
@@ -188,7 +189,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var steady = wait.Expression.Steady!; // it is the whole expression
         if (wait.Met.IsCompleted && exitCode is null)
         {
-            return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement));
+            return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement, []));
         }
 
         var expected = question.PrecedesAction ? "steady before the action" : SteadyCondition.Word;
@@ -197,19 +198,11 @@ internal sealed class RecoveryHandler(EndpointServices services)
             expected,
             wait.Expression.FindUnmet(),
             After: null);
-        if (exitCode is null && steady.Judgement.Doubt == Doubt.NotInjected)
-        {
-            return (HasRecovered: false, await _answers.MissAsync(context, wait, failed));
-        }
-
-        var reason = FindEarlyEnd(steady, exitCode);
-        if (reason is not null)
-        {
-            failed = failed with { Time = $"because {reason}" };
-        }
-
-        var error = reason ?? "it did not hold in time";
-        return (HasRecovered: false, await _answers.FailAsync(context, wait, error, failed));
+        var doubt = exitCode is null ? steady.Judgement.Doubt : null;
+        var answer = doubt is { Kind: DoubtKind.NotInjected } miss
+            ? await _answers.MissAsync(context, wait, failed, miss)
+            : await _answers.FailAsync(context, wait, failed, exitCode);
+        return (HasRecovered: false, answer);
     }
 
     /// <returns>The exit code of a framework that has ended too early; else null.</returns>
@@ -221,29 +214,12 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var decided = Task.WhenAny(wait.Met, wait.Failed).WaitAsync(cancellationToken);
         var exitCode = await _answers.WaitForExitAsync(decided);
 
-        // A batch job exits with 0 when it is done. The judge verifies that the job really was
-        // done.
-        if (exitCode is null || (exitCode == 0 && !await _answers.RunsServicesAsync()))
+        if (exitCode is not { } code || await _answers.MayBeDoneAsync(code))
         {
             await decided;
             return null;
         }
 
         return exitCode;
-    }
-
-    private static string? FindEarlyEnd(SteadyCondition steady, int? exitCode)
-    {
-        if (exitCode is not null)
-        {
-            return $"the framework exited with code {exitCode}";
-        }
-
-        if (steady.Judgement.Problem is { IsFinal: true } or { Kind: ProblemKind.NewId })
-        {
-            return FailureText.CannotRecover;
-        }
-
-        return steady.Mistake is null ? null : "the linter has found an error";
     }
 }

@@ -19,14 +19,20 @@ internal sealed class WaitAnswers(EndpointServices services)
     /// <param name="sequence">The newest entry when the expression held.</param>
     /// <param name="judgement">The judgement of the expression's <c>steady</c>; null if it has
     /// none.</param>
-    public static ControlAnswer Held(long sequence, Judgement? judgement) =>
+    /// <param name="unmatched">The clauses about selectors that have matched nothing.</param>
+    public static ControlAnswer Held(
+        long sequence, Judgement? judgement, IReadOnlyList<string> unmatched) =>
         ControlAnswer.Create(json =>
         {
             json.WriteNumber("seq"u8, sequence);
             if (judgement is { HasRecovered: true })
             {
                 json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
-                json.WriteStrings("unverified", judgement.Unverified);
+                json.WriteStrings("unverified", [.. judgement.Unverified, .. unmatched]);
+            }
+            else if (unmatched is not [])
+            {
+                json.WriteStrings("unverified", unmatched);
             }
         });
 
@@ -46,17 +52,30 @@ internal sealed class WaitAnswers(EndpointServices services)
         return scheduler.ExitCode;
     }
 
-    public ValueTask<bool> RunsServicesAsync() => services.Loop.ReadAsync(
-        static cluster => cluster.Simulator.Observers.Scheduler.RunsServices());
+    /// <inheritdoc cref="SchedulerWatch.MayBeDone(int)"/>
+    public ValueTask<bool> MayBeDoneAsync(int exitCode) => services.Loop.ReadAsync(
+        cluster => cluster.Simulator.Observers.Scheduler.MayBeDone(exitCode));
 
     public Task<ControlAnswer> MissAsync(
-        HttpContext context, PendingWait wait, FailedExpectation failed)
+        HttpContext context, PendingWait wait, FailedExpectation failed, Doubt miss)
     {
         const string Miss = "the action has hit nothing";
-        var advice = new Unmet(
-            "no task or message was affected; agent(framework=*) selects agents with tasks");
+        const string Advice =
+            "no task or message was affected; agent(framework=*) selects agents with tasks";
+        var advice = new Unmet(miss.Subject is "" ? Advice : miss.Subject);
         var missed = failed with { Time = $"because {Miss}", Unmet = [advice] };
         return FailAsync(context, wait, Miss, missed);
+    }
+
+    /// <summary>Answers a wait whose expression has not held, and says if it has ended before its
+    /// time.</summary>
+    public Task<ControlAnswer> FailAsync(
+        HttpContext context, PendingWait wait, FailedExpectation failed, int? exitCode)
+    {
+        var reason = exitCode is null ? FindEarlyEnd(wait) : FailureText.OfExit(exitCode.Value);
+        return reason is null
+            ? FailAsync(context, wait, "it did not hold in time", failed)
+            : FailAsync(context, wait, reason, failed with { Time = $"because {reason}" });
     }
 
     public async Task<ControlAnswer> FailAsync(
@@ -83,6 +102,21 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteString("report"u8, report);
             },
             StatusCodes.Status408RequestTimeout);
+    }
+
+    private static string? FindEarlyEnd(PendingWait wait)
+    {
+        if (!wait.Failed.IsCompleted || wait.Expression.Steady is not { } steady)
+        {
+            return null;
+        }
+
+        if (steady.Judgement.Problem is { IsFinal: true } or { Kind: ProblemKind.NewId })
+        {
+            return FailureText.CannotRecover;
+        }
+
+        return steady.LintError is null ? null : "the linter has found an error";
     }
 
     private static void Write(Unmet condition, Utf8JsonWriter json)
@@ -133,7 +167,6 @@ internal sealed class WaitAnswers(EndpointServices services)
             failed with
             {
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
-                Stories = [.. view.Stories],
                 JournalFile = journalFile,
             },
             ReportedCluster.Of($"{context.Request.Host}", view, entries));

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using MesosMock.Simulation.Waits;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
@@ -20,6 +19,9 @@ internal sealed class WaitHandler(EndpointServices services)
     private const string AlwaysTrue = "count(agent(*)) >= 0";
 
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan RecoveryTimeDefault =
+        TimeoutDefault - FrameworkDesign.CalmTimeDefault;
 
     // .NET timers cannot wait longer than this.
     private static readonly TimeSpan TimeoutMax = TimeSpan.FromDays(49);
@@ -46,7 +48,11 @@ internal sealed class WaitHandler(EndpointServices services)
             return LintHandlers.Off;
         }
 
-        expression.Ask(new SteadyQuestion { HardTimeout = timeout });
+        // A wait for steady without a timeout of its own lasts until the verdict.
+        var isNever = request.Find(Never)?.ValueKind == JsonValueKind.True;
+        var awaitsVerdict = expression.IsOnlySteady && !isNever && request.Find("timeout") is null;
+        var limit = services.Options.Cluster.Design.Timeout ?? RecoveryTimeDefault;
+        expression.Ask(awaitsVerdict ? new() { Timeout = limit } : new() { OwnTimeout = timeout });
         var namesEntryNumber = request.Find("after")?.ValueKind == JsonValueKind.Number;
         var wait = services.Waits.Add(expression, after, countsAllFindings: !namesEntryNumber);
         if (wait is null)
@@ -57,11 +63,12 @@ internal sealed class WaitHandler(EndpointServices services)
         var text = request.GetProperty("expr").ToString();
         var asked = new WaitRequest(
             text is "" ? "a framework that has not crashed" : text,
-            timeout,
-            IsNever: request.Find(Never)?.ValueKind == JsonValueKind.True,
+            awaitsVerdict ? limit : timeout,
+            isNever,
             FailsOnExit: request.Find(FailOnExit)?.ValueKind == JsonValueKind.True,
             FailsOnMiss: request.Find(FailOnMiss)?.ValueKind == JsonValueKind.True);
-        return await AnswerWhenOverAsync(context, wait, asked);
+        var timeMax = awaitsVerdict ? Timeout.InfiniteTimeSpan : timeout;
+        return await AnswerWhenOverAsync(context, wait, asked, timeMax);
     }
 
     /// <summary>Reads the request's timeout; keeps the default if the request has none.</summary>
@@ -81,7 +88,7 @@ internal sealed class WaitHandler(EndpointServices services)
     }
 
     private async Task<ControlAnswer?> AnswerWhenOverAsync(
-        HttpContext context, PendingWait wait, WaitRequest asked)
+        HttpContext context, PendingWait wait, WaitRequest asked, TimeSpan timeMax)
     {
         try
         {
@@ -91,7 +98,7 @@ internal sealed class WaitHandler(EndpointServices services)
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(
                 context.RequestAborted, services.Stopping);
             Task decided = asked.IsNever ? wait.Met : Task.WhenAny(wait.Met, wait.Failed);
-            var over = decided.WaitAsync(asked.Timeout, services.Streams.Time, stop.Token);
+            var over = decided.WaitAsync(timeMax, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
 
             // An expected exit need not fail the wait: a batch job exits with 0 when it is done,
@@ -132,13 +139,15 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private async Task<bool> IsExpectedAsync(int exitCode) =>
         services.Loop.Scheduler is { IsExitExpected: true }
-        || (exitCode == 0 && !await _answers.RunsServicesAsync());
+        || await _answers.MayBeDoneAsync(exitCode);
 
-    private ValueTask<bool> HasLastActionMissedAsync()
+    /// <returns>Null unless the last action has hit nothing.</returns>
+    private async Task<Doubt?> FindMissAsync()
     {
         var before = services.Journal.LastAction - 1;
-        return services.Loop.ReadAsync(
-            cluster => cluster.Simulator.Observers.Stories.HasOnlyMissed(before));
+        var failures =
+            await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.Failures.State);
+        return failures.HasOnlyMissed(before) ? failures.Miss : null;
     }
 
     private async Task<ControlAnswer> AnswerAsync(
@@ -156,14 +165,12 @@ internal sealed class WaitHandler(EndpointServices services)
 
         if (exitCode is not null)
         {
-            var exit = $"the framework exited with code {exitCode}";
-            return await _answers.FailAsync(
-                context, wait, exit, failed with { Time = $"because {exit}" });
+            return await _answers.FailAsync(context, wait, failed, exitCode);
         }
 
-        if (asked.FailsOnMiss && await HasLastActionMissedAsync())
+        if (asked.FailsOnMiss && await FindMissAsync() is { } miss)
         {
-            return await _answers.MissAsync(context, wait, failed);
+            return await _answers.MissAsync(context, wait, failed, miss);
         }
 
         if (asked.IsNever && hasHeld)
@@ -176,17 +183,12 @@ internal sealed class WaitHandler(EndpointServices services)
         var hasNeverHeld = asked.IsNever && !wait.Expression.IsForgotten;
         if (hasHeld || hasNeverHeld)
         {
-            return WaitAnswers.Held(sequence, wait.Expression.Steady?.Judgement);
+            var unmatched = await services.Loop.ReadAsync(
+                cluster => wait.Expression.FindUnmatched(cluster.Simulator, asked.IsNever));
+            return WaitAnswers.Held(sequence, wait.Expression.Steady?.Judgement, unmatched);
         }
 
-        if (wait.Failed.IsCompleted)
-        {
-            const string Final = FailureText.CannotRecover;
-            return await _answers.FailAsync(
-                context, wait, Final, failed with { Time = $"because {Final}" });
-        }
-
-        return await _answers.FailAsync(context, wait, "it did not hold in time", failed);
+        return await _answers.FailAsync(context, wait, failed, exitCode: null);
     }
 
     /// <returns>What is wrong with the request; null if nothing is.</returns>
@@ -242,7 +244,7 @@ internal sealed class WaitHandler(EndpointServices services)
             return limit + design.CalmTime + wait + learning;
         }
 
-        return TimeoutDefault - FrameworkDesign.CalmTimeDefault + design.CalmTime + wait;
+        return RecoveryTimeDefault + design.CalmTime + wait;
     }
 
     private bool TryReadEntry(JsonElement entry, out long? after)

@@ -11,7 +11,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     : IDisposable
 {
     private static readonly TimeSpan WakeInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan StallMin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StallMin = 2 * WakeInterval;
 
     private readonly long _start = time.GetTimestamp();
     private ITimer? _timer;
@@ -27,8 +27,8 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         if (detectsStalls && _isArmed && gap >= StallMin)
         {
             // One wake-up interval of each stall of the mock still counts as elapsed time, so that
-            // timeouts expire even if every turn stalls.
-            real.OnStall(gap - WakeInterval);
+            // a wait ends even if every turn stalls.
+            real.OnStall(gap - WakeInterval, unknown: WakeInterval);
         }
 
         real.Now = now - real.Stalled;

@@ -137,6 +137,10 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// capacity.</summary>
     internal bool RestoresCapacity { get; init; }
 
+    /// <summary>Whether the action only keeps resources out of offers, which a framework does not
+    /// notice until it needs some.</summary>
+    internal bool WithholdsOffers { get; init; }
+
     /// <summary>Whether the action only stops the cluster for inspection, or resumes it.</summary>
     internal bool IsDebugging { get; init; }
 

@@ -28,8 +28,6 @@ public sealed record DurationDistribution
     /// <summary>Whether every draw gives the same duration.</summary>
     public bool IsConstant => Kind == DurationDistributionKind.Constant;
 
-    internal bool IsZero => IsConstant && Sample(0) == TimeSpan.Zero;
-
     /// <summary>A constant distribution that always gives <paramref name="value"/>.</summary>
     /// <param name="value">0 s and above.</param>
     /// <returns>The distribution.</returns>

@@ -69,6 +69,14 @@ public readonly record struct JournalEntry
     /// omits them.</summary>
     internal OperationTypes Operations { get; init; }
 
+    /// <summary>The name of the entry's task; null without one, or if it is not known. Only wait
+    /// expressions read it.</summary>
+    internal string? TaskName { get; init; }
+
+    /// <summary>The names of the tasks that an ACCEPT launches; null for other entries. Only wait
+    /// expressions read them.</summary>
+    internal string[]? LaunchedNames { get; init; }
+
     /// <summary>What has happened to a stream, if the entry is of that kind.</summary>
     internal StreamChange StreamChange { get; init; }
 

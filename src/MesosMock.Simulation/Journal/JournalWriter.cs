@@ -23,6 +23,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     /// <summary>The sequence number of the newest journal entry.</summary>
     public long Last { get; private set; }
 
+    public TaskNames TaskNames { get; } = new();
+
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
     public void BeginTimer(Timer timer)
     {
@@ -38,7 +40,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         Cause = CauseOf(command);
         if (journal is not null && command is not Command.Act && !command.OnlyReads())
         {
-            Cause = Add(CommandEntries.Of(command, simulator));
+            var entry = CommandEntries.Of(command, simulator);
+            Cause = Add(command is Command.Scheduler call ? WithNames(entry, call.Call) : entry);
         }
     }
 
@@ -113,7 +116,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
                 });
                 break;
             case Effect.Publish publish:
-                Add(EventEntries.Of(publish.Event));
+                var owner = FindFramework(publish.Event.TaskUpdated?.FrameworkId);
+                Add(TaskNames.AddTo(EventEntries.Of(publish.Event), owner));
                 break;
             case Effect.EndStream { StreamId: var id }:
                 Add(EndOf(id, "end of stream"));
@@ -156,8 +160,22 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
     private void AddEvent(Event message, string streamId)
     {
         var framework = simulator.FrameworkTable.FindByStream(streamId);
-        Add(EventEntries.Of(message, framework));
+        Add(TaskNames.AddTo(EventEntries.Of(message, framework), framework));
     }
+
+    private JournalEntry WithNames(in JournalEntry entry, Call call)
+    {
+        // A launch that the master refuses never becomes a task, but it has an update.
+        foreach (var task in call.Accept is { } accept ? TaskNames.LaunchedBy(accept) : [])
+        {
+            TaskNames.Remember(task);
+        }
+
+        return TaskNames.AddTo(entry, entry.Task is null ? null : FindFramework(call.FrameworkId));
+    }
+
+    private Framework? FindFramework(FrameworkId? id) =>
+        id is { Value: not null } known ? simulator.FrameworkTable.Known.Find(known) : null;
 
     private JournalEntry EndOf(string streamId, string type) => new()
     {

@@ -1,44 +1,53 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// The framework that a wait for <c>steady</c> refers to: the oldest framework. It has a judge of
-/// its own, so a wait changes no story's baseline. Its own baseline follows the workload while
-/// nothing is broken, and is frozen from a failure until the recovery.
+/// The framework that a wait for <c>steady</c> refers to: the oldest one. Its baseline follows the
+/// workload while nothing is broken, and is frozen from a failure until the recovery. The stories
+/// share its judge, except while that learns its baseline or waits for a recovery that has failed.
 /// </summary>
 internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 {
     // While no wait for steady is under way, the framework need not be judged after each turn.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
 
+    // The history of the time in which no framework has subscribed.
+    private readonly HealthHistory _absence = new();
+
+    private bool _isWanted;
     private bool _hasBaseline;
     private bool _isDisturbed;
-    private bool _hasHadBaseline;
     private TimeSpan _lookedAt = TimeSpan.MinValue;
     private TimeSpan _pause;
     private TimeSpan _idlePause;
-
-    // What could not be verified about the framework's baseline workload; kept until the next
-    // action.
-    private IReadOnlyList<string> _unverified = [];
-
-    // Set if a framework has answered an action with a TEARDOWN.
-    private (Problem Problem, TimeSpan SeenAt)? _teardown;
 
     /// <summary>The awaited framework's judge; null before the first wait for steady, and without a
     /// framework.</summary>
     public Judge? Judge { get; private set; }
 
+    /// <summary>The judge, if it has a baseline that fits the framework's present tasks; else
+    /// null.</summary>
+    public Judge? HealthyJudge =>
+        _hasBaseline && Judge?.Problem is null or { Kind: ProblemKind.RecentChange } ? Judge : null;
+
+    /// <summary>The journal entry up to which a wait has had its verdict.</summary>
+    public long JudgedUpTo { get; set; }
+
+    public HealthHistory History => (Judge ?? judges.All.FirstOrDefault())?.History ?? _absence;
+
+    /// <summary>Whether the framework has left or exited, so that a wait may be meant for the next
+    /// one.</summary>
+    public bool IsGone => History.Last?.Problem is { IsExit: true };
+
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
-    private bool AreStoriesOpen => simulator.Observers.Stories.IsFollowing;
+    private bool AreStoriesOpen => simulator.Observers.Failures.IsFollowing;
 
     public void BeforeAction()
     {
         LookBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
         if (!_hasBaseline)
         {
-            // Drop the wait's judge if it has no baseline workload yet: the stories' judges take
-            // the baseline for this action.
+            // The stories' judge takes the baseline for this action.
             Judge = null;
         }
         else if (HasNewWorkload())
@@ -50,7 +59,6 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     public void AfterAction()
     {
         _isDisturbed = true;
-        _unverified = [];
         Judge?.OnAction();
 
         // Poll again at once, so that the next wait for steady does not get the verdict from before
@@ -58,198 +66,182 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         _pause = TimeSpan.Zero;
     }
 
-    public void OnTurnEnded() => LookBetweenWaits(_idlePause);
-
-    /// <summary>Lets the stories catch up with a wait that has found the framework steady. A test
-    /// may change its framework right after the wait, and an open story would blame that change on
-    /// the failure.</summary>
-    /// <returns>False while a story is about to get its verdict.</returns>
-    public bool TryEndStories()
+    /// <summary>Keeps the baseline from before a failure that the framework has not mended.
+    /// </summary>
+    public void OnFailed(Judge failed)
     {
-        var stories = simulator.Observers.Stories;
-        stories.LookEarly();
-        _isDisturbed = AreStoriesOpen;
-        return !stories.IsVerdictImminent();
-    }
-
-    /// <param name="began">The real time at which the wait began.</param>
-    public Observation Observe(TimeSpan began)
-    {
-        // Update the recovery stories first, so that they include this simulator turn's events.
-        simulator.Observers.Stories.EndTurn();
-        if (!_hasBaseline && !_hasHadBaseline && judges.FirstFailed is { } failed)
+        if (!_hasBaseline)
         {
             Judge = failed;
             _hasBaseline = true;
             _isDisturbed = true;
         }
-
-        _hasHadBaseline |= _hasBaseline;
-        if (!_hasBaseline && AreStoriesOpen && judges.All.Any())
-        {
-            return FindUnsteady(judges.All) ?? Unsettled(judges.All.First());
-        }
-
-        if (Now >= _lookedAt + _pause || Judge is null)
-        {
-            Look();
-        }
-
-        // A TEARDOWN during this wait fails it, even if the next test's framework is steady by now.
-        if (_teardown is var (teardown, seenAt) && began <= seenAt)
-        {
-            return new(Holds: false, teardown);
-        }
-
-        return Judge is { } judge
-            ? Observe(judge)
-            : new(Holds: false, new Problem(ProblemKind.NotSubscribed, "the framework"));
     }
 
-    private static Observation? FindUnsteady(IEnumerable<Judge> candidates)
+    public void OnTurnEnded()
     {
-        var unsteady = candidates.FirstOrDefault(judge => judge.Problem is not null);
-        return unsteady?.Problem is { } problem
-            ? new(Holds: false, problem with { IsFinal = false }, unsteady.Doubt)
-            : null;
-    }
-
-    private static Observation Unsettled(Judge judge, TimeSpan? time = null)
-    {
-        var change = new Problem(ProblemKind.RecentChange, judge.Framework.Info.Name);
-        var seconds = (time ?? judge.Design.CalmTime).TotalSeconds;
-        return new(Holds: false, change with { Expected = seconds });
-    }
-
-    private Observation Observe(Judge judge)
-    {
-        if (judge.Problem is { } problem)
+        if (!AreStoriesOpen)
         {
-            // A framework's exit or departure does not fail the wait at once: it may be restarted,
-            // or the next test's framework may subscribe.
-            var mayBeReplaced = problem.Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
-            var isFinal = problem.IsFinal && _hasBaseline && !mayBeReplaced;
-            return new(Holds: false, problem with { IsFinal = isFinal }, judge.Doubt);
+            LookBetweenWaits(_idlePause);
         }
+    }
 
-        var others = judges.All.Where(other => other.Framework != judge.Framework);
-        if (AreStoriesOpen && FindUnsteady(others) is { } unsteady)
+    /// <summary>Brings the history up to date for a wait. While stories are open, their polls do
+    /// that.</summary>
+    public void OnAwaited()
+    {
+        var isFirstLook = !_isWanted || (Judge is null && !AreStoriesOpen);
+        _isWanted = true;
+        if (isFirstLook || (!AreStoriesOpen && Now >= _lookedAt + _pause))
         {
-            return unsteady;
+            Look(isPolled: false);
+        }
+    }
+
+    /// <summary>The verdict on the awaited framework. A pass also needs the other frameworks to
+    /// have recovered from the failure.</summary>
+    public Decision Decide(RecoveryQuestion question)
+    {
+        var own = Recovery.Decide(History, question);
+        if (!own.Judgement.HasRecovered)
+        {
+            return own;
         }
 
         if (judges.BystanderFailure is { } failure)
         {
-            return new(Holds: false, failure with { IsFinal = false });
+            return new(new(Verdict.Fail, failure), IsFinal: true);
         }
 
-        var baseline = judge.Steady ?? judge.LearnBaseline();
-        if (baseline.MayGrow && judge.UnchangedFor < Steadiness.LearningTime)
-        {
-            return Unsettled(judge, Steadiness.LearningTime);
-        }
-
-        if (!_hasBaseline && _isDisturbed && simulator.Observers.Stories.Drafts is [.., var story])
-        {
-            _unverified = story.End.Judgement.Unverified;
-        }
-
-        _hasBaseline = true;
-        baseline.MayGrow = false;
-        var seen = judge.Observation;
-        return seen with { Unverified = [.. seen.Unverified.Union(_unverified)] };
+        var others = AreStoriesOpen ? judges.All.Where(IsOfOtherFramework) : [];
+        var ofOthers = others.Select(other => Recovery.Decide(other.History, question));
+        return ofOthers.FirstOrDefault(other => other.SoFar is null) ?? own;
     }
 
-    private void LookBetweenWaits(TimeSpan pause)
+    /// <param name="isPolled">Whether the stories have just polled their judges.</param>
+    public void Look(bool isPolled)
     {
-        if (_hasBaseline && Now >= _lookedAt + pause)
+        if (!_isWanted && !_hasBaseline)
         {
-            Look();
+            return;
         }
-    }
 
-    private void Look()
-    {
         _lookedAt = Now;
         _pause = judges.Pause;
         _idlePause = IdlePause + judges.FullPause;
         ChooseFramework();
         if (Judge is not { } judge)
         {
+            var absence = new Problem(ProblemKind.NotSubscribed, "the framework");
+            _absence.Add(new Poll(Now) { Problem = absence });
             return;
         }
 
-        var hadLeft = judge.Problem is { Kind: ProblemKind.Left };
-        judge.TakesCensus = judges.IsSmallEnoughForCensus;
-        judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
-        if (!_hasBaseline)
+        if (!isPolled || !judges.All.Contains(judge))
         {
-            return;
+            var facts = simulator.Observers.Scheduler.FactsFor(judge);
+            judge.TakesCensus = judges.IsSmallEnoughForCensus;
+            judge.Look(facts with { MayBeReplaced = !_hasBaseline });
         }
 
-        if (judge.Problem is { Kind: ProblemKind.Left } left && AreStoriesOpen && !hadLeft)
+        if (_hasBaseline)
         {
-            _teardown = (left with { IsFinal = true }, Now);
+            FollowWorkload(judge);
         }
+        else if (judge.Problem is null)
+        {
+            judge.LearnBaseline();
+            _hasBaseline = true;
+            _isDisturbed = false;
+        }
+    }
 
-        if (judge.Problem is null || AreStoriesOpen)
+    private bool IsOfOtherFramework(Judge other) => other.Framework != Judge?.Framework;
+
+    private void LookBetweenWaits(TimeSpan pause)
+    {
+        if (_hasBaseline && Now >= _lookedAt + pause)
         {
-            _isDisturbed = AreStoriesOpen;
+            Look(isPolled: false);
         }
-        else if (judge.Problem.Damage == Damage.Dead || judge.HasMetFailure)
+    }
+
+    private void FollowWorkload(Judge judge)
+    {
+        var isStable = judge.UnchangedFor >= Steadiness.LearningTime;
+        if (judge.Problem is not { } problem)
+        {
+            _isDisturbed = false;
+            judge.Steady?.MayGrow &= !isStable;
+        }
+        else if (AreStoriesOpen || problem.Damage == Damage.Dead || judge.HasMetFailure)
         {
             // A dead framework, or a lost task or stream, freezes the baseline even without an
             // action: the test may restart its framework, and the configuration may have faults.
             _isDisturbed = true;
         }
-        else if (HasNewWorkload() && judge.UnchangedFor >= Steadiness.LearningTime)
+        else if (HasNewWorkload() && isStable)
         {
             var tasks = Counts.Of(judge.LearnBaseline().Replicas, "task");
-            _unverified = [$"that it meant to change its workload to {tasks}"];
+            judge.Evidence.Notes = [$"that it meant to change its workload to {tasks}"];
         }
     }
 
-    private bool HasNewWorkload() =>
-        !_isDisturbed && Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 };
+    private bool HasNewWorkload() => !_isDisturbed && !AreStoriesOpen
+        && Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 };
 
     /// <summary>Chooses the framework that a wait for steady refers to. One mock may serve several
     /// tests in turn, each with its own framework.</summary>
     private void ChooseFramework()
     {
-        var candidates = simulator.FrameworkTable.Known.Where(known => known.CanAnswer);
-        if (Judge?.Framework is { } current)
+        // A baseline must not be learned from the tasks of a framework that is still recovering.
+        var ofStories = AreStoriesOpen ? judges.All.FirstOrDefault() : null;
+        if (!_hasBaseline && ofStories is { Problem: not null })
         {
-            var isReplaceable = _hasBaseline ? IsTornDown(current) : !current.CanAnswer;
-            if (!isReplaceable)
-            {
-                return;
-            }
-
-            if (_hasBaseline)
-            {
-                candidates = candidates.Where(next => next.RegisteredAt >= current.UnregisteredAt);
-            }
+            Judge = null;
+            return;
         }
 
-        if (candidates.FirstOrDefault() is { } framework)
+        if (FindNextFramework() is not { } framework)
         {
-            if (_hasBaseline)
-            {
-                // A new framework means that another test begins, so forget the previous test's
-                // failures.
-                judges.BystanderFailure = null;
-                _isDisturbed = false;
-            }
-
-            Judge = new Judge(framework, new Expectation(), simulator);
-            Judge.BackdateLastChange();
-            _hasBaseline = false;
+            return;
         }
+
+        var history = History.Copy();
+        var notes = Judge is null ? judges.All.FirstOrDefault()?.Evidence.OfLastPass : null;
+        if (_hasBaseline)
+        {
+            // A new framework means that another test begins, so forget the previous test's
+            // failures.
+            judges.BystanderFailure = null;
+            JudgedUpTo = simulator.Journal.Last;
+        }
+
+        Judge = new Judge(framework, new Expectation(), simulator, history);
+        Judge.Evidence.Notes = notes ?? [];
+        Judge.BackdateLastChange();
+        _hasBaseline = false;
     }
 
-    /// <summary>Whether a framework has left for good. One that an action removed may yet return
-    /// under a new id.</summary>
-    private bool IsTornDown(Framework framework) =>
-        framework.HasLeft
-        || (framework is { UnregisteredAt: not null, HasTimedOut: false } && !AreStoriesOpen);
+    /// <returns>Null if the present judge stays, or there is no framework.</returns>
+    private Framework? FindNextFramework()
+    {
+        var candidates = simulator.FrameworkTable.Known.Where(known => known.CanAnswer);
+        if (Judge?.Framework is not { } current)
+        {
+            return candidates.FirstOrDefault();
+        }
+
+        if (!_hasBaseline)
+        {
+            return current.CanAnswer ? null : candidates.FirstOrDefault();
+        }
+
+        // While a story is open, a TEARDOWN is the framework's answer to the failure, and one that
+        // an action has removed may yet return under a new id.
+        var isTornDown = current is { UnregisteredAt: not null, HasTimedOut: false };
+        return isTornDown && !AreStoriesOpen
+            ? candidates.FirstOrDefault(next => next.RegisteredAt >= current.UnregisteredAt)
+            : null;
+    }
 }

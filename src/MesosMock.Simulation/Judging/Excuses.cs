@@ -77,6 +77,12 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
             return new(DoubtKind.UnhealthyBefore, before.Detail);
         }
 
+        var isProbeBroken = simulator.Observers.Probe is { State: ProbeState.NotStarted };
+        if (problem.Kind == ProblemKind.ProbeFailed && isProbeBroken)
+        {
+            return new(DoubtKind.NoProbe);
+        }
+
         var noticeTime = HeartbeatsMissed * simulator.Options.HeartbeatInterval;
         if (problem.Kind == ProblemKind.StreamSilent && presence.AbsentFor < noticeTime)
         {

@@ -17,6 +17,7 @@ internal sealed class ExpectedWork(
     Instant since)
 {
     private readonly JobWatch _jobs = new();
+    private RepeatedJobs _repeated = new();
     private Instant _steadyAt = since;
     private long? _examinedFingerprint;
     private Problem? _historyProblem;
@@ -46,17 +47,23 @@ internal sealed class ExpectedWork(
         return new(kind, framework) { Found = tasks.Running, Expected = replicas };
     }
 
-    public void OnAction()
+    public void OnAction(TaskSurvey tasks, Instant now)
     {
         _doubled = [];
+        _repeated.OnAction(tasks, now);
         _jobs.OnAction();
     }
 
     /// <summary>Forgets that a job ran twice, so that the next test is not blamed for it.</summary>
-    public void ForgetCopies() => _historyProblem = null;
-
-    public void OnSteady(Instant now)
+    public void ForgetCopies()
     {
+        _historyProblem = null;
+        _repeated = new();
+    }
+
+    public void OnSteady(Framework framework, TaskSurvey tasks, Instant now)
+    {
+        _repeated.OnSteady(framework, tasks);
         _steadyAt = now;
         baseline.OnSteady();
         _jobs.OnSteady();
@@ -76,7 +83,8 @@ internal sealed class ExpectedWork(
         {
             _examinedFingerprint = tasks.Fingerprint;
             var ofJobs = ignoresJobs ? null : FindLostJobs(framework, tasks);
-            _historyProblem = FindCopies(framework, tasks) ?? ofJobs;
+            var repeated = ignoresJobs ? null : FindRepeatedJob(framework);
+            _historyProblem = FindCopies(framework, tasks) ?? repeated ?? ofJobs;
         }
 
         if (_historyProblem is { IsFinal: true })
@@ -85,6 +93,11 @@ internal sealed class ExpectedWork(
         }
 
         var ofHistory = readsHistory ? _historyProblem : null;
+        if (ofServices is { IsOfStatedHealth: true })
+        {
+            return ofServices with { Tasks = NameCopies(ofHistory) };
+        }
+
         var eviction = tasks.Evicted is { } task ? WorkComparison.Changing(task) : null;
         var problem = ofServices ?? ofHistory ?? eviction;
         if (problem is { Kind: ProblemKind.WorkMissing } && MayWaitForUnreachable(problem))
@@ -115,6 +128,11 @@ internal sealed class ExpectedWork(
         if (_doubled is [var job, _] && _doubled.All(task => task.State == TaskState.Finished))
         {
             yield return $"that {job.Info.Name} may finish twice";
+        }
+        else if (_repeated.Unverified.Count > 0)
+        {
+            var repeated = JudgementText.List([.. _repeated.Unverified], 3);
+            yield return $"that it meant to run {repeated} again";
         }
 
         if (_returned is not null)
@@ -159,6 +177,34 @@ internal sealed class ExpectedWork(
         }
 
         return design.Replicas is { } replicas ? CompareCount(tasks, replicas, name) : null;
+    }
+
+    /// <summary>The tasks that are known to be second copies, as evidence of why a statement does
+    /// not hold.</summary>
+    private IReadOnlyList<string> NameCopies(Problem? ofHistory)
+    {
+        if (ofHistory is { Kind: ProblemKind.WorkTwice })
+        {
+            return ofHistory.Tasks;
+        }
+
+        return _returned is null ? [] : [_returned.Id.Value];
+    }
+
+    private Problem? FindRepeatedJob(Framework framework)
+    {
+        if (_repeated.FindRepeated(framework) is not [var first, var second]
+            || design.ReplacesHealthyTasks is true)
+        {
+            return null;
+        }
+
+        return new(ProblemKind.HealthyTaskCopied, framework.Info.Name)
+        {
+            Tasks = [first.Id.Value, second.Id.Value],
+            IsFinal = true,
+            Guess = design.ReplacesHealthyTasks is null ? Guess.KeepsHealthyTasks : Guess.None,
+        };
     }
 
     /// <summary>Searches for duplicates among the tasks that are not compared with the

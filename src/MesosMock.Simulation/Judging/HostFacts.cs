@@ -16,6 +16,10 @@ internal sealed record HostFacts
     /// period for which the framework must stay healthy need not restart.</summary>
     public bool SkipsStop { get; init; }
 
+    /// <summary>Whether another framework may still take this one's place in the test, so that no
+    /// problem of it is final.</summary>
+    public bool MayBeReplaced { get; init; }
+
     /// <summary>The exit code of the framework's process; null unless it has exited by
     /// itself.</summary>
     public int? ExitCode { get; init; }
@@ -36,6 +40,7 @@ internal sealed class RealTime(Simulator simulator)
     private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(15);
 
     private TimeSpan? _now;
+    private TimeSpan _stalledWithinNow;
 
     /// <summary>The real time for which the mock has run, excluding stalls. It is the simulated
     /// time if nothing reports real time.</summary>
@@ -45,9 +50,13 @@ internal sealed class RealTime(Simulator simulator)
         set => _now = value;
     }
 
-    /// <summary>The part of <see cref="Now"/> in which the framework waited for a processor.
-    /// </summary>
+    /// <summary>The part of <see cref="Now"/> in which the framework waited for a processor, or
+    /// was suspended from outside.</summary>
     public TimeSpan Starved { get; set; }
+
+    /// <summary>The part of <see cref="Now"/> in which the framework or the mock may not have run.
+    /// </summary>
+    public TimeSpan Lost => Starved + _stalledWithinNow;
 
     /// <summary>The total real time in which the mock's process was stalled or suspended.</summary>
     public TimeSpan Stalled { get; private set; }
@@ -58,8 +67,12 @@ internal sealed class RealTime(Simulator simulator)
 
     /// <summary>Records a stall of the mock's process, whose length is left out of
     /// <see cref="Now"/>.</summary>
-    public void OnStall(TimeSpan length)
+    /// <param name="length">How long the mock has certainly not run.</param>
+    /// <param name="unknown">The time before that, in which the stall may already have begun.
+    /// </param>
+    public void OnStall(TimeSpan length, TimeSpan unknown = default)
     {
+        _stalledWithinNow += unknown;
         Stalled += length;
         if (length >= StandstillMin
             || length >= HeartbeatsMissed * simulator.Options.HeartbeatInterval)

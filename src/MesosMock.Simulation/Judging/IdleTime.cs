@@ -96,9 +96,9 @@ internal sealed class IdleTime(Simulator simulator)
     /// and real tasks may need it, and other failures must keep their order.</summary>
     private bool IsOnlyOutageLeft(Instant next)
     {
-        var planned = simulator.Observers.Stories.FindPlannedStep();
-        return Recovery.IsAwaited(planned, Recovery.HorizonMax, simulator)
-            && planned?.At >= next
+        var planned = simulator.Observers.Failures.State.Planned;
+        return planned?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax
+            && planned.At >= next
             && !simulator.Options.RunsTasks
             && simulator.FrameworkTable.Known.Count(framework => !framework.IsPhantom) == 1
             && simulator.Faults.Rules.All(rule => rule.IsOver || !rule.GoesOn);

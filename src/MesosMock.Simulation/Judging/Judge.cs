@@ -3,9 +3,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// Says why one framework is not steady, and whether it is to blame. Stories, waits, scenarios and
-/// checks all ask it, and a <see cref="Recovery"/> makes the verdict. It only observes: it sets no
-/// timer and writes no entry. docs/VERDICTS.md has its rules in plain words.
+/// Says why one framework is not steady, and whether it is to blame. It writes each poll into a
+/// <see cref="HealthHistory"/>, from which <see cref="Recovery"/> makes the verdict. It only
+/// observes: it sets no timer and writes no entry. docs/VERDICTS.md has its rules in plain words.
 /// </summary>
 internal sealed class Judge
 {
@@ -14,25 +14,22 @@ internal sealed class Judge
     private readonly HealthyTasks _healthy;
     private readonly StatedHealth _health;
     private readonly Excuses _excuses;
+    private readonly Responsiveness _answers;
+    private readonly HealthRecorder _recorder;
     private readonly CallRate _calls = new();
     private ExpectedWork? _workload;
     private TaskSurvey _tasks;
     private bool _jobsAreReplicas;
-    private TimeSpan _calmSince;
     private TimeSpan _changedAt;
     private long _launchesWhenSteady;
-    private long _launchesAtAction = -1;
-
-    // Healthy tasks that the framework killed, which is tolerated while the user's health condition
-    // holds.
-    private IReadOnlyList<string> _toleratedKills = [];
     private bool _wasUnhealthyAfterKill;
 
     // The framework's unfinished work when its stream ended.
     private IReadOnlyList<string> _missing = [];
     private List<ClusterTask> _liveJobs = [];
 
-    public Judge(Framework framework, Expectation expected, Simulator simulator)
+    public Judge(
+        Framework framework, Expectation expected, Simulator simulator, HealthHistory history)
     {
         _simulator = simulator;
         _presence = new(framework, simulator);
@@ -40,13 +37,22 @@ internal sealed class Judge
         _healthy = new(simulator);
         _health = new(simulator);
         _excuses = new(_presence, simulator);
+        _answers = new(_presence, simulator);
+        _recorder = new(history, simulator);
+        Evidence = new(_presence, _answers, simulator);
         Expect(expected, learnsAnew: false);
         _tasks = new TaskSurvey(framework, simulator, IsService);
-        _calmSince = Now;
         _changedAt = Now;
     }
 
     public Expectation Expected { get; private set; } = new();
+
+    public HealthHistory History => _recorder.History;
+
+    public PassEvidence Evidence { get; }
+
+    /// <summary>The present on the time scale of <see cref="History"/>.</summary>
+    public TimeSpan Now => _recorder.Now;
 
     /// <summary>The master's newest record of the framework.</summary>
     public Framework Framework => _presence.Framework;
@@ -68,11 +74,6 @@ internal sealed class Judge
 
     /// <inheritdoc cref="ExpectedWork.TakesCensus"/>
     public bool TakesCensus { get; set; } = true;
-
-    /// <summary>The result of the judge's last poll of the cluster.</summary>
-    public Observation Observation => Problem is null
-        ? new(Holds: true) { Unverified = [.. FindUnverified()] }
-        : new(Holds: false, Problem, Doubt);
 
     /// <summary>Whether the framework has lost a task or its stream since it was last
     /// steady.</summary>
@@ -98,8 +99,6 @@ internal sealed class Judge
     private bool IsQueue { get; set; }
 
     private bool IsIdle => Expected.Kind == FrameworkKind.Idle || Design.Kind == FrameworkKind.Idle;
-
-    private TimeSpan Now => _simulator.Observers.RealTime.Now;
 
     private string Name => Framework.Info.Name;
 
@@ -140,24 +139,21 @@ internal sealed class Judge
     public void OnAction(bool givesWork = false)
     {
         RestartCalmTime();
+        _recorder.OnAction();
         _changedAt = Now;
-        _launchesAtAction = Framework.Launches;
-        _toleratedKills = [];
+        Evidence.OnAction();
+        _answers.OnStep();
         _healthy.OnAction();
         _excuses.OnAction();
-        _workload?.OnAction();
+        _workload?.OnAction(_tasks, _simulator.Now);
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
         }
     }
 
-    /// <inheritdoc cref="Recovery.Skip"/>
-    public void Skip(TimeSpan span)
-    {
-        _calmSince += span;
-        _changedAt += span;
-    }
+    /// <inheritdoc cref="PollSource.Skip"/>
+    public void Skip(TimeSpan span) => _recorder.Skip(span);
 
     /// <summary>Shortens the judge's time to learn the workload of a framework that has long been
     /// unchanged.</summary>
@@ -165,14 +161,14 @@ internal sealed class Judge
     {
         var launches = _tasks.Services.Select(task => task.LaunchedAt);
         var lastChange = launches.Append(Framework.RegisteredAt).Max();
-        _calmSince = Now - ((_simulator.Now - lastChange) / _simulator.Clock.Speed);
+        _recorder.AssumeCalm((_simulator.Now - lastChange) / _simulator.Clock.Speed);
     }
 
     /// <summary>Takes the framework's workload at the last poll as its baseline.</summary>
     public WorkComparison LearnBaseline()
     {
         _calls.Usual = _calls.Current;
-        _calmSince = _changedAt < _calmSince ? _changedAt : _calmSince;
+        _recorder.AssumeCalm(UnchangedFor);
         return SetBaseline(learnsWork: true);
     }
 
@@ -184,6 +180,7 @@ internal sealed class Judge
     public void AssumeBaseline(bool learnsWork, int earlierReplicas)
     {
         Refresh(HostFacts.Unknown);
+        _answers.Learn();
         _healthy.Look(_presence, _tasks, copies: []);
         var before = Steady;
         var steady = SetBaseline(learnsWork);
@@ -203,6 +200,7 @@ internal sealed class Judge
         _calls.Usual = averageCallRate + steady.Replicas;
         Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
+        _recorder.Write(this);
         NoteUndone();
     }
 
@@ -224,6 +222,11 @@ internal sealed class Judge
         Problem = Expected.Kind == FrameworkKind.Batch
             ? ExamineBatchJob(absence, host)
             : ExamineService(absence);
+        if (host.MayBeReplaced && Problem is { IsFinal: true } final)
+        {
+            Problem = final with { IsFinal = false };
+        }
+
         _excuses.Update();
         Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
         if (absence is null)
@@ -235,7 +238,11 @@ internal sealed class Judge
         {
             _excuses.ProblemBefore = null;
             OnSteady();
+            var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
+            Evidence.Collect(_workload, _tasks, hasOnlyJobs);
         }
+
+        _recorder.Write(this);
     }
 
     private bool IsService(ClusterTask task) =>
@@ -243,7 +250,7 @@ internal sealed class Judge
 
     private void RestartCalmTime()
     {
-        _calmSince = Now;
+        _recorder.OnChange();
         _health.OnChange();
     }
 
@@ -267,6 +274,7 @@ internal sealed class Judge
     /// <returns>Why the framework is absent; null if it is present.</returns>
     private Problem? Refresh(HostFacts host)
     {
+        var hasFailureStepped = _recorder.BeginPoll();
         var streamBefore = _presence.Stream;
         var runningBefore = _tasks.RunningFingerprint;
         if (streamBefore is not null)
@@ -288,7 +296,7 @@ internal sealed class Judge
 
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         HasJobs = HasJobs || _tasks.Jobs.Count > 0 || (_tasks.Services is [] && HasFinishedJob());
-        _health.Update();
+        _health.Update(Framework, isTested: !Expected.IsBystander);
         _calls.Sample(Now, Framework.Metrics.AllCalls);
 
         // If the user defined a health condition, tasks may come and go as long as it holds.
@@ -302,6 +310,13 @@ internal sealed class Judge
             _changedAt = Now;
         }
 
+        if (hasFailureStepped || _presence.Stream != streamBefore)
+        {
+            RestartCalmTime();
+            _answers.OnStep();
+        }
+
+        _answers.Update();
         return absence;
     }
 
@@ -311,7 +326,7 @@ internal sealed class Judge
     private WorkComparison SetBaseline(bool learnsWork)
     {
         // Before the first action, nothing has given the framework a reason to kill a task.
-        if (_simulator.Observers.Stories.IsEmpty
+        if (_simulator.Observers.Failures.IsEmpty
             && Framework.CompletedTasks.Any(task => task.IsKillAsked))
         {
             _healthy.KillsByDesign = true;
@@ -331,7 +346,7 @@ internal sealed class Judge
         _wasUnhealthyAfterKill = false;
         _launchesWhenSteady = Framework.Launches;
         _healthy.OnSteady(_tasks, _presence);
-        _workload?.OnSteady(_simulator.Now);
+        _workload?.OnSteady(Framework, _tasks, _simulator.Now);
     }
 
     private void NoteUndone()
@@ -372,7 +387,28 @@ internal sealed class Judge
             return problem;
         }
 
-        return FindLateAcknowledgement() ?? FindRecentChange(Design.CalmTime) ?? FindFlood();
+        // A recovery may have a burst of calls, so a flood counts only after the calm time.
+        var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
+        var silence = FindSilence();
+        return FindLateAcknowledgement()
+            ?? (wasFlooding ? FindFlood() : null)
+            ?? (silence is { Kind: ProblemKind.Unanswered } ? silence : null)
+            ?? FindRecentChange(Design.CalmTime)
+            ?? silence
+            ?? FindFlood();
+    }
+
+    /// <summary>Asks for a sign of life from a failure until the framework is steady after its last
+    /// step. At other times the judge learns how the framework answers.</summary>
+    private Problem? FindSilence()
+    {
+        if (_recorder.IsInFailure)
+        {
+            return _answers.FindProblem();
+        }
+
+        _answers.Learn();
+        return null;
     }
 
     /// <summary>Detects that the framework has killed or relaunched healthy tasks that no failure
@@ -394,7 +430,7 @@ internal sealed class Judge
         // scale-down launches nothing, and a careful rollout stays healthy.
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         var hasLaunched = Framework.Launches != _launchesWhenSteady;
-        _toleratedKills = harm.Tasks;
+        Evidence.ToleratedKills = harm.Tasks;
         return hasLaunched && _wasUnhealthyAfterKill ? harm : null;
     }
 
@@ -402,6 +438,7 @@ internal sealed class Judge
     /// can.</summary>
     private Problem? ExamineStart()
     {
+        _answers.Learn();
         _jobsAreReplicas = MayCountJobsAsReplicas();
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         if (HasStatedHealth && _health.FindProblem(Name) is { } unhealthy)
@@ -420,7 +457,7 @@ internal sealed class Judge
             return WorkComparison.Changing(busy);
         }
 
-        return FindRecentChange(FindLearningTime()) ?? FindLateAcknowledgement();
+        return FindLateAcknowledgement() ?? FindRecentChange(FindLearningTime());
     }
 
     /// <summary>Tasks that end by themselves count as replicas if the framework has no others, and
@@ -499,33 +536,20 @@ internal sealed class Judge
         return unmet is { Kind: ProblemKind.ProbeFailed } && _health.HasProbeHeld ? null : unmet;
     }
 
-    private IEnumerable<string> FindUnverified()
-    {
-        var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
-        var hasLaunched = Framework.Launches > _launchesAtAction;
-        var ofWork = _workload?.FindUnverified(hasOnlyJobs, hasLaunched) ?? [];
-        return _toleratedKills is []
-            ? ofWork
-            : ofWork.Append($"that it meant to kill {JudgementText.List(_toleratedKills)}");
-    }
-
     private Problem? FindAgentAway() => _tasks.Away is { } task
         ? new(ProblemKind.AgentAway, Name) { Tasks = [task.Id.Value] }
         : null;
 
     private Problem? FindRecentChange(TimeSpan calm)
     {
-        var change = new Problem(ProblemKind.RecentChange, Name) { Expected = calm.TotalSeconds };
-        if (Now - _calmSince < calm)
+        if (_recorder.FindLackOfCalm(calm, this) is { } lack)
         {
             _health.OnCalmTimeLeft(_tasks);
-            return HasStatedHealth
-                ? change with { Detail = $"it has not stayed healthy for {SpanText.Rough(calm)}" }
-                : change;
+            return lack;
         }
 
         var pending = HasStatedHealth ? _health.TrackPending() : null;
-        return pending is null ? null : change with { Detail = pending };
+        return pending is null ? null : new(ProblemKind.RecentChange, Name) { Detail = pending };
     }
 
     private Problem? FindLateAcknowledgement()

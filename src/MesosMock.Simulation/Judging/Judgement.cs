@@ -95,6 +95,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool IsOfHealthyTask =>
         Kind is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied;
 
+    /// <summary>Whether the framework has left, or its process has ended.</summary>
+    public bool IsExit => Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
+
     /// <summary>Whether an offer might let the framework fix the problem.</summary>
     public bool MayNeedOffer => Damage == Damage.Lost && !IsFinal;
 
@@ -103,12 +106,15 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public Damage Damage => Kind switch
     {
         ProblemKind.ProcessEnded or ProblemKind.Left or ProblemKind.NotSubscribed
-            or ProblemKind.StreamSilent or ProblemKind.NoExit => Damage.Dead,
+            or ProblemKind.StreamSilent or ProblemKind.NoExit
+            or ProblemKind.Unanswered => Damage.Dead,
         ProblemKind.Removed or ProblemKind.NewId or ProblemKind.NoTask or ProblemKind.WorkMissing
             or ProblemKind.TaskStarting or ProblemKind.WorkUnfinished => Damage.Lost,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks or ProblemKind.HealthyTaskCopied
             or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver => Damage.Twice,
-        ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Found > Expected => Damage.Twice,
+
+        // An unmet statement names tasks only if they are known to do the same work.
+        ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Tasks is not [] => Damage.Twice,
         ProblemKind.Unhealthy or ProblemKind.ProbeFailed or ProblemKind.OtherTasks => Damage.Lost,
         _ => Damage.Wrong,
     };
@@ -146,6 +152,11 @@ internal enum ProblemKind
     Unhealthy,
     ProbeFailed,
     FailureNotOver,
+    Unanswered,
+    WatchTooShort,
+
+    /// <summary>A condition of a scenario's step other than <c>steady</c> does not hold.</summary>
+    ConditionUnmet,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
@@ -195,6 +206,11 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt NotInjected { get; } = new(DoubtKind.NotInjected);
 
+    /// <summary>A failure has only withheld resources, and the framework has not needed any.
+    /// </summary>
+    public static Doubt NoDemand { get; } = new(
+        DoubtKind.NotInjected, "the framework needed no offer; fail a task during this failure");
+
     public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
 
     /// <summary>The allocator's reason for a lack of offers; may be empty.</summary>
@@ -202,8 +218,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     /// <summary>Whether the reason not to blame the framework may be permanent, as when it has
     /// rightly left.</summary>
-    public bool IsFinal =>
-        Kind is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore;
+    public bool IsFinal => Kind
+        is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore
+        or DoubtKind.NoProbe;
 
     /// <summary>Whether the reason not to blame the framework lasts for a known time, which is
     /// worth waiting for.</summary>
@@ -259,4 +276,5 @@ internal enum DoubtKind
     SilenceUnnoticed,
     UnhealthyBefore,
     TimeUsedUp,
+    NoProbe,
 }

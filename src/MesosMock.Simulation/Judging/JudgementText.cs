@@ -8,6 +8,10 @@ internal static class JudgementText
 {
     public const string SameWork = "that the same work runs (compared by number)";
     public const string AllJobs = "that all its jobs run";
+    public const string Answers = "that it still answers (it has not called since its last offers)";
+    public const string CanLaunch = "that it can still launch";
+    public const string Noticed = "that the failure has reached it";
+    public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
 
     private const int NamesMax = 5;
 
@@ -23,6 +27,10 @@ internal static class JudgementText
     /// <param name="separator">Joins the text to a sentence before it.</param>
     public static string NotVerified(IReadOnlyList<string> unverified, string separator = "; ") =>
         unverified is [] ? "" : $"{separator}not verified: {string.Join(", and ", unverified)}";
+
+    /// <summary>What a pass has not verified after an outage was shortened.</summary>
+    public static string FullOutage(TimeSpan length) =>
+        $"that it survives an outage of {SpanText.Rough(length)}";
 
     /// <summary>The judge's guess behind a problem, and the configuration line that overrides it;
     /// empty for none.</summary>
@@ -98,6 +106,10 @@ internal static class JudgementText
             ProblemKind.OtherTasks or ProblemKind.ProbeFailed => problem.Detail,
             ProblemKind.Unhealthy => $"not healthy: {problem.Detail}",
             ProblemKind.FailureNotOver => $"the failure is not over: {problem.Detail}",
+            ProblemKind.Unanswered =>
+                $"{name} has made no call for {problem.Found:0} s, though offers or updates wait",
+            ProblemKind.WatchTooShort =>
+                $"steady needs a wait of {SpanText.Rough(TimeSpan.FromSeconds(problem.Expected))}",
             ProblemKind.RecentChange when problem.Detail is not "" => problem.Detail,
             ProblemKind.RecentChange =>
                 $"its stream and tasks have not stayed the same for {problem.Expected}s",
@@ -137,10 +149,6 @@ internal static class JudgementText
         };
     }
 
-    /// <summary>The text for missing work that may still run on unreachable agents.</summary>
-    public static string StillWaits(Problem problem, string time) =>
-        $"still waits for {Counts.Of(problem.Lack, "unreachable task")}{time}";
-
     /// <summary>Describes why the framework cannot be judged, and what would change that.</summary>
     public static string Of(Doubt doubt)
     {
@@ -156,11 +164,13 @@ internal static class JudgementText
             DoubtKind.FaultActive => $"{subject} is still on",
             DoubtKind.NotDetected => $"the master still waits for {subject}",
             DoubtKind.TooSlow =>
-                $"the computer was too slow, and {subject} were lost; run less beside the mock",
+                $"the computer was too slow or a process was suspended, and {subject} were lost; "
+                    + "run less beside the mock",
             DoubtKind.ClockChanged => $"the cluster's time is {subject}",
             DoubtKind.TakenOver => $"another scheduler took the id of {subject}, which may leave",
             DoubtKind.MayBeDone => $"{subject} has no task left, and may have finished its work",
-            DoubtKind.NotInjected => "nothing was hit",
+            DoubtKind.NotInjected when subject is "" => "nothing was hit",
+            DoubtKind.NotInjected => $"nothing was hit: {subject}",
             DoubtKind.NotSteadyBefore =>
                 $"the framework was not steady before the check: {subject}",
             DoubtKind.OtherAction => $"{subject} came in between",
@@ -170,6 +180,7 @@ internal static class JudgementText
             DoubtKind.SilenceUnnoticed =>
                 $"the framework may take {subject} to notice that its stream is silent",
             DoubtKind.UnhealthyBefore => $"the framework was not healthy before: {subject}",
+            DoubtKind.NoProbe => "the probe cannot start; check the command of --probe",
             DoubtKind.TimeUsedUp => $"the mock's own delays took {subject} of the timeout",
 
             // A fallback text, since a newer mock may send a reason that this console does not

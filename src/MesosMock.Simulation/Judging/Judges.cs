@@ -1,8 +1,8 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// The judges of all frameworks for the stories. They compare each framework with how it was before
-/// an action. The oldest framework is the one under test.
+/// The judges of all frameworks, for stories and waits. They compare each framework with how it was
+/// before an action. The oldest framework is the one under test.
 /// </summary>
 internal sealed class Judges(Simulator simulator)
 {
@@ -18,9 +18,7 @@ internal sealed class Judges(Simulator simulator)
     private readonly List<WatchedFramework> _watched = [];
     private TimeSpan _nextLookAt;
 
-    /// <summary>The first judge that was replaced because its framework had failed; null for none.
-    /// It still has the baseline from before that failure.</summary>
-    public Judge? FirstFailed { get; private set; }
+    public AwaitedFramework Awaited => field ??= new(simulator, this);
 
     /// <summary>How a framework other than the one under test has failed since the last action;
     /// null if none has.</summary>
@@ -49,20 +47,33 @@ internal sealed class Judges(Simulator simulator)
     {
         PlanNextLook();
         var takesCensus = IsSmallEnoughForCensus;
-        FirstFailed ??= _watched.Take(1).FirstOrDefault(watched => watched.HasFailed)?.Judge;
+        if (_watched.FirstOrDefault() is { } tested
+            && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
+        {
+            Awaited.OnFailed(tested.Judge);
+        }
+
+        var shared = FindSharedJudge(isBeforeAction: learnsWork);
         _watched.RemoveAll(watched => !watched.Judge.Framework.CanAnswer);
-        foreach (var watched in _watched)
+        _watched.RemoveAll(watched => watched.Judge.Framework == shared?.Framework);
+        if (shared is not null)
+        {
+            _watched.Insert(0, new WatchedFramework(shared));
+        }
+
+        foreach (var watched in _watched.Where(watched => watched.Judge != shared))
         {
             var framework = watched.Judge.Framework;
             var expected = ExpectationOf(framework);
-            if (watched.HasFailed || expected != watched.Judge.Expected)
+            var isKeptForWaits = watched.Judge == Awaited.Judge;
+            if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
             {
-                watched.Judge = new Judge(framework, expected, simulator);
+                watched.Judge = new Judge(framework, expected, simulator, new HealthHistory());
             }
 
             watched.HasFailed = false;
             watched.Judge.AssumeBaseline(learnsWork && takesCensus, watched.ReplicasAtFailure);
-            RestartDeadline(watched);
+            watched.RestartLimit();
         }
 
         AddNewFrameworks(learnsWork && takesCensus);
@@ -75,20 +86,22 @@ internal sealed class Judges(Simulator simulator)
         foreach (var watched in _watched)
         {
             watched.Judge.OnAction();
-            RestartDeadline(watched);
+            watched.RestartLimit();
         }
     }
 
     /// <summary>Handles a delayed effect of an earlier action. A framework gets more time to
     /// recover only if it reacted to the previous effect.</summary>
-    public void OnEffect()
+    /// <param name="wasIdle">Whether no story was open before the effect.</param>
+    public void OnEffect(bool wasIdle)
     {
         foreach (var watched in _watched)
         {
-            var hasRecovered = watched.Judge.Problem is null or { IsSettling: true };
-            if (hasRecovered || watched.Progress != ProgressOf(watched.Judge))
+            var problem = watched.Judge.Problem;
+            var hasReacted = problem is not null && (problem.IsSettling || watched.HasProgressed);
+            if (wasIdle || hasReacted)
             {
-                RestartDeadline(watched);
+                watched.RestartLimit();
             }
         }
     }
@@ -113,10 +126,22 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewFrameworks(learnsWork: false);
+        Awaited.Look(isPolled: true);
         return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
     private void PlanNextLook() => _nextLookAt = simulator.Observers.RealTime.Now + Pause;
+
+    /// <summary>The judge of the waits, if its baseline also serves the stories; else null. A new
+    /// story must not be blamed for the framework's earlier problem.</summary>
+    private Judge? FindSharedJudge(bool isBeforeAction)
+    {
+        var staysShared = !isBeforeAction
+            && _watched is [{ HasFailed: false } first, ..]
+            && first.Judge == Awaited.Judge;
+        var judge = staysShared ? Awaited.Judge : Awaited.HealthyJudge;
+        return judge is { Framework.CanAnswer: true } ? judge : null;
+    }
 
     private Expectation ExpectationOf(Framework framework) =>
         new() { IsBystander = _watched is [var first, ..] && first.Judge.Framework != framework };
@@ -128,9 +153,10 @@ internal sealed class Judges(Simulator simulator)
         {
             if (framework.CanAnswer && !judged.Contains(framework.Id))
             {
-                var judge = new Judge(framework, ExpectationOf(framework), simulator);
+                var expected = ExpectationOf(framework);
+                var judge = new Judge(framework, expected, simulator, new HealthHistory());
                 judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
-                _watched.Add(new WatchedFramework(judge, StartRecovery()));
+                _watched.Add(new WatchedFramework(judge));
             }
         }
     }
@@ -140,9 +166,6 @@ internal sealed class Judges(Simulator simulator)
         var hasLeftInOrder = judge.Framework.HasLeft && judge.Problem is null;
         return hasLeftInOrder || judge.Doubt is { IsFinal: true };
     }
-
-    private static (long Launches, string? Stream) ProgressOf(Judge judge) =>
-        (judge.Framework.Launches, judge.Framework.StreamId);
 
     /// <summary>Estimates the cost of the judges' poll: one unit per framework and per
     /// task.</summary>
@@ -156,14 +179,13 @@ internal sealed class Judges(Simulator simulator)
 
     private Judgement Decide(WatchedFramework watched)
     {
-        var judgement = watched.Recovery.Decide(watched.Judge.Observation);
-        if (judgement.HasRecovered)
-        {
-            RestartDeadline(watched);
-            return judgement;
-        }
+        var limits = Limits.Of(simulator.Options.Design);
+        var question = new RecoveryQuestion(watched.Since, limits, VerdictPolicy.WholeFailure);
+        var decision = Recovery.Decide(watched.Judge.History, question);
 
-        watched.HasFailed = judgement.Verdict is Verdict.Fail or Verdict.Weak;
+        // A story shows a recovery at once, and is opened again by the failure's next step.
+        var judgement = decision.SoFar ?? decision.Judgement;
+        watched.HasFailed = judgement.Verdict == Verdict.Fail;
         if (watched.HasFailed)
         {
             var replicas = watched.Judge.Steady?.Replicas ?? 0;
@@ -177,30 +199,32 @@ internal sealed class Judges(Simulator simulator)
         return judgement;
     }
 
-    private Recovery StartRecovery() =>
-        new(Limits.Of(simulator.Options.Design), simulator) { AllowsWaiting = true };
-
-    private void RestartDeadline(WatchedFramework watched)
-    {
-        watched.Recovery = StartRecovery();
-        watched.Progress = ProgressOf(watched.Judge);
-    }
-
     /// <summary>A framework's judge, and the time that the framework has to recover.</summary>
-    private sealed class WatchedFramework(Judge judge, Recovery recovery)
+    private sealed class WatchedFramework(Judge judge)
     {
+        // The framework's launch count and stream id when its time limit began.
+        private (long Launches, string? Stream) _progress = ProgressOf(judge);
+
         public Judge Judge { get; set; } = judge;
 
-        public Recovery Recovery { get; set; } = recovery;
+        /// <summary>When the framework's time limit began.</summary>
+        public TimeSpan Since { get; private set; } = judge.Now;
 
-        /// <summary>The framework's launch count and stream id when its recovery time
-        /// began.</summary>
-        public (long Launches, string? Stream) Progress { get; set; }
+        public bool HasProgressed => _progress != ProgressOf(Judge);
 
         public bool HasFailed { get; set; }
 
         /// <summary>The expected replica count when the framework failed to recover. It is kept,
         /// since the unreplaced tasks may still come back.</summary>
         public int ReplicasAtFailure { get; set; }
+
+        public void RestartLimit()
+        {
+            Since = Judge.Now;
+            _progress = ProgressOf(Judge);
+        }
+
+        private static (long Launches, string? Stream) ProgressOf(Judge judge) =>
+            (judge.Framework.Launches, judge.Framework.StreamId);
     }
 }

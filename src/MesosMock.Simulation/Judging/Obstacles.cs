@@ -114,8 +114,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     private static Blocks NeedsOf(ProblemKind kind) => kind switch
     {
         ProblemKind.NotSubscribed => Blocks.Subscriptions,
-        ProblemKind.StreamSilent or ProblemKind.UpdateUnacknowledged or ProblemKind.NoExit =>
-            Blocks.Events,
+        ProblemKind.StreamSilent or ProblemKind.UpdateUnacknowledged or ProblemKind.NoExit
+            or ProblemKind.Unanswered => Blocks.Events,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks => Blocks.Events | Blocks.Kills,
         ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished
             or ProblemKind.TaskStarting => Blocks.Events | Blocks.Launches | Blocks.Running,

@@ -8,6 +8,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
+    private long _launchesAtLastLook;
 
     /// <summary>The newest object that any master had for the framework; a new master may not know
     /// it yet.</summary>
@@ -19,6 +20,12 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// <summary>Whether another scheduler has taken the framework's id, and the framework has not
     /// come back.</summary>
     public bool IsTakenOver { get; private set; }
+
+    /// <summary>How many new streams the framework has had.</summary>
+    public long Subscriptions { get; private set; }
+
+    /// <summary>The framework's launches at the last poll before its newest stream.</summary>
+    public long LaunchesBeforeStream { get; private set; }
 
     public TimeSpan AbsentFor => simulator.Observers.RealTime.Now - _presentAt;
 
@@ -76,6 +83,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private void Follow(Framework record)
     {
+        var launches = record == Framework ? _launchesAtLastLook : 0;
+        var streamBefore = Stream;
         Framework = record;
         if (record.StreamId is { } stream)
         {
@@ -83,6 +92,12 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         }
 
         Stream = IsTakenOver ? null : record.StreamId;
+        _launchesAtLastLook = record.Launches;
+        if (Stream is not null && Stream != streamBefore)
+        {
+            Subscriptions++;
+            LaunchesBeforeStream = launches;
+        }
     }
 
     /// <summary>A framework of the same name that has subscribed since this framework went

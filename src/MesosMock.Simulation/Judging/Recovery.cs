@@ -1,210 +1,279 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// Decides whether the framework has recovered. Stories, waits, scenarios and checks each hold an
-/// instance, pass it the observations of their <see cref="Judge"/>, and take its verdict.
+/// Decides whether a framework has recovered. <see cref="Decide"/> is a pure function of a history
+/// and a question: it has no simulator, no clock and no story. An instance lasts for one call.
 /// </summary>
-/// <param name="limits">The framework's time limits. They restart after each step of the
-/// failure.</param>
-/// <param name="simulator">The cluster.</param>
-internal sealed class Recovery(Limits limits, Simulator simulator)
+internal sealed class Recovery
 {
-    /// <summary>The longest time that a verdict waits for an injected failure to end.</summary>
-    public static readonly TimeSpan HorizonMax = TimeSpan.FromMinutes(10);
+    private const int UnverifiedMax = 8;
 
-    // Limits how often the failure's next scheduled event is looked up: that scans every story, and
-    // a wait asks after every turn.
-    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(200);
+    // A shorter standstill does not change what a failure tests.
+    private static readonly TimeSpan StandstillMin = TimeSpan.FromSeconds(2);
 
-    private TimeSpan _start = simulator.Observers.RealTime.Now;
-    private Deadline _deadline = StartDeadline(limits, simulator);
-    private PlannedStep? _planned;
-    private TimeSpan _nextSearchAt;
-    private TimeSpan? _plannedSeenAt;
-    private bool _wasStepAwaited;
+    private readonly RecoveryQuestion _question;
+    private readonly RecoveryTimes _times;
+    private readonly List<string> _unverified = [];
+    private bool _lacksOnlyCalm;
+    private bool _isLate;
     private bool _wasLate;
-    private TimeSpan? _waitsSince;
-    private bool _hasWaitedLong;
 
-    /// <summary>How long the verdict may wait for an injected failure's scheduled events, such as
-    /// an agent's return.</summary>
-    public TimeSpan Horizon { get; init; } = HorizonMax;
+    // The value of RecoveryTimes.Ran when the framework became steady; null while it is not.
+    private TimeSpan? _steadySince;
 
-    /// <summary>Whether a pass waits for an injected failure's scheduled events. If not, they only
-    /// extend the time in which the framework is excused.</summary>
-    public bool AwaitsEnd { get; init; }
-
-    /// <summary>Whether a pass also waits for a partitioned agent's return if the user gave no
-    /// duration. A test may intend to end such a partition itself.</summary>
-    public bool AwaitsDefaultReturn { get; init; } = true;
-
-    /// <summary>Whether it may be the framework's policy to wait for an unreachable task.</summary>
-    public bool AllowsWaiting { get; init; }
-
-    /// <summary>Whether the injected failure has hit nothing, which turns a passing verdict into an
-    /// unclear one.</summary>
-    public Func<bool> HasHitNothing { get; init; } = () => false;
-
-    /// <summary>Whether the last judgement is final.</summary>
-    public bool IsOver { get; private set; }
-
-    public TimeSpan Elapsed => Now - _start;
-
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
-
-    /// <summary>Whether the verdict waits for a scheduled event of an injected failure.</summary>
-    public static bool IsAwaited(PlannedStep? step, TimeSpan horizon, Simulator simulator)
+    private Recovery(RecoveryQuestion question)
     {
-        if (step?.At is not { } at || simulator.Clock.IsPaused)
-        {
-            return false;
-        }
-
-        return (at - simulator.Now).TotalSeconds / simulator.Clock.Speed <= horizon.TotalSeconds;
+        _question = question;
+        _times = new(question.Since);
     }
 
-    /// <summary>Excludes some of the time since the last poll from the framework's recovery
-    /// time.</summary>
-    public void Skip(TimeSpan span)
+    private Limits Limits => _question.Limits;
+
+    private VerdictPolicy Policy => _question.Policy;
+
+    private bool IsOverdue => _times.SinceLastPlannedDelay >= 2 * Limits.Timeout;
+
+    /// <summary>Gives the verdict at the history's last poll. A failure stays one, whatever came
+    /// later.</summary>
+    public static Decision Decide(HealthHistory history, RecoveryQuestion question)
     {
-        _start += span;
-        _plannedSeenAt += span;
-        _waitsSince += span;
-        _deadline.Skip(span);
+        var recovery = new Recovery(question);
+        recovery.ReadFailureSoFar(history);
+        var decision = Decision.Open;
+        foreach (var poll in history.Since(question.Since))
+        {
+            decision = recovery.Read(poll);
+            if (decision.Judgement.Verdict == Verdict.Fail)
+            {
+                break;
+            }
+        }
+
+        var isUntestable = question.Policy.IsPrecondition && decision.LintError is null;
+        return isUntestable
+            ? decision with { Judgement = Verdicts.OfPrecondition(decision.Judgement) }
+            : decision;
     }
 
-    public Judgement Decide(Observation seen)
+    private static Decision Failed(Problem problem) => new(new(Verdict.Fail, problem), true);
+
+    private static bool WaitsForReturn(Problem? problem, PlannedStep? planned) =>
+        problem?.Guess == Guess.ReplacesUnreachable && planned is { IsReturn: true };
+
+    /// <summary>Reads how the newest failure went before the question. That time does not count
+    /// towards the limits, but a late question must not miss what an early one sees.</summary>
+    private void ReadFailureSoFar(HealthHistory history)
     {
-        var awaited = TrackPlannedStep();
-        var judgement = seen.Holds ? DecideMet(seen, awaited) : DecideUnmet(seen, awaited);
-        var isDoubtPending = judgement.Verdict == Verdict.Unclear && !seen.Holds
-            && !_deadline.IsOverdue;
-        IsOver = judgement.Verdict != Verdict.Open && !isDoubtPending;
-        return judgement;
+        var newest = history.Last?.Failures.Newest;
+        var ofFailure = history.Polls.Where(poll => poll.Failures.Newest == newest);
+        if (newest > _question.FailuresAfter)
+        {
+            foreach (var poll in ofFailure.TakeWhile(poll => poll.At <= _question.Since))
+            {
+                _times.Advance(poll, isAgentAway: poll.Failures.Planned is { IsReturn: true });
+                var planned = poll.Failures.Planned;
+                var waits = poll.Doubt is null && WaitsForReturn(poll.Problem, planned);
+                _times.Excuse(waits ? ExcuseKind.WaitsForReturn : ExcuseKind.None);
+            }
+        }
+
+        _times.BeginQuestion();
     }
 
-    /// <summary>Why the framework is not to blame if a wall-clock timeout, which also counts
-    /// excused time, ends the wait now; null if it is to blame.</summary>
-    public Doubt? FindExcuseAtTimeout(Judgement last)
+    private Decision Read(Poll poll)
     {
-        var excused = _deadline.Excused;
-        var wasNearlySteady = excused > TimeSpan.Zero && last.Problem is { EndsByItself: true };
-        var isUsedUp = excused > Elapsed / 2 || wasNearlySteady;
-        var hasEnded = last.Problem is { Kind: ProblemKind.ProcessEnded or ProblemKind.Left };
-        return last.Verdict == Verdict.Open && isUsedUp && !hasEnded
-            ? new Doubt(DoubtKind.TimeUsedUp, SpanText.Rough(excused))
-            : last.Doubt;
+        var awaited = poll.StepDueAt - _question.Since <= _question.Horizon
+            ? poll.Failures.Planned
+            : null;
+        _times.Advance(poll, isAgentAway: awaited is { IsReturn: true });
+
+        var lacksCalm = poll.Problem is null && poll.Calm < poll.CalmNeeded;
+        var problem = lacksCalm ? poll.LackOfCalm : poll.Problem;
+        var decision = problem is null
+            ? DecideSteady(poll, awaited)
+            : DecideUnsteady(problem, poll.Doubt, awaited);
+        _lacksOnlyCalm = lacksCalm;
+        if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
+        {
+            var failed = Verdicts.WithMistake(decision.Judgement, Severity.Error);
+            return new(failed, IsFinal: true) { LintError = mistake };
+        }
+
+        return decision;
     }
 
-    private static Deadline StartDeadline(Limits limits, Simulator simulator) =>
-        new(limits, simulator.Options.Design.CalmTime, simulator.Observers.RealTime);
-
-    private PlannedStep? TrackPlannedStep()
+    private Decision DecideSteady(Poll poll, PlannedStep? awaited)
     {
-        if (Now >= _nextSearchAt)
+        if (_steadySince is null && !TryBecomeSteady(poll))
         {
-            _planned = simulator.Observers.Stories.FindPlannedStep();
-            _nextSearchAt = Now + SearchInterval;
+            return Failed(poll.LackOfCalm);
         }
 
-        var timeLeft = (Horizon < HorizonMax ? Horizon : HorizonMax) - Elapsed;
-        var isLeftToUser = !AwaitsDefaultReturn && _planned is { IsDefaultReturn: true };
-        var isAwaited =
-            !isLeftToUser && timeLeft >= TimeSpan.Zero && IsAwaited(_planned, timeLeft, simulator);
-
-        // The calm time begins at the first poll after the step, so that a stall cannot use it up.
-        if (isAwaited || _wasStepAwaited)
+        _times.Excuse(ExcuseKind.None);
+        if (_times.Ran - _steadySince < _question.Hold)
         {
-            _plannedSeenAt = Now;
+            return Decision.Open;
         }
 
-        _wasStepAwaited = isAwaited;
-        return isAwaited ? _planned : null;
+        _wasLate |= _isLate;
+        var room = UnverifiedMax - _unverified.Count;
+        _unverified.AddRange(poll.Unverified.Except(_unverified).Take(room).ToList());
+        _times.RestartLimit();
+
+        var soFar = JudgeSoFar(isFailureOver: awaited is null);
+        var pending = FindPending(poll, awaited);
+        var judgement = pending is null ? Complete(soFar, poll) : new(Verdict.Open, pending);
+        return new(judgement, IsFinal: pending is null)
+        {
+            SoFar = soFar,
+            SteadyAfter = _steadySince.GetValueOrDefault(),
+            Excuse = judgement.Doubt,
+        };
     }
 
-    private Judgement DecideMet(Observation seen, PlannedStep? awaited)
+    /// <summary>Finds the moment at which the calm time was over. It may lie between two polls, and
+    /// the verdict must not depend on when they came.</summary>
+    /// <returns>False if that was too late.</returns>
+    private bool TryBecomeSteady(Poll poll)
     {
-        _wasLate |= _deadline.DecideMet().Verdict == Verdict.Weak;
-        var hasJustEnded = Now - _plannedSeenAt < simulator.Options.Design.CalmTime;
-        if (AwaitsEnd && hasJustEnded)
+        var surplus = _lacksOnlyCalm ? poll.Calm - poll.CalmNeeded : TimeSpan.Zero;
+        _steadySince = Durations.Max(TimeSpan.Zero, _times.Ran - surplus);
+        if (!_lacksOnlyCalm)
         {
-            _deadline = StartDeadline(limits, simulator);
-            var detail = awaited?.Text ?? "the calm time after its last step has not passed";
-            return new(Verdict.Open, new(ProblemKind.FailureNotOver, "") { Detail = detail });
+            return true;
         }
 
-        if (!_wasLate && HasHitNothing())
-        {
-            return new(Verdict.Unclear, Doubt: Doubt.NotInjected);
-        }
-
-        List<string> unverified = [.. seen.Unverified];
-        if (_hasWaitedLong)
-        {
-            unverified.Add("that it replaces tasks which stay unreachable");
-        }
-
-        if (AwaitsEnd && _planned is { At: not null } tooLate)
-        {
-            unverified.Add(tooLate.Unverified);
-        }
-
-        var isWeak = _wasLate || _hasWaitedLong;
-        return new(isWeak ? Verdict.Weak : Verdict.Pass) { Unverified = unverified };
+        var took = _times.IsExcused ? _times.Counted : _times.Counted - surplus;
+        _isLate = took > Limits.Prompt;
+        return took <= Limits.Timeout + Limits.Grace;
     }
 
-    private Judgement DecideUnmet(Observation seen, PlannedStep? awaited)
+    private Judgement JudgeSoFar(bool isFailureOver)
     {
-        var mayWait = AllowsWaiting && seen.Problem is { Guess: Guess.ReplacesUnreachable };
-        var awaitsReturn = mayWait && awaited is { IsReturn: true } && seen.Doubt is null;
-        var doubt = awaitsReturn ? new Doubt(DoubtKind.MayWait, "until they return") : seen.Doubt;
-        if (doubt is not null && (doubt.EndsByItself || awaited is not null))
+        // If most of an outage has passed in a stall, the framework had no time to react to it.
+        var stood = _times.StoodInOutage;
+        var hasMissedOutage = stood >= StandstillMin && stood > _times.RanInOutage;
+        if (isFailureOver && hasMissedOutage && !_times.HasRecoveredInOutage)
         {
-            _deadline.OnPlannedDelay();
+            return new(Verdict.Unclear, Doubt: Doubt.OfSlowComputer(stood));
         }
 
-        var judgement = _deadline.DecideUnmet(seen.Problem, doubt);
-        if (awaitsReturn)
+        var hasWaitedLong = _times.Waited >= Limits.Prompt && _times.Waited > TimeSpan.Zero;
+        var hasNeverReplaced = hasWaitedLong && !_times.HasRecoveredInOutage;
+        string[] ofWaiting = hasNeverReplaced ? [JudgementText.ReplacesUnreachable] : [];
+        return new(_wasLate || hasWaitedLong ? Verdict.Weak : Verdict.Pass)
         {
-            _waitsSince ??= Now;
-            _hasWaitedLong = Now - _waitsSince >= limits.Prompt;
-
-            // The verdict stays open instead of unclear, since most frameworks will soon replace
-            // the unreachable tasks.
-            return new(Verdict.Open, seen.Problem);
-        }
-
-        var isStillWaiting = mayWait && judgement.Verdict == Verdict.Fail;
-        return isStillWaiting ? judgement with { Verdict = Verdict.Weak } : judgement;
+            Unverified = [.. _unverified, .. ofWaiting],
+        };
     }
-}
 
-/// <summary>The result of one poll of the cluster.</summary>
-/// <param name="Holds">Whether the framework is steady, or another expectation is met.</param>
-/// <param name="Problem">Why the framework is not steady; null if the expectation is not about
-/// being steady.</param>
-/// <param name="Doubt">Why the framework is not to blame for the problem; null if it is.</param>
-internal sealed record Observation(bool Holds, Problem? Problem = null, Doubt? Doubt = null)
-{
-    /// <inheritdoc cref="Judgement.Unverified"/>
-    public IReadOnlyList<string> Unverified { get; init; } = [];
-}
+    /// <summary>What the verdict on a steady framework still waits for; null for nothing.</summary>
+    private Problem? FindPending(Poll poll, PlannedStep? awaited)
+    {
+        var isLeftToTest = awaited is { IsDefaultReturn: true } && !Policy.AwaitsDefaultReturn;
+        if (Policy.AwaitsEnd && awaited is not null && !isLeftToTest)
+        {
+            return new(ProblemKind.FailureNotOver, poll.Framework) { Detail = awaited.Text };
+        }
 
-/// <summary>The next scheduled event of an injected failure that is still in progress.</summary>
-/// <param name="Text">Such as <c>S0 has yet to return</c>.</param>
-/// <param name="At">When the step comes; null if it needs another action.</param>
-internal sealed record PlannedStep(string Text, Instant? At)
-{
-    /// <summary>Whether the failure's scheduled event is an agent's return.</summary>
-    public bool IsReturn { get; init; }
+        if (_times.Ran < _question.WatchTime)
+        {
+            var seconds = _question.WatchTime.TotalSeconds;
+            return new(ProblemKind.WatchTooShort, poll.Framework) { Expected = seconds };
+        }
 
-    /// <summary>Whether the scheduled event ends a partition for which the user gave no
-    /// duration.</summary>
-    public bool IsDefaultReturn { get; init; }
+        return null;
+    }
 
-    public string Unverified => $"that it survives the end of the failure ({Text})";
+    /// <summary>Adds to a pass what the failures have not tested.</summary>
+    private Judgement Complete(Judgement soFar, Poll poll)
+    {
+        if (!soFar.HasRecovered)
+        {
+            return soFar;
+        }
 
-    /// <returns>Null without a step.</returns>
-    public static PlannedStep? Earliest(IEnumerable<PlannedStep?> steps) =>
-        steps.OfType<PlannedStep>().MinBy(step => step.At?.Ticks ?? long.MaxValue);
+        var failures = poll.Failures;
+        var after = _question.FailuresAfter ?? long.MaxValue;
+        if (Policy.NeedsHit && failures.HasOnlyMissed(after) && !_wasLate)
+        {
+            return new(Verdict.Unclear, Doubt: failures.Miss);
+        }
+
+        List<string> unverified = [.. soFar.Unverified];
+        if (failures.Newest > after && failures.NewestNoticed <= after)
+        {
+            unverified.Add(JudgementText.Noticed);
+        }
+
+        if (failures.NewestShortened > after)
+        {
+            unverified.Add(JudgementText.FullOutage(failures.FullOutage));
+        }
+
+        if (Policy.AwaitsEnd && failures.Planned is { At: not null } unseen)
+        {
+            unverified.Add(unseen.Unverified);
+        }
+
+        return soFar with { Unverified = unverified };
+    }
+
+    private Decision DecideUnsteady(Problem problem, Doubt? doubt, PlannedStep? awaited)
+    {
+        _steadySince = null;
+        _isLate = _times.Counted >= Limits.Prompt;
+        if (problem.IsFinal && !MayBeRevived(problem))
+        {
+            return Failed(problem);
+        }
+
+        if (doubt is not null)
+        {
+            var hasKnownEnd = doubt.EndsByItself || awaited is not null;
+            _times.Excuse(hasKnownEnd ? ExcuseKind.PlannedDelay : ExcuseKind.Doubt);
+            return new(new(Verdict.Unclear, problem, doubt), IsOverdue) { Excuse = doubt };
+        }
+
+        // The verdict stays open instead of unclear, since most frameworks will soon replace the
+        // unreachable tasks.
+        if (Policy.AwaitsEnd && WaitsForReturn(problem, awaited))
+        {
+            _times.Excuse(ExcuseKind.WaitsForReturn);
+            return StayOpen(problem);
+        }
+
+        _times.Excuse(ExcuseKind.None);
+        var limit = problem.IsSettling ? Limits.Timeout + Limits.Grace : Limits.Timeout;
+        if (_times.Counted >= limit)
+        {
+            return Failed(problem);
+        }
+
+        if (IsOverdue && _times.Lost > _times.Excused)
+        {
+            var slow = Doubt.OfSlowComputer(_times.Lost);
+            return new(new(Verdict.Unclear, problem, slow), IsFinal: true) { Excuse = slow };
+        }
+
+        return StayOpen(problem);
+    }
+
+    private bool MayBeRevived(Problem problem) => _question.Revival switch
+    {
+        Revival.Any => true,
+        Revival.AfterExit => problem.IsExit,
+        _ => false,
+    };
+
+    private Decision StayOpen(Problem problem)
+    {
+        var excused = _times.Excused + _times.Lost;
+        var wasNearlySteady = excused > TimeSpan.Zero && problem.EndsByItself;
+        var isUsedUp = (excused > _times.Elapsed / 2 || wasNearlySteady) && !problem.IsExit;
+        return new(new(Verdict.Open, problem), IsFinal: false)
+        {
+            Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
+        };
+    }
 }

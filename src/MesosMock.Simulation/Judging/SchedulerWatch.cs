@@ -12,6 +12,9 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// without a process.</summary>
     public string? Name { get; private set; }
 
+    /// <summary>Whether any framework is subscribed now.</summary>
+    public bool HasSubscriber => simulator.FrameworkTable.Known.Any(known => known.CanAnswer);
+
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
@@ -41,9 +44,32 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
     }
 
+    /// <summary>Whether an exit of the framework's process may be the end of its work, and no
+    /// crash. A batch job exits with 0 when it is done; the judge finds out whether it
+    /// was.</summary>
+    public static bool MayBeDone(int exitCode, bool runsServices) => exitCode == 0 && !runsServices;
+
+    /// <inheritdoc cref="MayBeDone(int, bool)"/>
+    public bool MayBeDone(int exitCode) => MayBeDone(exitCode, exitCode == 0 && RunsServices());
+
+    public HostFacts FactsFor(Judge judge)
+    {
+        if (View is not { } view || judge.Framework.Info.Name != Name)
+        {
+            return HostFacts.Unknown;
+        }
+
+        return new HostFacts
+        {
+            HasProcess = true,
+            IsStopped = view.IsStopped || view.State == SchedulerState.Starting,
+            ExitCode = view.ExitCode is { } code && !MayBeDone(code) ? code : null,
+        };
+    }
+
     /// <summary>Whether the framework has tasks that keep running, or had them when it was steady.
     /// </summary>
-    public bool RunsServices()
+    private bool RunsServices()
     {
         var all = judges.All.Append(simulator.Observers.Awaited.Judge).OfType<Judge>();
         if (all.Any(judge => judge.Framework.Info.Name == Name && HasReplicas(judge)))
@@ -56,23 +82,6 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
             .Where(framework => framework.Info.Name == Name)
             .SelectMany(framework => framework.Tasks)
             .Any(task => Steadiness.IsLive(task) && task.IsService(simulator));
-    }
-
-    public HostFacts FactsFor(Judge judge)
-    {
-        if (View is not { } view || judge.Framework.Info.Name != Name)
-        {
-            return HostFacts.Unknown;
-        }
-
-        // A batch job exits with 0 when it is done. The judge finds out whether it was.
-        var mayBeDone = view.ExitCode == 0 && !HasReplicas(judge);
-        return new HostFacts
-        {
-            HasProcess = true,
-            IsStopped = view.IsStopped || view.State == SchedulerState.Starting,
-            ExitCode = mayBeDone ? null : view.ExitCode,
-        };
     }
 
     private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };

@@ -22,7 +22,16 @@ internal sealed class StatedHealth(Simulator simulator)
     /// <summary>Whether the probe has ever found the framework healthy.</summary>
     public bool HasProbeHeld { get; private set; }
 
-    public void Update() => HasProbeHeld |= Probe is { State: ProbeState.Healthy };
+    /// <param name="framework">The judge's framework.</param>
+    /// <param name="isTested">Whether the user's statements are about that framework.</param>
+    public void Update(Framework framework, bool isTested)
+    {
+        HasProbeHeld |= Probe is { State: ProbeState.Healthy };
+        if (isTested)
+        {
+            simulator.Observers.Health?.Subject = framework;
+        }
+    }
 
     public void OnChange() => RequireRuns(RunsUntilFresh);
 

@@ -34,6 +34,9 @@ internal sealed class WorkHistory
     public static IEnumerable<ClusterTask> TasksOf(Framework framework) =>
         framework.UnreachableTasks.Concat(framework.CompletedTasks).Concat(framework.Tasks);
 
+    public static TaskWork WorkOf(ClusterTask task) =>
+        new(SharedNameOf(task), KnownStemOf(task), CommandOf(task));
+
     /// <summary>Whether the work of a task was launched again; null if that cannot be
     /// determined.</summary>
     public bool? IsLaunchedAgain(ClusterTask lost)
@@ -83,8 +86,7 @@ internal sealed class WorkHistory
     /// one first; none if all work runs once.</summary>
     public ClusterTask[] FindCopies(Func<ClusterTask, bool> isMeant)
     {
-        var pieces =
-            _tasks.ToLookup(task => (SharedNameOf(task), KnownStemOf(task), CommandOf(task)));
+        var pieces = _tasks.ToLookup(WorkOf);
         if (pieces.Count < 2)
         {
             return [];
@@ -141,3 +143,9 @@ internal sealed class WorkHistory
         return isOnePiece;
     }
 }
+
+/// <summary>What two tasks must have in common to do the same work.</summary>
+/// <param name="Name">The name, without a UUID that changes at each launch.</param>
+/// <param name="Stem">The lasting part of the id, if its form is known.</param>
+/// <param name="Command">The command with its arguments.</param>
+internal sealed record TaskWork(string Name, string Stem, string Command);

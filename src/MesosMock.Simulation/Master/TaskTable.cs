@@ -441,6 +441,7 @@ internal sealed class TaskTable(Simulator simulator)
         var completed = task.Framework.CompletedTasks;
         task.Place = TaskPlace.Completed;
         task.PageSlot = completed.Add(task);
+        simulator.Journal.TaskNames.Remember(task.Info);
         while (completed.Count > simulator.Options.CompletedTasksPerFrameworkMax)
         {
             ForgetCompleted(completed.First!); // there is at least the new one

@@ -52,6 +52,9 @@ public sealed class Selector
         && (IsExact
             || Fields.Any(condition => condition.Field is TargetField.Id or TargetField.State));
 
+    internal bool NamesFramework => Kind is TargetKind.Framework or TargetKind.Stream
+        || Fields.Any(condition => condition.Field == TargetField.Framework);
+
     internal ImmutableArray<Glob> Names { get; }
 
     internal ImmutableArray<FieldCondition> Fields { get; }

@@ -32,7 +32,35 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether the action counts as having hit nothing unless it affects a task.</summary>
     public required bool NeedsTask { get; init; }
 
+    /// <summary>Whether the action only withholds resources, which a framework notices only if it
+    /// needs some.</summary>
+    public required bool NeedsDemand { get; init; }
+
     public bool HasReachedTask { get; set; }
+
+    /// <summary>Whether a framework is known to have noticed the action, or need not do so.
+    /// </summary>
+    public bool HasReachedFramework { get; set; }
+
+    /// <summary>Whether any message has passed between the master and a framework since the action.
+    /// </summary>
+    public bool HasSeenMessage { get; set; }
+
+    public bool HasHadEffect { get; set; }
+
+    /// <summary>How long the action's outage was to last; null unless it was shortened.</summary>
+    public TimeSpan? FullOutage { get; set; }
+
+    public bool AwaitsDemand => NeedsDemand && !HasReachedFramework;
+
+    /// <summary>Whether the action has hit a target, and a framework has noticed that. A fault may
+    /// fire without touching one, as when a certificate expires while its stream stays open.
+    /// </summary>
+    public bool IsNoticed => !HasHitNothing
+        && (HasReachedFramework || (HasSeenMessage && Rules.Any(rule => rule.HasHitFramework)));
+
+    /// <summary>Why the action has tested nothing, if it has hit nothing.</summary>
+    public Doubt Miss => IsIdleShortage ? Doubt.NoDemand : Doubt.NotInjected;
 
     /// <summary>Whether the action can cause more than one failure.</summary>
     public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
@@ -48,7 +76,10 @@ internal sealed class StoryCause(Simulator simulator)
     public bool IsWindowAhead =>
         Scheduled.Any(agent => agent.IsRegistered && simulator.Maintenance.IsScheduled(agent));
 
-    public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask);
+    public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask) || IsIdleShortage;
+
+    /// <summary>A shortage has no target but the frameworks that need resources.</summary>
+    private bool IsIdleShortage => Shortage is not null && AwaitsDemand;
 
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>
@@ -114,20 +145,30 @@ internal sealed class StoryCause(Simulator simulator)
     /// has no end.</summary>
     public PlannedStep? FindPlannedStep()
     {
-        var ending = Rules.Where(rule => !rule.IsOver && rule.State != FaultState.Armed);
-        var outagesOfRules =
-            from fault in ending.Select(rule => rule.Fault).OfType<AgentFault>()
-            from agent in fault.Affected
-            where agent.Outage is not null
-            select (agent, agent.Outage);
         var ofRules =
             from rule in Rules
             let at = rule.IsOver ? null : rule.FindLastStep()
             where at is not null
             select new PlannedStep($"fault {rule.Number} has yet to end", at);
-        List<(Agent Agent, AgentOutage Outage)> outages = [.. Outages, .. outagesOfRules];
+        var outages = FindOutages();
         return PlannedStep.Earliest(
             [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
+    }
+
+    /// <summary>When the action's agents return, or its maintenance window ends; null for never.
+    /// </summary>
+    public Instant? FindEndOfOutage() =>
+        FindReturn(FindOutages())?.At ?? (Scheduled is [] ? null : FindEnd()?.At);
+
+    private List<(Agent Agent, AgentOutage Outage)> FindOutages()
+    {
+        var ending = Rules.Where(rule => !rule.IsOver && rule.State != FaultState.Armed);
+        var ofRules =
+            from fault in ending.Select(rule => rule.Fault).OfType<AgentFault>()
+            from agent in fault.Affected
+            where agent.Outage is not null
+            select (agent, agent.Outage);
+        return [.. Outages, .. ofRules];
     }
 
     private PlannedStep? FindReturn(List<(Agent Agent, AgentOutage Outage)> outages)

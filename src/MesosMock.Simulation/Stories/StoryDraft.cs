@@ -87,6 +87,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         Add(simulator.Now, StepText.OfRepair(title), isCaused: false);
     }
 
+    /// <summary>A framework has noticed the action, perhaps after the story's verdict.</summary>
+    public void OnReached()
+    {
+        cause.HasReachedFramework = true;
+        _view = null;
+    }
+
     public void Add(Instant time, StepText text, bool isCaused)
     {
         Steps.Add(time, text, isCaused);
@@ -240,7 +247,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var (verdict, problem, doubt) = line.Judgement;
         var after = End.ProblemSeenAt - head.Time;
         var isBad = line.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
-        var showsOutput = isBad || doubt is { Kind: DoubtKind.UnhealthyBefore };
+        var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {
             var clipped = StorySteps.Clip($"probe: {text}");
@@ -248,7 +255,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         var isLasting = End.Unmended?.Length >= LastingProblem.LengthMin;
-        var isBlamed = verdict is Verdict.Fail or Verdict.Weak || (isBad && isLasting);
+        var isBlamed = verdict == Verdict.Fail || (isBad && isLasting);
         foreach (var guess in JudgementText.GuessOf(isBlamed ? problem : null))
         {
             yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false);

@@ -149,7 +149,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var awaitsWindow = cause.IsWindowAhead && Problem is null;
         if (cause.IsUnfired || wasHarmless || awaitsWindow)
         {
-            var miss = Unclear(Doubt.NotInjected);
+            var miss = Unclear(cause.Miss);
             return miss with { Text = cause.FindDelay() ?? miss.Text };
         }
 
@@ -165,6 +165,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (Problem is { } problem)
         {
             return Describe(problem);
+        }
+
+        if (Judgement.Doubt is { } standstill)
+        {
+            return Unclear(standstill);
         }
 
         if (Running is null)
@@ -186,15 +191,29 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private LastLine DescribePass(LastLine line, PlannedStep? planned)
     {
-        if (planned is not null && Recovery.IsAwaited(planned, Recovery.HorizonMax, simulator))
+        if (planned?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax)
         {
             return Pending(line, planned.Text);
         }
 
+        List<string> unverified = [.. _unverified];
+        if (!cause.IsNoticed && !cause.IsRepair)
+        {
+            unverified.Add(JudgementText.Noticed);
+        }
+
+        if (cause.FullOutage is { } length)
+        {
+            unverified.Add(JudgementText.FullOutage(length));
+        }
+
         var remark = planned is null ? "" : $"; {planned.Text}";
-        var text = line.Text + remark + JudgementText.NotVerified(_unverified);
-        var unverified =
-            planned is { At: not null } ? [.. _unverified, planned.Unverified] : _unverified;
+        var text = line.Text + remark + JudgementText.NotVerified(unverified);
+        if (planned is { At: not null })
+        {
+            unverified.Add(planned.Unverified);
+        }
+
         return new(line.Outcome, text, line.Judgement with { Unverified = unverified });
     }
 
@@ -228,6 +247,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return;
         }
 
+        cause.HasReachedFramework = true;
         _isHarmed = true;
         _firstRecovery ??= FirmRecovery;
         _recovery = null;
@@ -272,19 +292,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return Unclear(doubt, problem);
         }
 
-        var isDecided = Judgement.Verdict is Verdict.Fail or Verdict.Weak;
-        var end = isDecided ? ProblemSeenAt : simulator.Now;
+        var hasFailed = Judgement.Verdict == Verdict.Fail;
+        var end = hasFailed ? ProblemSeenAt : simulator.Now;
         var time = $" after {SpanText.Rough(end - start)}";
         var text = JudgementText.Still(problem, time);
-        if (Judgement.Verdict == Verdict.Fail)
+        if (hasFailed)
         {
             return new(StoryOutcome.Failed, text, Judgement);
-        }
-
-        if (Judgement.Verdict == Verdict.Weak)
-        {
-            var waits = JudgementText.StillWaits(problem, time);
-            return new(StoryOutcome.Open, $"weak: {waits}", Judgement);
         }
 
         var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;

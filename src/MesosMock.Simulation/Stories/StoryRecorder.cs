@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Stories;
 /// the linter it only observes: it sets no timer and writes no entry, so a run is the same without
 /// it. It does nothing before the first action.
 /// </summary>
-internal sealed class StoryRecorder(Simulator simulator, Judges judges)
+internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjectedFailures
 {
     /// <summary>The most stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
@@ -70,37 +70,20 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
+    public FailureState State => Progress.State;
+
+    public long Steps => Progress.Steps;
+
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
     private CauseTracer Causes => field ??= new(_stories);
 
+    private FailureProgress Progress => field ??= new(_stories, simulator);
+
     private FrameworkDesign Design => simulator.Options.Design;
 
-    /// <summary>The next scheduled stage of any injected failure that is not over; null for
-    /// none.</summary>
-    public PlannedStep? FindPlannedStep() =>
-        PlannedStep.Earliest(_stories.Select(story => story.Cause.FindPlannedStep()));
-
-    /// <summary>Whether a story sees no problem, and the calm time after its last effect is over or
-    /// nearly over. That does not last under a fault that keeps firing.</summary>
-    public bool IsVerdictImminent()
-    {
-        var half = Design.CalmTime / 2;
-        var nearlyCalmTime = Design.CalmTime - (half < IdlePause ? half : IdlePause);
-        return _undecided.Exists(
-            story => story.End.Problem is null && Now - story.LastEffect >= nearlyCalmTime);
-    }
-
-    /// <summary>Whether failures were injected after a journal entry, and none of them has affected
-    /// a target.</summary>
-    public bool HasOnlyMissed(long entry)
-    {
-        var failures =
-            _stories.FindAll(story => story.Head.Sequence > entry && !story.Cause.IsRepair);
-        var hasAllStories = _stories.Count < StoriesMax;
-        return hasAllStories && failures is not []
-            && failures.TrueForAll(story => story.Cause.HasHitNothing);
-    }
+    /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
+    public void BeforeShortening() => Progress.BeforeShortening();
 
     /// <summary>Notes the frameworks' state before an action changes it, as the reference for
     /// judging their recovery.</summary>
@@ -163,6 +146,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
 
         judges.OnAction();
+        Progress.OnAction();
         entries.ForEach(entry => Observe(entry));
         Look();
     }
@@ -186,6 +170,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
 
         WatchForLapses(entry);
         var cause = Causes.Trace(entry);
+        Progress.Observe(entry, cause);
         var isRelevant = cause is not null || MayBeRelevant(entry);
         if (!isRelevant || StepOf(entry) is not { } text)
         {
@@ -207,6 +192,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         if (simulator.Faults.Launches is not null && !task.Framework.IsPhantom)
         {
             Causes.OnLaunch(task);
+        }
+
+        if (!task.Framework.IsPhantom)
+        {
+            Progress.OnDemand();
         }
 
         if (_followed.Count > 0 && !task.Framework.IsPhantom)
@@ -245,6 +235,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         // Reopen the last story if a batch framework gives up soon after it seemed to recover.
         if (!IsFollowing && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
         {
+            judges.OnEffect(wasIdle: true);
             Follow(_lastFollowed);
         }
 
@@ -261,10 +252,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>Polls ahead of time because a wait has found the framework steady. The stories must
-    /// get their verdicts before the test changes the framework again.</summary>
-    public void LookEarly()
+    /// <summary>Polls as soon as the cluster's size allows it, since a wait or a scenario needs a
+    /// verdict at once.</summary>
+    public void Poll()
     {
+        RecordLaunches();
         if (IsFollowing && judges.MayLook)
         {
             Look();
@@ -431,8 +423,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
             story.Cause.HasReachedTask = true;
         }
 
+        judges.OnEffect(wasIdle: !IsFollowing);
         Follow(story);
-        judges.OnEffect();
+        Progress.OnEffect(story);
         if (story.Cause.MayRepeat)
         {
             story.End.Failures.OnEffect(entry);
@@ -537,7 +530,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges)
     private bool IsDecided(StoryDraft story, Judgement judgement)
     {
         var sinceLastEffect = Now - story.LastEffect;
-        if (judgement.Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail)
+        var isSteady = judgement.Problem is null;
+        if (isSteady || judgement.Verdict == Verdict.Fail)
         {
             return sinceLastEffect >= Design.CalmTime;
         }

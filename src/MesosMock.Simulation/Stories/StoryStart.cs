@@ -57,6 +57,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             NeedsTask = ratios.Any(ratio => !ratio.Key.IsOfResources)
                 || Role == ActionRole.AgentFailure
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
+            NeedsDemand = action.Action.Info.WithholdsOffers && !endsShortage,
+            HasReachedFramework = Role is not (ActionRole.Failure or ActionRole.AgentFailure)
+                || action.Action.Info.Noun == SchedulerActions.Noun,
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
         };
         return new(head, cause, simulator);

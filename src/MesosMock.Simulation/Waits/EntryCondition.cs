@@ -18,14 +18,28 @@ internal sealed class EntryCondition(
 
     public const string Operation = "operation";
 
+    public const string Framework = "framework";
+
+    public const string Agent = "agent";
+
+    public const string Task = "task";
+
+    public const string Name = "name";
+
+    public const string Detail = "detail";
+
     public static readonly string[] Fields =
-        ["framework", "agent", "task", State, Reason, "subject", "detail"];
+        [Framework, Agent, Task, Name, State, Reason, "subject", Detail];
 
     public static readonly string[] AcceptFields = [.. Fields, Operation];
 
-    public static readonly string[] LintFields = ["framework", "detail"];
+    public static readonly string[] LintFields = [Framework, Detail];
 
-    private int _count;
+    private static readonly Glob AnyValue = new("*");
+
+    // The fields that an entry of this type has had a value for.
+    private readonly HashSet<string> _presentFields = [];
+    private bool _hasSeenType;
     private bool _hasMissedEntries;
 
     // The journal entry that came closest to matching the wait condition, and how many of its
@@ -35,19 +49,26 @@ internal sealed class EntryCondition(
 
     public string Type => type;
 
+    public int Count { get; private set; }
+
+    /// <summary>The framework whose entries count unless the condition names one; null for any.
+    /// </summary>
+    public string? Subject { get; set; }
+
     /// <summary>The last linter finding that the condition has counted; null for none.</summary>
     public string? LastFinding { get; private set; }
 
-    public void Reset() => _count = 0;
+    public void Reset() => Count = 0;
 
     /// <summary>Counts a call or event if any of its tasks matches the wait condition.</summary>
-    public bool TryCount(in JournalEntry message, IEnumerable<string> taskIds)
+    /// <param name="perTask">The message, once for each of its tasks.</param>
+    public bool TryCount(IEnumerable<JournalEntry> perTask)
     {
-        var countBefore = _count;
-        foreach (var task in taskIds.DefaultIfEmpty())
+        var countBefore = Count;
+        foreach (var message in perTask)
         {
-            Observe(message with { Task = task });
-            if (_count > countBefore)
+            Observe(message);
+            if (Count > countBefore)
             {
                 return true;
             }
@@ -58,11 +79,12 @@ internal sealed class EntryCondition(
 
     public override void Observe(in JournalEntry entry)
     {
-        if (!IsKind(entry) || !IsType(entry))
+        if (!IsKind(entry) || !IsType(entry) || IsOfOtherFramework(entry))
         {
             return;
         }
 
+        _hasSeenType = true;
         var matches = 0;
         foreach (var (field, glob) in fields)
         {
@@ -70,11 +92,16 @@ internal sealed class EntryCondition(
             {
                 matches++;
             }
+
+            if (!_presentFields.Contains(field) && Matches(entry, field, AnyValue))
+            {
+                _presentFields.Add(field);
+            }
         }
 
         if (matches == fields.Count)
         {
-            _count++;
+            Count++;
             LastFinding = kind == JournalKind.Lint ? entry.Text : null;
         }
         else if (matches >= _nearestMatches)
@@ -99,15 +126,25 @@ internal sealed class EntryCondition(
         }
         else if (truth == Truth.False)
         {
-            var seen = $"{this} came {_count} times, not {comparison}";
+            var seen = $"{this} came {Count} times, not {comparison}";
             var text = _nearestText is null ? seen : $"{seen}; nearest: {_nearestText}";
             yield return new Unmet(text)
             {
                 Seen = seen,
                 Nearest = _nearestText,
-                EntryCount = _count,
+                EntryCount = Count,
             };
         }
+    }
+
+    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold)
+    {
+        if (Count > 0 || comparison.Holds(0) != mustHold)
+        {
+            return [];
+        }
+
+        return fields.Select(pair => FindUnmatched(pair.Field, pair.Glob, known)).OfType<string>();
     }
 
     public override string ToString()
@@ -116,6 +153,24 @@ internal sealed class EntryCondition(
         var arguments = fields.Select(pair => $"{pair.Field}={pair.Glob}").Prepend(type);
         return $"{function}({string.Join(", ", arguments)})";
     }
+
+    private string? FindUnmatched(string field, Glob glob, KnownNames known)
+    {
+        // An update may lack a reason, and so may all updates of a run.
+        var isAbsent = _hasSeenType && !_presentFields.Contains(field)
+            && type != AnyType && field is not (Reason or Operation);
+        if (isAbsent)
+        {
+            var other = field == Task && type == "ACCEPT" ? $"{Name}={glob}" : null;
+            return KnownNames.Describe($"{field}={glob}", $"no {type} has had that field", other);
+        }
+
+        return known.FindUnmatched(field, glob);
+    }
+
+    private bool IsOfOtherFramework(in JournalEntry entry) =>
+        Subject is not null && entry.Framework is { } name && name != Subject
+        && !fields.Any(pair => pair.Field == Framework);
 
     private bool IsKind(in JournalEntry entry) => kind switch
     {
@@ -142,13 +197,15 @@ internal sealed class EntryCondition(
     }
 
     private Truth CompareCount() =>
-        _hasMissedEntries ? comparison.EvaluateAtLeast(_count) : ToTruth(comparison.Holds(_count));
+        _hasMissedEntries ? comparison.EvaluateAtLeast(Count) : ToTruth(comparison.Holds(Count));
 
     private static bool Matches(in JournalEntry entry, string field, Glob glob) => field switch
     {
-        "framework" => glob.Matches(entry.Framework),
-        "agent" => glob.Matches(entry.Agent) || glob.Matches(ShortIdOf(entry.Agent)),
-        "task" => glob.Matches(entry.Task),
+        Framework => glob.Matches(entry.Framework),
+        Agent => glob.Matches(entry.Agent) || glob.Matches(ShortIdOf(entry.Agent)),
+        Task => glob.Matches(entry.Task),
+        Name => glob.Matches(entry.TaskName)
+            || Array.Exists(entry.LaunchedNames ?? [], name => glob.Matches(name)),
         State => IsState(entry.State, glob),
         Reason =>
             glob.Matches(entry.Reason, ignoreCase: true)

@@ -2,15 +2,18 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Waits;
 
-/// <summary>The condition <c>healthy</c> of <c>[framework]</c> on a running cluster. Its events and
-/// calls count from the newest failure.</summary>
+/// <summary>The condition <c>healthy</c> of <c>[framework]</c> on a running cluster. It is about
+/// the framework under test, and its events and calls count from the newest failure.</summary>
 internal sealed class HealthCondition
 {
     private readonly WaitExpression _expression;
-    private readonly WaitFacts _facts;
+    private readonly Simulator _simulator;
 
     // The live tasks that were launched after the failure, with their last reported states.
     private readonly Dictionary<string, TaskState?> _newTasks = [];
+
+    // What the condition cannot verify, and the number of launches when that was found.
+    private (long Launches, IReadOnlyList<string> Clauses)? _unmatched;
 
     /// <param name="text">A valid expression.</param>
     /// <param name="simulator">The cluster.</param>
@@ -19,8 +22,21 @@ internal sealed class HealthCondition
         var isValid = WaitExpression.TryParse(text, out var expression, out _);
         Invariant.Holds(isValid);
         _expression = expression!; // valid, so parsed
-        _facts = new(selector => simulator.Targets.Find(selector.Kind, selector).Count, simulator);
+        _simulator = simulator;
     }
+
+    /// <summary>The framework under test; null until one has subscribed. It is the
+    /// first one, unless a judge names another.</summary>
+    public Framework? Subject
+    {
+        get => field ??= _simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
+        set;
+    }
+
+    /// <summary>How often the counts of events and calls have begun anew.</summary>
+    public long Restarts { get; private set; }
+
+    private WaitFacts Facts => new(Count, _simulator) { Subject = Subject?.Id };
 
     /// <returns>Why a text is not a valid health condition; null if it is valid.</returns>
     public static string? FindProblem(string text)
@@ -42,7 +58,11 @@ internal sealed class HealthCondition
         if (entry is not { Kind: JournalKind.Event, Task: { } task, State: not null }
             || TryCountUpdate(task, entry.TaskState))
         {
-            _expression.Observe(entry);
+            foreach (var counter in _expression.Counters)
+            {
+                counter.Subject = Subject?.Info.Name;
+                counter.Observe(entry);
+            }
         }
     }
 
@@ -51,14 +71,46 @@ internal sealed class HealthCondition
         _newTasks.Clear();
         foreach (var counter in _expression.Counters)
         {
+            Restarts++;
             counter.Reset();
         }
     }
 
     /// <returns>The unmet conditions; null if the framework is healthy.</returns>
-    public string? FindUnmet() => _expression.IsMet(_facts)
+    public string? FindUnmet() => _expression.IsMet(Facts)
         ? null
         : string.Join("; ", _expression.FindUnmet().Select(unmet => unmet.Seen));
+
+    /// <summary>What a pass of a framework cannot verify, because a selector of the condition has
+    /// matched nothing.</summary>
+    public IReadOnlyList<string> FindUnverified(Framework framework)
+    {
+        if (framework.Id != Subject?.Id)
+        {
+            return [];
+        }
+
+        var mayHaveMatched = _unmatched is not { Clauses: [] }
+            && _unmatched?.Launches != framework.Launches;
+        if (mayHaveMatched)
+        {
+            _unmatched =
+                (framework.Launches, _expression.FindUnmatched(_simulator, isNever: false));
+        }
+
+        return _unmatched?.Clauses ?? [];
+    }
+
+    private int Count(Selector selector)
+    {
+        var facts = Facts;
+        return _simulator.Targets.Find(selector.Kind, selector).Count(target => target switch
+        {
+            ClusterTask task => facts.Includes(task.Framework, selector),
+            Offer offer => facts.Includes(offer.Framework, selector),
+            _ => true,
+        });
+    }
 
     /// <summary>
     /// Counts a status update as a sign of the framework's health, unless it is repeated or its

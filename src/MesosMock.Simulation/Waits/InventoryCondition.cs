@@ -83,8 +83,11 @@ internal sealed class InventoryCondition(
             return Truth.Unknown;
         }
 
+        var subject = fields.Contains("framework") ? null : facts.Subject;
+        var frameworks = simulator.FrameworkTable.Known
+            .Where(framework => subject is null || framework.Id == subject);
         var count = kind == Operation
-            ? simulator.FrameworkTable.Known.Sum(framework => framework.Operations.Count(Matches))
+            ? frameworks.Sum(framework => framework.Operations.Count(Matches))
             : simulator.AgentTable.All.Sum(CountOn);
         var isMet = comparison.Holds(count);
         WhyNot = isMet ? null : $"count({text}) is {count}, not {comparison}";

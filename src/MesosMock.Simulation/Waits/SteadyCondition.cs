@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Waits;
 
-/// <summary>The wait condition <c>steady</c>. Outside a scenario, it tracks the framework's
-/// <see cref="Recovery"/> itself.</summary>
+/// <summary>The wait condition <c>steady</c>. Outside a scenario, it asks for the verdict on the
+/// awaited framework.</summary>
 internal sealed class SteadyCondition : StateCondition
 {
     public const string Word = "steady";
@@ -13,19 +13,20 @@ internal sealed class SteadyCondition : StateCondition
     // An error of the linter explains itself, so the failed wait is reported after a shorter delay.
     private static readonly TimeSpan ShortReportDelay = TimeSpan.FromMilliseconds(200);
 
-    private Recovery? _recovery;
-    private TimeSpan _began;
+    private RecoveryQuestion? _asked;
+    private Decision _decision = Decision.Open;
+    private Poll? _decidedAt;
     private TimeSpan? _overAt;
 
     public SteadyQuestion Question { get; set; } = new();
 
     /// <summary>The judgement of the last evaluation. Not set in a scenario.</summary>
-    public Judgement Judgement { get; private set; } = new(Verdict.Open);
+    public Judgement Judgement => _decision.Judgement;
 
-    /// <summary>The error-level lint finding that has decided the verdict; null for none.</summary>
-    public Finding? Mistake { get; private set; }
+    /// <inheritdoc cref="Decision.LintError"/>
+    public LintError? LintError => _decision.LintError;
 
-    public override Doubt? Doubt => _recovery?.FindExcuseAtTimeout(Judgement);
+    public override Doubt? Doubt => Judgement.Doubt ?? _decision.Excuse;
 
     /// <summary>Whether the final verdict is that the framework has not recovered. Not set in a
     /// scenario.</summary>
@@ -37,11 +38,6 @@ internal sealed class SteadyCondition : StateCondition
         {
             var truth = scenario.EvaluateSteady(out var whyNot);
             WhyNot = truth == Truth.True ? null : $"not steady: {whyNot}";
-            if (truth == Truth.True)
-            {
-                facts.Simulator?.Observers.Stories.LookEarly();
-            }
-
             return truth;
         }
 
@@ -51,30 +47,46 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.Unknown;
         }
 
-        return Evaluate(simulator);
+        Decide(simulator);
+        TrackFailure(simulator);
+        if (Judgement.Problem is { Kind: ProblemKind.WatchTooShort } early)
+        {
+            WhyNot = early.Text;
+            return Truth.Unknown;
+        }
+
+        WhyNot = Judgement.HasRecovered ? null : DescribeFailure();
+        return ToTruth(Judgement.HasRecovered);
     }
 
-    private Truth Evaluate(Simulator simulator)
+    private void Decide(Simulator simulator)
+    {
+        var observers = simulator.Observers;
+        _asked ??= Question.Start(simulator);
+        observers.PollForWait();
+
+        // A verdict changes only with its history, and a wait is evaluated after every turn. A
+        // failure stays one, even if the next test's framework is steady by now.
+        var newest = observers.Awaited.History.Last;
+        var isPartOfWait = Question.IsOperand;
+        var hasFailedForGood = Judgement.Verdict == Verdict.Fail && !isPartOfWait;
+        if (ReferenceEquals(newest, _decidedAt) || hasFailedForGood)
+        {
+            return;
+        }
+
+        _decidedAt = newest;
+        _decision = observers.Awaited.Decide(_asked);
+        if (_decision.IsFinal && !isPartOfWait)
+        {
+            observers.Awaited.JudgedUpTo = simulator.Journal.Last;
+        }
+    }
+
+    private void TrackFailure(Simulator simulator)
     {
         var now = simulator.Observers.RealTime.Now;
-        if (_recovery is null)
-        {
-            _began = now;
-            _recovery = Question.Start(simulator);
-        }
-
-        Judgement = _recovery.Decide(simulator.Observers.Awaited.Observe(_began));
-        Mistake = Question.FindMistake(simulator);
-        if (Mistake is not null)
-        {
-            Judgement = Verdicts.WithMistake(Judgement, Mistake.Severity);
-        }
-        else if (Question.PrecedesAction && _recovery.IsOver)
-        {
-            Judgement = Verdicts.OfPrecondition(Judgement);
-        }
-
-        var isOver = (_recovery.IsOver || Mistake is not null) && !Judgement.HasRecovered;
+        var isOver = _decision.IsFinal && !Judgement.HasRecovered;
         if (Judgement.Problem is { Kind: ProblemKind.NewId } && isOver && !HasFailed)
         {
             // Runs the linter soon: it can report the tasks left under the framework's old id as
@@ -82,27 +94,10 @@ internal sealed class SteadyCondition : StateCondition
             simulator.Observers.Linter?.IsTickUrgent = true;
         }
 
+        var hasFinding = LintError is not null
+            || simulator.Observers.Awaited.History.Last?.LintError?.Entry > _asked?.LintAfter;
         _overAt = isOver ? _overAt ?? now : null;
-        HasFailed = now - _overAt >= (Mistake is null ? ReportDelay : ShortReportDelay);
-        if (!Judgement.HasRecovered)
-        {
-            WhyNot = DescribeFailure();
-            return Truth.False;
-        }
-
-        // Require the framework to stay steady for calm_time: the waiting client may just have
-        // disturbed it without a visible effect yet.
-        var calmTime = simulator.Options.Design.CalmTime;
-        var isKnownHealthy = Question.PrecedesAction && !simulator.Options.Design.NeedsLearning();
-        var isTooEarly = now - _began < calmTime && !isKnownHealthy;
-        if (isTooEarly || !simulator.Observers.Awaited.TryEndStories())
-        {
-            WhyNot = $"steady needs a wait of {SpanText.Rough(calmTime)}";
-            return Truth.Unknown;
-        }
-
-        WhyNot = null;
-        return Truth.True;
+        HasFailed = now - _overAt >= (hasFinding ? ShortReportDelay : ReportDelay);
     }
 
     private string DescribeFailure()
@@ -111,7 +106,7 @@ internal sealed class SteadyCondition : StateCondition
         [
             Judgement.Problem is { } problem ? $"not steady: {problem.Text}" : null,
             Doubt is { } doubt ? $"unclear: {doubt.Text}" : null,
-            Mistake is { } finding ? $"lint error {finding.Rule}: {finding.Message}" : null,
+            LintError is { } error ? $"lint error {error.Rule}: {error.Message}" : null,
         ];
         return string.Join("; ", parts.OfType<string>());
     }
@@ -120,61 +115,73 @@ internal sealed class SteadyCondition : StateCondition
 /// <summary>The parameters of a wait for <c>steady</c>.</summary>
 internal sealed record SteadyQuestion
 {
-    // A timeout longer than any wait, which stands for no limit.
-    private static readonly TimeSpan Unlimited = TimeSpan.FromDays(365);
+    /// <summary>Whether <c>steady</c> is one of several conditions of the wait. Another one may
+    /// hold only during the failure.</summary>
+    public bool IsOperand { get; init; }
 
-    /// <summary>The time after which the caller gives up, whatever has delayed the framework; null
-    /// if it waits for the verdict.</summary>
-    public TimeSpan? HardTimeout { get; init; }
+    /// <summary>The time that the test itself has allowed for the wait; null if it has not. A wait
+    /// without an action awaits only those steps of a failure that fit into it.</summary>
+    public TimeSpan? OwnTimeout { get; init; }
 
-    /// <summary>The time that the framework has to recover, without the calm time; null for no
-    /// limit.</summary>
+    /// <summary>The time that the framework has to recover, without the calm time; null if the
+    /// caller gives up by itself.</summary>
     public TimeSpan? Timeout { get; init; }
 
     /// <summary>Whether the wait for <c>steady</c> precedes an action, so that earlier failures
     /// need not be over.</summary>
     public bool PrecedesAction { get; init; }
 
-    /// <summary>The number of the action that must have affected a target for the wait to pass;
-    /// null for none.</summary>
+    /// <summary>The number of the action whose recovery is awaited; null for all failures since the
+    /// last wait.</summary>
     public long? Action { get; init; }
 
-    /// <summary>The journal entry after which a linter error counts as a failure; null if linter
-    /// errors never do.</summary>
+    /// <summary>The journal entry after which a linter error counts as a failure; null for the
+    /// errors since the first failure that no wait has reported.</summary>
     public long? LintAfter { get; init; }
 
-    public Recovery Start(Simulator simulator)
+    private VerdictPolicy Policy => this switch
     {
+        { IsOperand: true } => VerdictPolicy.Moment,
+        { PrecedesAction: true } => VerdictPolicy.BeforeFailure,
+        { Action: null } => VerdictPolicy.Wait,
+        _ => VerdictPolicy.WholeFailure,
+    };
+
+    public RecoveryQuestion Start(Simulator simulator)
+    {
+        var observers = simulator.Observers;
         var design = simulator.Options.Design;
-        var limits = Limits.Of(design with { Timeout = Timeout ?? Unlimited });
-        if (Action is null)
+        var isKnownHealthy = PrecedesAction && !design.NeedsLearning();
+        var mayAwaitNext = !observers.Failures.IsFollowing || observers.Awaited.IsGone;
+        var question = new RecoveryQuestion(observers.RealTime.Now, FindLimits(simulator), Policy)
         {
-            var learning = design.NeedsLearning() ? Steadiness.LearningTime : TimeSpan.Zero;
-            var limit = limits.Timeout + learning;
-            limits = new(Prompt: limit, Timeout: limit);
-        }
-
-        return new Recovery(limits, simulator)
-        {
-            AwaitsEnd = !PrecedesAction,
-            AwaitsDefaultReturn = Action is not null,
-            Horizon = Action is null && (HardTimeout ?? Timeout) is { } timeout
-                ? FindHorizon(timeout, design)
-                : Recovery.HorizonMax,
-            AllowsWaiting = Action is not null,
-            HasHitNothing = () =>
-                Action is { } action && simulator.Observers.Stories.HasOnlyMissed(action - 1),
+            LintAfter = LintAfter,
+            WatchTime = isKnownHealthy ? TimeSpan.Zero : design.CalmTime,
+            Revival = mayAwaitNext ? Revival.AfterExit : Revival.None,
         };
-    }
-
-    public Finding? FindMistake(Simulator simulator)
-    {
-        if (LintAfter is not { } after || simulator.Observers.Linter is not { } linter)
+        if (IsOperand)
         {
-            return null;
+            return question with { Horizon = TimeSpan.Zero, Revival = Revival.Any };
         }
 
-        return linter.View.From(Severity.Error).FirstOrDefault(found => found.LastEntry > after);
+        if (PrecedesAction)
+        {
+            return question;
+        }
+
+        if (Action is { } action)
+        {
+            return question with { FailuresAfter = action - 1 };
+        }
+
+        var firstFailure = observers.Failures.State.First;
+        var judgedUpTo = observers.Awaited.JudgedUpTo;
+        return question with
+        {
+            FailuresAfter = judgedUpTo,
+            LintAfter = LintAfter ?? (firstFailure > 0 ? Math.Max(firstFailure, judgedUpTo) : null),
+            Horizon = OwnTimeout is { } own ? FindHorizon(own, design) : question.Horizon,
+        };
     }
 
     /// <summary>How soon an injected failure must end to leave the framework time to react before
@@ -183,6 +190,25 @@ internal sealed record SteadyQuestion
     {
         var half = (timeout - design.CalmTime) / 2;
         var allButPrompt = timeout - Limits.Of(design).Prompt;
-        return half > allButPrompt ? half : allButPrompt;
+        return Durations.Min(Durations.Max(half, allButPrompt), RecoveryQuestion.HorizonMax);
+    }
+
+    private Limits FindLimits(Simulator simulator)
+    {
+        var design = simulator.Options.Design;
+        var limits = Limits.Of(design with { Timeout = Timeout ?? design.Timeout });
+        if (Timeout is null)
+        {
+            limits = limits with { Timeout = Limits.None };
+        }
+
+        // A framework's start, and the time to learn its baseline, are no slow recovery.
+        var isAfterFailure = simulator.Observers.Failures.IsFollowing && !PrecedesAction;
+        var mayLearn = Action is null && design.NeedsLearning();
+        var learning = mayLearn ? Steadiness.LearningTime : TimeSpan.Zero;
+        var timeout = limits.Timeout + learning;
+        return isAfterFailure || Action is not null
+            ? limits with { Prompt = limits.Prompt + learning, Timeout = timeout }
+            : new(Prompt: timeout, Timeout: timeout);
     }
 }

@@ -16,10 +16,7 @@ public sealed class WaitExpression
         Words = parser.Words;
         Counters = parser.Counters;
         Steady = parser.Steady;
-
-        // Another condition of the wait may hold only during the injected failure, so steady does
-        // not require the failure to be over.
-        Steady?.Question = new() { HardTimeout = TimeSpan.Zero };
+        Steady?.Question = new() { IsOperand = root != Steady, OwnTimeout = TimeSpan.Zero };
     }
 
     /// <summary>Whether the expression asks for findings, and so needs a linter.</summary>
@@ -43,6 +40,8 @@ public sealed class WaitExpression
 
     /// <summary>The expression's <c>steady</c> condition; null if it has none.</summary>
     internal SteadyCondition? Steady { get; }
+
+    internal bool IsOnlySteady => _root is SteadyCondition;
 
     /// <summary>Why the framework is not to blame that <c>steady</c> does not hold; null for no
     /// such reason.</summary>
@@ -121,6 +120,12 @@ public sealed class WaitExpression
         List<Unmet> unmet = [.. _root.FindUnmet()];
         return unmet is [] ? [] : [.. unmet, .. notes];
     }
+
+    /// <inheritdoc cref="WaitNode.FindUnmatched"/>
+    /// <param name="simulator">The cluster.</param>
+    /// <param name="isNever">Whether the test passes if the expression does not hold.</param>
+    internal IReadOnlyList<string> FindUnmatched(Simulator simulator, bool isNever) =>
+        [.. _root.FindUnmatched(new KnownNames(simulator), mustHold: !isNever).Distinct()];
 
     /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -29,6 +29,15 @@ internal abstract class WaitNode(params WaitNode[] parts)
     /// <summary>The unmet conditions; empty if the expression holds.</summary>
     public abstract IEnumerable<Unmet> FindUnmet();
 
+    /// <summary>Finds the patterns that have matched nothing in the whole run, where a count of
+    /// zero gives the wanted result. A misspelt name would pass there in silence.</summary>
+    /// <param name="known">The names of the run.</param>
+    /// <param name="mustHold">Whether the test passes if this condition holds, and not if it does
+    /// not.</param>
+    /// <returns>Clauses for <see cref="Judgement.Unverified"/>.</returns>
+    public virtual IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+        parts.SelectMany(part => part.FindUnmatched(known, mustHold));
+
     protected static Truth ToTruth(bool holds) => holds ? Truth.True : Truth.False;
 
     /// <summary>Evaluates all operands of a wait expression without short-circuiting, so that each
@@ -108,6 +117,9 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 
     public override bool AwaitsExit => false;
 
+    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+        base.FindUnmatched(known, !mustHold);
+
     public override Truth Evaluate(in WaitFacts facts)
     {
         _truthOfPart = Parts[0].Evaluate(facts);
@@ -137,10 +149,15 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
     : WaitNode
 {
     private int _lastCount;
+    private bool _hasMatched;
+
+    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+        !_hasMatched && comparison.Holds(0) == mustHold ? known.FindUnmatched(selector) : [];
 
     public override Truth Evaluate(in WaitFacts facts)
     {
         _lastCount = facts.Count(selector);
+        _hasMatched |= _lastCount > 0;
         return ToTruth(comparison.Holds(_lastCount));
     }
 

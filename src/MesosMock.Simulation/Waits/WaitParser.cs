@@ -161,6 +161,15 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return null;
         }
 
+        var isOfSelector = name is "count" or WorkCondition.Copies or WorkCondition.Missing;
+        var syntax = isOfSelector
+            ? ValueSyntax.FindProblem(arguments)
+            : ValueSyntax.FindProblem(name, arguments);
+        if (syntax is not null)
+        {
+            return Fail(syntax);
+        }
+
         var times = comparison ?? Comparison.AtLeastOnce;
         return name switch
         {

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Waits;
 
 /// <summary>What an expression is evaluated on, besides the journal.</summary>
@@ -5,7 +7,16 @@ namespace MesosMock.Simulation.Waits;
 /// <param name="Simulator">The cluster; null if only counts are known.</param>
 /// <param name="Scenario">The scenario that asks; null for any other wait.</param>
 internal readonly record struct WaitFacts(
-    Func<Selector, int> Count, Simulator? Simulator = null, IScenarioFacts? Scenario = null);
+    Func<Selector, int> Count, Simulator? Simulator = null, IScenarioFacts? Scenario = null)
+{
+    /// <summary>The framework that the expression is about unless it names one; null for
+    /// all.</summary>
+    public FrameworkId? Subject { get; init; }
+
+    /// <summary>Whether the targets of a framework count for a selector.</summary>
+    public bool Includes(Framework framework, Selector selector) =>
+        Subject is null || framework.Id == Subject || selector.NamesFramework;
+}
 
 /// <summary>Facts that only a scenario knows, since it has watched the framework from its
 /// start.</summary>
@@ -55,12 +66,19 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
             return Truth.Unknown;
         }
 
-        var census = new WorkCensus(simulator, selector.Matches, facts.Scenario?.KnownWork);
+        var scope = facts;
+        var census = new WorkCensus(
+            simulator,
+            task => selector.Matches(task) && scope.Includes(task.Framework, selector),
+            facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();
         var isMet = comparison.Holds(names.Count);
         WhyNot = isMet ? null : Describe(names, census.Naming);
         return ToTruth(isMet);
     }
+
+    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+        comparison.Holds(0) == mustHold ? known.FindUnmatched(selector) : [];
 
     private string Describe(IReadOnlyList<string> names, string? naming)
     {

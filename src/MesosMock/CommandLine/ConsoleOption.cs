@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Server.Control;
 using Serilog.Core;
 
 namespace MesosMock.CommandLine;
@@ -33,7 +34,7 @@ internal sealed class ConsoleOption(string noun)
         var name = CheckText.NameOf(test.Entry);
         var word = CheckText.WordOf(ConsoleChecks.StateOf(outcome.Verdict));
         TerminalLines.Print(output, TerminalLines.Wrap("", $"{name}, {word}: {outcome.Sentence}"));
-        return outcome.ExitCode;
+        return ExitCodeOf(outcome, test);
     }
 
     public void AddTo(Command command) => command.Add(_console);
@@ -65,7 +66,16 @@ internal sealed class ConsoleOption(string noun)
     public IEnumerable<string> WarnOfIgnored(ParseResult line, IEnumerable<Option> options) =>
         IsGiven(line) ? TextOptions.WarnOfIgnored(line, options, $"with {_console.Name}") : [];
 
-    private static async Task<TestOutcome> ServeAsync(
+    private static int ExitCodeOf(PlayOutcome outcome, IConsoleTest test) => outcome.Verdict switch
+    {
+        Verdict.Skipped => ExitCodes.Interrupted,
+        Verdict.Fail => ExitCodes.Refused,
+        Verdict.Unclear when test.Played is { HasNoFramework: true } => ExitCodes.NotReachable,
+        Verdict.Unclear => ExitCodes.Broken,
+        _ => ExitCodes.Good,
+    };
+
+    private static async Task<PlayOutcome> ServeAsync(
         IConsoleTest test,
         RunPlan plan,
         ConsoleSettings settings,

@@ -41,7 +41,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         if (await AwaitFrameworkAsync(cancellationToken) is not { } framework)
         {
             var reason = live.Supervisor?.Process?.ExitCode is { } code
-                ? $"the framework exited with code {code}"
+                ? FailureText.OfExit(code)
                 : $"no framework subscribed in {DurationText.Format(SubscribeTimeout)}";
             return new PlayOutcome($"check {id}", Verdict.Fail, reason);
         }
@@ -81,7 +81,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             {
                 // Fails at once if the framework has exited: the scenario runner would restart it,
                 // and so hide a crash.
-                return new(title, Verdict.Fail, $"the framework exited with code {code}");
+                return new(title, Verdict.Fail, FailureText.OfExit(code));
             }
 
             await using var runner =
@@ -96,7 +96,9 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     private static bool ExpectsExit(Scenario scenario, int code)
     {
         var ofLastProcess = scenario.AllSteps.Reverse().TakeWhile(step => !ReplacesProcess(step));
-        return code == 0
+
+        // The scenario's own steps have judged whether the framework's work was done.
+        return SchedulerWatch.MayBeDone(code, runsServices: false)
             || code == scenario.Assumptions.Job?.ExitCode
             || ofLastProcess.Any(step => step is { AwaitsExit: true, Verb: not Verb.Never });
     }
@@ -118,7 +120,10 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             yield return $"the cause: {ShortId.Words(text.Title)}";
         }
 
-        yield return $"the fix: {text.Remedy}";
+        if (text.Remedy is not "")
+        {
+            yield return $"the fix: {text.Remedy}";
+        }
     }
 
     /// <returns>Null if the framework's process has exited, or the framework has not subscribed in
@@ -217,12 +222,13 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         var assumptions = scenario.Assumptions with { IsSupervised = live.IsSupervised };
         var result =
             await runner.PlayAsync(scenario with { Assumptions = assumptions }, cancellationToken);
-        var (verdict, sentence) = LiveReplay.Conclude(result);
+        var outcome = LiveReplay.Conclude(result);
         var failed = result.Steps.Where(step => step.Verdict > Verdict.Pass);
-        return new PlayOutcome(title, verdict, ShortId.Words(sentence))
+        return outcome with
         {
+            Title = title,
+            Sentence = ShortId.Words(outcome.Sentence),
             Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
-            Unverified = result.Unverified,
             CoversExit = result.Framework.ExitCode is { } code && ExpectsExit(scenario, code),
         };
     }

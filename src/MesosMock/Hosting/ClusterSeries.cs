@@ -82,14 +82,20 @@ internal sealed class ClusterSeries(
 
     private async Task ReplaceClusterAsync(CancellationToken cancellationToken)
     {
-        var options = Current.OptionsOfSuccessor;
-        var handover = await Current.HandOverAsync();
-        console?.Detach();
-        EndDemo();
-        await Current.MakeRoomAsync();
-        Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
-        await Configuration.MoveToAsync(Current.Server);
-        await Current.TakeOverAsync(handover);
+        await Current.ReplaceAsync(Detach, StartAsync);
+
+        void Detach()
+        {
+            console?.Detach();
+            EndDemo();
+        }
+
+        async Task<HostedCluster> StartAsync(MasterServerOptions options)
+        {
+            Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
+            await Configuration.MoveToAsync(Current.Server);
+            return Current;
+        }
     }
 
     private void EndDemo()

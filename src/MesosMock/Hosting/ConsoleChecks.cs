@@ -103,12 +103,11 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     /// <param name="play">Plays the story, and returns its verdict.</param>
     /// <param name="onEnd">Receives the run with the story's verdict.</param>
     public void BeginReplay(
-        string title, Func<CancellationToken, Task<(Verdict, string)>> play, Action<CheckRun> onEnd)
+        string title, Func<CancellationToken, Task<PlayOutcome>> play, Action<CheckRun> onEnd)
     {
         Begin(CreateFirstRun(new CheckEntry(CheckEntry.ReplayId, title)), async token =>
         {
-            var (verdict, sentence) = await play(token);
-            EndFirst(verdict, sentence);
+            EndFirst(await play(token));
             onEnd(_runs[0]);
         });
     }
@@ -135,8 +134,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         }
     }
 
-    public void EndFirst(Verdict verdict, string sentence) =>
-        ChangeFirst(run => WithEnd(run, StateOf(verdict), ShortId.Words(sentence)));
+    public void EndFirst(PlayOutcome outcome) =>
+        ChangeFirst(run => WithEnd(run, StateOf(outcome.Verdict), ShortId.Words(outcome.Sentence)));
 
     public void Cancel(long number)
     {

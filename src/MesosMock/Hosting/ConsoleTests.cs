@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Hosting;
 
@@ -8,28 +9,14 @@ internal interface IConsoleTest
 {
     CheckEntry Entry { get; }
 
+    /// <summary>The scenario that decided the last verdict; null if none did.</summary>
+    ScenarioResult? Played { get; }
+
     /// <summary>Reloads the file of the test that <c>--console</c> plays.</summary>
     /// <returns>Why the test cannot be played; null if it can.</returns>
     string? Reload();
 
-    Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken);
-}
-
-/// <param name="Verdict">The verdict that a run without a console gives.</param>
-/// <param name="Sentence">The reason for the verdict.</param>
-/// <param name="Played">The scenario that decided the verdict; null if none did.</param>
-internal sealed record TestOutcome(Verdict Verdict, string Sentence, ScenarioResult? Played = null)
-{
-    public static TestOutcome Cancelled { get; } = new(Verdict.Skipped, "it has no verdict");
-
-    public int ExitCode => Verdict switch
-    {
-        Verdict.Skipped => ExitCodes.Interrupted,
-        Verdict.Fail => ExitCodes.Refused,
-        Verdict.Unclear when Played is { HasNoFramework: true } => ExitCodes.NotReachable,
-        Verdict.Unclear => ExitCodes.Broken,
-        _ => ExitCodes.Good,
-    };
+    Task<PlayOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken);
 }
 
 /// <summary>A scenario file as the test that <c>--console</c> plays.</summary>
@@ -40,6 +27,8 @@ internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : 
     private Scenario _scenario = first;
 
     public CheckEntry Entry => new(CheckEntry.ScenarioId, _scenario.Name);
+
+    public ScenarioResult? Played { get; private set; }
 
     public string? Reload()
     {
@@ -54,12 +43,11 @@ internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : 
         return loaded.Scenario is null ? string.Join("; ", loaded.Problems) : null;
     }
 
-    public async Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
+    public async Task<PlayOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
     {
         await using var runner = await player.StartAsync(_scenario.Server, cancellationToken);
-        var result = await runner.PlayAsync(_scenario, cancellationToken);
-        var (verdict, sentence) = LiveReplay.Conclude(result);
-        return new TestOutcome(verdict, sentence, result);
+        Played = await runner.PlayAsync(_scenario, cancellationToken);
+        return LiveReplay.Conclude(Played);
     }
 }
 
@@ -71,11 +59,13 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
 
     public CheckEntry Entry => new(Check.Id, Check.Description);
 
+    public ScenarioResult? Played { get; private set; }
+
     private Check Check => plan.Checks[0];
 
     public string? Reload() => null;
 
-    public async Task<TestOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
+    public async Task<PlayOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
     {
         var own = plan with { Jobs = 1, HasStatePerMock = player.HasStatePerMock };
         var listener = new Listener(Check, player);
@@ -103,7 +93,8 @@ internal sealed class CheckTest(GradePlan plan) : IConsoleTest
 
         _facts = result.Facts;
         var sentence = result.Sentence.Length > 0 ? result.Sentence : "no error and no warning";
-        return new TestOutcome(result.Verdict, sentence, result.Played);
+        Played = result.Played;
+        return new PlayOutcome(Check.Id, result.Verdict, sentence);
     }
 
     /// <summary>Whether the framework now subscribes differently, as it may after a bug fix. Its

@@ -62,7 +62,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     /// <summary>The options of a fresh cluster at the same addresses. It writes no <c>--record</c>
     /// file and no journal file, which would overwrite those of the original failure.</summary>
-    public MasterServerOptions OptionsOfSuccessor => Options with
+    private MasterServerOptions OptionsOfSuccessor => Options with
     {
         IsSuccessor = true,
         Port = Server.EndPoint.Port,
@@ -131,25 +131,33 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>The state that the next cluster inherits from this one.</summary>
-    public async Task<Handover> HandOverAsync()
+    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints, and
+    /// what is known of the framework's services. The connection that waits for the response to its
+    /// replay request stays open until this cluster is disposed.</summary>
+    /// <param name="detach">Ends the use of this cluster.</param>
+    /// <param name="start">Starts the fresh cluster, given options for the same addresses.</param>
+    public async Task<HostedCluster> ReplaceAsync(
+        Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
+        var options = OptionsOfSuccessor;
         var (breakpoints, seen) = await Server.ReadAsync(cluster => (
             cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray(),
             cluster.Simulator.Observers.Scheduler.Replicas));
         var replicas = seen?.After(_earlierReplicas) ?? _earlierReplicas;
-        return new Handover(
-            [.. breakpoints.Except(Watched.OwnBreakpoints)],
-            _replays is { LearnsAnew: true } ? null : replicas);
-    }
 
-    public async Task TakeOverAsync(Handover handover)
-    {
-        _earlierReplicas = handover.Replicas;
-        foreach (var expression in handover.Breakpoints)
+        detach();
+        await EndChecksAsync();
+        await Supervisor.DisposeAsync();
+        await Server.ReleasePortsAsync();
+
+        var fresh = await start(options);
+        fresh._earlierReplicas = _replays is { LearnsAnew: true } ? null : replicas;
+        foreach (var expression in breakpoints.Except(Watched.OwnBreakpoints))
         {
-            await ActAsync($"{BreakActions.Noun} {expression}");
+            await fresh.ActAsync($"{BreakActions.Noun} {expression}");
         }
+
+        return fresh;
     }
 
     /// <summary>Shows this cluster in the console, and lets the user type at the framework's
@@ -201,15 +209,6 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         // Accepts scenarios from tests only now: an earlier one would start the framework a second
         // time.
         _testsReady.TrySetResult(_tests);
-    }
-
-    /// <summary>Shuts down everything except the connection that waits for the response to its
-    /// replay request.</summary>
-    public async Task MakeRoomAsync()
-    {
-        await EndChecksAsync();
-        await Supervisor.DisposeAsync();
-        await Server.ReleasePortsAsync();
     }
 
     /// <summary>Tells the client that asked for a replay that the fresh cluster runs.</summary>
@@ -304,13 +303,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     }
 
     private static bool HasSubscriber(Cluster cluster) =>
-        cluster.Simulator.FrameworkTable.Known.Any(framework => framework.CanAnswer);
+        cluster.Simulator.Observers.Scheduler.HasSubscriber;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Reason:l}")]
     private partial void WorkFailed(string reason);
 }
-
-/// <summary>The state that a fresh cluster inherits from the previous one.</summary>
-/// <param name="Breakpoints">The expressions of the user's breakpoints.</param>
-/// <param name="Replicas">The framework's services; null if they must be learned.</param>
-internal sealed record Handover(IReadOnlyList<string> Breakpoints, SeenReplicas? Replicas);

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using MesosMock.Scenarios.Processes;
+using MesosMock.Server.Control;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
@@ -31,7 +32,7 @@ internal sealed class TestPlayer(
     /// mock stops.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
     /// <returns>The outcome of the test's last run.</returns>
-    public async Task<TestOutcome> ServeAsync(Task end)
+    public async Task<PlayOutcome> ServeAsync(Task end)
     {
         string? problem = null;
         while (true)
@@ -39,10 +40,10 @@ internal sealed class TestPlayer(
             var endOrReplay = Task.WhenAny(end, _replays.Reader.WaitToReadAsync().AsTask());
             var outcome = problem is null
                 ? await PlayAsync(endOrReplay)
-                : new TestOutcome(Verdict.Unclear, problem);
+                : new PlayOutcome(test.Entry.Id, Verdict.Unclear, problem);
             if (_cluster is { } cluster)
             {
-                cluster.Checks.EndFirst(outcome.Verdict, outcome.Sentence);
+                cluster.Checks.EndFirst(outcome);
                 await Task.WhenAny(endOrReplay, cluster.Server.Fault);
                 await ThrowIfFailedAsync(cluster);
             }
@@ -76,28 +77,32 @@ internal sealed class TestPlayer(
     public async Task<IScenarioRunner> StartAsync(
         MasterServerOptions options, CancellationToken cancellationToken)
     {
-        var handover = new Handover(Breakpoints: [], Replicas: null);
         await using var old = _cluster;
-        if (old is not null)
-        {
-            options = WithPortsOf(old.OptionsOfSuccessor, options) with { IsSuccessor = true };
-            handover = await old.HandOverAsync();
-            console.Detach();
-            _cluster = null;
-            await old.MakeRoomAsync();
-        }
-
-        var framework = plan.Framework with { Replays = this };
-        var cluster = await HostedCluster.StartAsync(
-            plan.Complete(options), framework, replays: null, loggers, cancellationToken);
-        _cluster = cluster;
-        cluster.Checks.BeginTest(test.Entry, () => _cancelAsked.TrySetResult());
-        await cluster.TakeOverAsync(handover);
+        var cluster = old is null
+            ? await StartClusterAsync(options)
+            : await old.ReplaceAsync(
+                Detach, successor => StartClusterAsync(WithPortsOf(successor, options)));
         console.ShowSeed(options.Cluster.Seed);
         cluster.ShowIn(console);
         _freshCluster?.TrySetResult(null);
         return cluster.Watched.CreateRunner(
             plan with { OnProgress = progress => Show(progress, cluster) });
+
+        void Detach()
+        {
+            console.Detach();
+            _cluster = null;
+        }
+
+        async Task<HostedCluster> StartClusterAsync(MasterServerOptions own)
+        {
+            var framework = plan.Framework with { Replays = this };
+            var started = await HostedCluster.StartAsync(
+                plan.Complete(own), framework, replays: null, loggers, cancellationToken);
+            _cluster = started;
+            started.Checks.BeginTest(test.Entry, () => _cancelAsked.TrySetResult());
+            return started;
+        }
     }
 
     /// <summary>Whether a scenario is the one that has played last.</summary>
@@ -142,6 +147,7 @@ internal sealed class TestPlayer(
             .Select((_, index) => old.Cluster.FollowerPorts.ElementAtOrDefault(index));
         return options with
         {
+            IsSuccessor = true,
             Port = old.Port,
             Cluster = options.Cluster with { FollowerPorts = [.. followers] },
         };
@@ -155,7 +161,7 @@ internal sealed class TestPlayer(
         }
     }
 
-    private async Task<TestOutcome> PlayAsync(Task interruption)
+    private async Task<PlayOutcome> PlayAsync(Task interruption)
     {
         using var stop = new CancellationTokenSource();
         _cancelAsked = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -168,33 +174,31 @@ internal sealed class TestPlayer(
         try
         {
             var outcome = await playing;
-            return stop.IsCancellationRequested ? TestOutcome.Cancelled : await WeighAsync(outcome);
+            return stop.IsCancellationRequested ? PlayOutcome.Cancelled : await WeighAsync(outcome);
         }
         catch (OperationCanceledException)
         {
             // The user has cancelled the test, asked for a replay, or quit.
-            return TestOutcome.Cancelled;
+            return PlayOutcome.Cancelled;
         }
     }
 
     /// <summary>A test is opened in the console in order to be paused and inspected, so doing that
     /// does not change its verdict.</summary>
-    private async Task<TestOutcome> WeighAsync(TestOutcome outcome)
+    private async Task<PlayOutcome> WeighAsync(PlayOutcome outcome)
     {
         // If --reset has failed, grade reports that as a verdict, but there is no cluster in which
         // to show it.
         var cluster = _cluster ?? throw new IOException(outcome.Sentence);
         await ThrowIfFailedAsync(cluster);
-        if (outcome.Played is not { } played)
+        if (test.Played is not { } played)
         {
             return outcome;
         }
 
-        var ofUser = await cluster.Watched.FindUserActionsAsync(CancellationToken.None);
+        var ofUser = await cluster.Watched.FindUserActionsAsync();
         var changes = ofUser.Where(action => !WatchedRun.IsDebugging(action));
-        var (verdict, sentence) =
-            LiveReplay.Weigh((outcome.Verdict, outcome.Sentence), played, changes);
-        return new TestOutcome(verdict, sentence, played);
+        return WatchedRun.Weigh(outcome, played, changes);
     }
 
     private void Show(ScenarioProgress progress, HostedCluster cluster)

@@ -41,7 +41,8 @@ public sealed class RecoveryTests
         var (status, body) = await control.PostAsync("recovery", JsonSerializer.Serialize(request));
 
         Assert.True(status == 200, $"{body}");
-        Assert.Empty(body.GetProperty("unverified").EnumerateArray());
+        var clause = Assert.Single(body.GetProperty("unverified").EnumerateArray());
+        Assert.Equal("that it can still launch", clause.GetString());
     }
 
     [Fact]

@@ -37,6 +37,20 @@ public sealed class DotNetRecoveryTests(EditedSample sample)
 
         Assert.Contains("not met within 4 s", error.Message);
         Assert.Contains("run for the same work", error.Message);
+        Assert.Matches("story: +partition agent", error.Message);
+    }
+
+    [Fact]
+    public async Task ExpectRecovery_fails_at_once_if_the_process_of_the_framework_has_crashed()
+    {
+        await using var cluster = await StartAsync(Stated);
+        await cluster.ExpectSteadyAsync(Patience.Max);
+        await File.WriteAllTextAsync(_folder.PathOf(EditedSample.Crashes), "");
+
+        var error = await Assert.ThrowsAsync<ExpectationException>(
+            () => cluster.ExpectRecoveryAsync("tasks kill task(web-0)", Patience.Max));
+
+        Assert.Contains("because the framework exited with code 7", error.Message);
     }
 
     [Fact]

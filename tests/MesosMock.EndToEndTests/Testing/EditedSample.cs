@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace MesosMock.EndToEndTests.Testing;
 
-/// <summary>The C# sample framework with two edits, built once for a test class and outside the
+/// <summary>The C# sample framework with some edits, built once for a test class and outside the
 /// checkout, as a user builds a copy. Each edit takes effect when a file of its name exists in the
 /// folder that the second argument names.</summary>
 public sealed class EditedSample : IAsyncLifetime, IDisposable
@@ -13,6 +13,9 @@ public sealed class EditedSample : IAsyncLifetime, IDisposable
     /// <summary>The framework wants a fourth task.</summary>
     public const string ScalesUp = "scales-up";
 
+    /// <summary>The framework's process exits with code 7.</summary>
+    public const string Crashes = "crashes";
+
     private const string Loop = "private void DoWhatIsDue()\n    {";
 
     private const string EditedLoop = $$"""
@@ -20,6 +23,11 @@ public sealed class EditedSample : IAsyncLifetime, IDisposable
             File.Exists(Path.Combine(Environment.GetCommandLineArgs()[2], file));
 
         {{Loop}}
+            if (Has("{{Crashes}}"))
+            {
+                Environment.Exit(7);
+            }
+
             if (_slots.Length == 3 && Has("{{ScalesUp}}"))
             {
                 _slots = [.. _slots, new("web-3")];

@@ -53,11 +53,15 @@ internal sealed class RecipeRun : IDisposable
 
     /// <summary>Returns when the program and all processes that share its output have
     /// ended.</summary>
-    public async Task<(int ExitCode, string Output)> RunAsync(params string[] command)
+    public Task<(int ExitCode, string Output)> RunAsync(params string[] command) =>
+        RunAsync(Folder, command);
+
+    public static async Task<(int ExitCode, string Output)> RunAsync(
+        TemporaryFolder folder, string[] command)
     {
         var start = new ProcessStartInfo(command[0], command[1..])
         {
-            WorkingDirectory = Folder.Path,
+            WorkingDirectory = folder.Path,
             Environment = { ["PATH"] = MockProgram.SearchPath, ["GITHUB_ACTIONS"] = "" },
         };
         var (exitCode, output, errors) =

@@ -21,6 +21,7 @@ public sealed partial class FolderEdgeTests
     [InlineData("Simulation", "Resources", "Master")]
     [InlineData("Simulation", "Configuration", "Master")]
     [InlineData("Simulation", "Selectors", "Actions")]
+    [InlineData("Simulation", "Judging", "Stories")]
     [InlineData("Simulation", "Judging", "Waits")]
     [InlineData("Simulation", "Stories", "Waits")]
     public void Code_in_a_lower_layer_folder_uses_no_type_of_a_higher_layer_folder(

@@ -22,7 +22,7 @@ public sealed class CheckTests
         [Bug.QuitsAtThirdBreak] = "stream-flaps dead",
         [Bug.IgnoresHeartbeats] = "stream-silent dead",
         [Bug.QuitsAtForbidden] = "stream-one-way dead",
-        [Bug.ReplacesWhatIsUnanswered] = "master-learns twice, master-redirects wrong",
+        [Bug.ReplacesWhatIsUnanswered] = "master-learns twice, master-redirects twice",
         [Bug.QuitsAtFifthRefusal] = "master-refuses dead",
         [Bug.ResubscribesWithoutPause] = "master-refuses weak",
         [Bug.ForgetsItsId] = "scheduler-restart lost",

@@ -36,8 +36,15 @@ internal abstract class FlawedClient(
 
     protected double Now => master.Now.TotalSeconds;
 
+    protected bool IsHung => traits.HangsWhenBack && _isSubscribed && Subscriptions > 1;
+
     public void Tick()
     {
+        if (IsHung)
+        {
+            return;
+        }
+
         _unhandled = 0;
         ExitIf(traits.HasFixedPort && master.HasNeighbours);
         ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
@@ -79,7 +86,7 @@ internal abstract class FlawedClient(
 
     public void Receive(Event message, bool isUnknown, bool isSplit)
     {
-        if (Misses(message.Type))
+        if (IsHung || Misses(message.Type))
         {
             return;
         }

@@ -138,6 +138,11 @@ internal sealed partial class FlawedFramework(
 
         var isFirst = Subscriptions == 0;
         Subscriptions++;
+        if (IsHung)
+        {
+            return;
+        }
+
         foreach (var slot in _slots.Where(slot => slot.Task is not null))
         {
             var isLeftOut = Has(Bug.NeverReconciles) || Has(Bug.ReconcilesOnlyImplicitly)

@@ -78,6 +78,13 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>How long the framework gets no CPU time after the first action.</summary>
     public TimeSpan StarvedFor { get; init; }
 
+    /// <summary>A time after the first action in which the framework or the mock stands still; null
+    /// for none.</summary>
+    public Stall? Stall { get; init; }
+
+    /// <summary>Whether the framework does nothing more once it has subscribed again.</summary>
+    public bool HangsWhenBack { get; init; }
+
     /// <summary>Seconds from each start of the framework's process to its SUBSCRIBE.</summary>
     public double Boot { get; init; }
 
@@ -115,6 +122,11 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     public double WaitAtStart(FrameworkStore store) => store.Id is null ? Boot : Boot + Lease;
 }
+
+/// <param name="IsOfMock">Whether the mock stands still, and not the framework.</param>
+/// <param name="After">Seconds from the first action to the stall.</param>
+/// <param name="Lasts">The stall's seconds.</param>
+internal sealed record Stall(bool IsOfMock, double After, double Lasts);
 
 /// <summary>Problems that every HTTP client runs into.</summary>
 public enum Mishap

@@ -34,6 +34,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private TimeSpan? _restartAt;
     private bool _isKilled;
     private bool _isPaused;
+    private bool _hasStalled;
 
     public SimulatedRunner(MasterServerOptions options, FrameworkTraits traits)
     {
@@ -56,7 +57,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     public bool HasNeighbours { get; init; }
 
     /// <summary>Whether the framework waits for a processor, and gets none.</summary>
-    public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now;
+    public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now
+        || (_traits.Stall is { IsOfMock: false } stall
+            && SinceFirstAction > stall.After && SinceFirstAction <= stall.After + stall.Lasts);
 
     /// <summary>Whether the framework is paused without the mock knowing.</summary>
     public bool IsInDebugger { get; set; }
@@ -75,6 +78,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 
     public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
+
+    private double? SinceFirstAction => (Now - _firstActionAt)?.TotalSeconds;
 
     private string? SentStreamId => _traits.KeepsFirstStreamId ? "stream-0" : _streamId;
 
@@ -246,6 +251,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             _linter.Now += Stride;
         }
 
+        StallIfDue();
         RunProbe();
         var isStopped = _cluster.Simulator.Breakpoints.IsStopped;
         _cluster.AdvanceTo(isStopped ? _cluster.Now : _cluster.Now + Stride);
@@ -276,6 +282,19 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             _cluster.Apply(new Command.Report(
                 finding.Rule, finding.Severity, finding.Framework, finding.Message, 0));
+        }
+    }
+
+    /// <summary>Lets the cluster's time jump, as it does when a suspended mock continues.</summary>
+    private void StallIfDue()
+    {
+        if (!_hasStalled && _traits.Stall is { IsOfMock: true } stall
+            && SinceFirstAction > stall.After)
+        {
+            _hasStalled = true;
+            var length = TimeSpan.FromSeconds(stall.Lasts);
+            _cluster.Simulator.Observers.RealTime.OnStall(length, unknown: Stride);
+            _cluster.AdvanceTo(_cluster.Now + length);
         }
     }
 

@@ -49,10 +49,10 @@ public sealed class AfterRecoveryTests
     }
 
     [Theory]
-    [InlineData(0.2, "^$")]
-    [InlineData(0.9, "3 tasks running, not 2")]
-    public void A_task_that_is_added_after_a_wait_is_blamed_only_if_a_fault_has_just_fired(
-        double firesAfter, string unmet)
+    [InlineData(0.2)]
+    [InlineData(0.9)]
+    public void A_task_that_is_added_after_a_wait_is_not_blamed_on_a_fault_that_fired_during_it(
+        double firesAfter)
     {
         Assert.Equal("", AwaitSteady());
         _cluster.Act("fault add call.status-noise call=revive");
@@ -64,7 +64,7 @@ public sealed class AfterRecoveryTests
 
         Launch("db.1", offer: 3);
 
-        Assert.Matches(unmet, AwaitSteady());
+        Assert.Equal("", AwaitSteady());
     }
 
     [Fact]

@@ -3,16 +3,16 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A story, its export, a scenario, a check of <c>grade</c> and a wait give the same
-/// verdict on each failure.</summary>
+/// <summary>A story, its export, a scenario, a check of <c>grade</c>, <c>expect_recovery</c> and a
+/// plain wait give the same verdict on each failure.</summary>
 public sealed partial class AgreementTests
 {
-    private const string Fail = "tasks force task({task}) FAILED";
-    private const string Disconnect = "frameworks disconnect all";
+    internal const string Fail = "tasks force task({task}) FAILED";
+    internal const string Disconnect = "frameworks disconnect all";
     private const string NoOffers = "frameworks no-offers all";
     private const string Loop = "tasks crash-loop task({task}) after=1s";
     private const string Refuse = "fault add call.status-noise call=subscribe";
-    private const string Cut = "agents partition agent({agent})";
+    internal const string Cut = "agents partition agent({agent})";
     private const string Window = "agents maintenance agent({agent})";
     private const string Unknown =
         "fault add wire.unknown --for 9s kind=event-type;tasks force task({task}) RUNNING";
@@ -24,11 +24,20 @@ public sealed partial class AgreementTests
         agents = [{ count = 3, resources = 'cpus:0.5;mem:64' }]
         """;
 
-    private const string Roomy = """
+    internal const string Roomy = """
         realistic = true
         master.heartbeat_interval = '3s'
         mesos.agent_count = 4
         emulation.task_state = { delay_task_starting = '250ms', delay_task_next_state = '250ms' }
+        """;
+
+    // An export has the limits of a story only if the table states them.
+    private const string Timed = $"{Roomy}\nframework.timeout = '2m'";
+
+    private const string Finite = """
+        realistic = true
+        master.heartbeat_interval = '3s'
+        agents = [{ count = 4, resources = 'cpus:4;mem:1024' }]
         """;
 
     private static readonly Dictionary<string, Row> Rows = new()
@@ -60,6 +69,24 @@ public sealed partial class AgreementTests
         ["a window ends"] = new(Bug.None, Window, "Pass") { Lasts = 120 },
         ["its tasks stay lost"] = new(Bug.IgnoresLost, Window, "Fail WorkMissing") { Lasts = 120 },
         ["a long gap"] = new(Bug.None, "master failover --gap 5m", "Pass") { Lasts = 300 },
+        ["a short partition"] = new(Bug.None, Return, "Pass") { Lasts = 21 },
+        ["the old copy stays after it"] =
+            new(Bug.KeepsReplacedTasks, Return, "Fail WorkTwice") { Lasts = 21 },
+        ["it waits for a dead agent"] = new(Bug.WaitsForUnreachable, Kill, "Fail WorkMissing"),
+        ["it waits for the return"] =
+            new(Bug.WaitsForUnreachable, $"{Cut} --detect 1s --return-after 50s", "Weak", Timed)
+            {
+                Lasts = 51,
+            },
+        ["it replaces a task late"] = new(Bug.RelaunchesLate, Fail, "Weak", Timed),
+
+        // A pass needs evidence.
+        ["it hangs after its return"] =
+            new(Bug.None, Disconnect, "Fail Dead") { Design = new() { HangsWhenBack = true } },
+        ["nobody notices a shortage"] =
+            new(Bug.IgnoresFailed, "resources shortage --for 5s", "Unclear NotInjected", Finite),
+        ["a shortage delays a replacement"] =
+            new(Bug.None, $"resources shortage --for 5s;{Fail}", "Pass", Finite) { Lasts = 5 },
 
         // Each reason for an unclear verdict, followed by a framework bug that this reason must not
         // hide.
@@ -89,10 +116,7 @@ public sealed partial class AgreementTests
         ["not detected"] =
             new(Bug.None, $"{Cut} --detect 1h --return-after 2h", "Unclear NotDetected"),
         ["detected late"] = new(
-            Bug.WaitsForUnreachable,
-            $"{Cut} --detect 40s --return-after 2h",
-            "Fail WorkMissing",
-            $"{Roomy}\nframework.unreachable_wait = '0s'"),
+            Bug.WaitsForUnreachable, $"{Cut} --detect 40s --return-after 2h", "Fail WorkMissing"),
         ["starved"] = new(Bug.None, Fail, "Unclear TooSlow") { StarvedSeconds = 3600 },
         ["starved for a while"] =
             new(Bug.IgnoresFailed, Fail, "Fail WorkMissing") { StarvedSeconds = 9 },
@@ -110,12 +134,12 @@ public sealed partial class AgreementTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task All_five_ways_of_judging_a_framework_recovery_give_the_same_verdict(
+    public async Task All_ways_of_judging_a_framework_recovery_give_the_same_verdict(
         string name)
     {
         var row = Rows[name];
 
-        var (judgements, export) = await JudgeInFiveWaysAsync(row);
+        var (judgements, export) = await JudgeInAllWaysAsync(row);
 
         var verdicts = judgements.Select(row.Describe).ToList();
         Assert.True(
@@ -127,7 +151,7 @@ public sealed partial class AgreementTests
         }
     }
 
-    private static async Task<(Judgement[] Judgements, string Export)> JudgeInFiveWaysAsync(Row row)
+    internal static async Task<(Judgement[] Judgements, string Export)> JudgeInAllWaysAsync(Row row)
     {
         var run = new HandRun(row.Traits, row.Options);
         run.AwaitRunningTask();
@@ -142,7 +166,14 @@ public sealed partial class AgreementTests
             await CheckAsync(row),
             new HandRun(row.Traits, row.Options, seconds: 0).ExpectRecovery(120, row.Lines),
         ];
-        return (judgements, export);
+        var wait = new HandRun(row.Traits, row.Options, seconds: 0).ActAndWait(120, row.Lines);
+        if (row.IsLeftToTestByWait)
+        {
+            Assert.True(wait is { HasRecovered: true, Unverified: not [] }, $"{wait}");
+            return (judgements, export);
+        }
+
+        return ([.. judgements, wait], export);
     }
 
     /// <summary>Strips the heal step from an exported scenario. The export adds that step to remove
@@ -150,7 +181,7 @@ public sealed partial class AgreementTests
     private static string WithoutCure(string export) =>
         string.Join('\n', export.Split('\n').Where(line => !line.Contains("do = [\"heal\"")));
 
-    private static async Task<Judgement> PlayAsync(Row row, string text)
+    internal static async Task<Judgement> PlayAsync(Row row, string text)
     {
         var result = await HandRun.PlayAsync(text, row.Traits);
         var doubt = result.Steps.Select(step => step.Doubt).FirstOrDefault(one => one is not null);
@@ -185,9 +216,11 @@ public sealed partial class AgreementTests
     /// <param name="Expected">The verdict, and its problem or its doubt.</param>
     /// <param name="Cluster">The cluster's configuration keys; null for those of
     /// <c>grade</c>.</param>
-    private sealed record Row(Bug Bug, string Failure, string Expected, string? Cluster = null)
+    internal sealed record Row(Bug Bug, string Failure, string Expected, string? Cluster = null)
     {
         public int StarvedSeconds { get; init; }
+
+        public Stall? Stall { get; init; }
 
         /// <summary>The seconds from the actions to the end of the failure.</summary>
         public int Lasts { get; init; }
@@ -198,8 +231,13 @@ public sealed partial class AgreementTests
         public FrameworkTraits Traits => (Design ?? new()) with
         {
             Bug = Bug,
+            Stall = Stall,
             StarvedFor = TimeSpan.FromSeconds(StarvedSeconds),
         };
+
+        /// <summary>Whether the failure needs what a test's next line might do: end a partition, or
+        /// trigger a fault. A wait then says what it has not verified.</summary>
+        public bool IsLeftToTestByWait => Failure == Cut || Expected == "Unclear NotInjected";
 
         public string[] Lines => Failure.Split(';');
 

@@ -149,13 +149,6 @@ public sealed class EveryFaultTests
         foreach (var row in Rows)
         {
             var run = new HandRun(TraitsFor(row.Fault, Bug.None), OptionsFor(row.Fault));
-
-            // Only a framework that is still starting has a reservation left to make.
-            if (row.Fault != "operation.dropped")
-            {
-                run.Ask(new() { PrecedesAction = true });
-            }
-
             var action = run.Act(Fail, 1).Sequence;
 
             var rule = AddAndTrigger(row, run);
@@ -199,6 +192,7 @@ public sealed class EveryFaultTests
 
     [Theory]
     [InlineData("offer.timeout timeout=0s")]
+    [InlineData("offer.timeout timeout=uniform(0s,0s)")]
     [InlineData("offer.rescind-race rescind_after=0s")]
     [InlineData("offer.rescind-race rescind_after=0s race=silent")]
     [InlineData("offer.hoard-pressure offer_timeout=0s competitor=false scarcity=0")]

@@ -2,54 +2,9 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>Tests the recovery verdict for given sequences of observations of a
-/// framework.</summary>
+/// <summary>Tests how verdicts combine, and when a recovery has its verdict.</summary>
 public sealed class RecoveryTests
 {
-    private static readonly Problem Missing = new(ProblemKind.WorkMissing, "a");
-
-    // In a test case, each letter stands for one observation of the framework, after which ten
-    // seconds pass.
-    private static readonly Dictionary<char, Observation> Looks = new()
-    {
-        ['h'] = new(Holds: true),
-        ['p'] = new(Holds: false, Missing),
-        ['f'] = new(Holds: false, Missing with { IsFinal = true }),
-        ['s'] = new(Holds: false, new Problem(ProblemKind.RecentChange, "a")),
-        ['d'] = new(Holds: false, Missing, new Doubt(DoubtKind.NoRoom)),
-        ['w'] = new(Holds: false, Missing, new Doubt(DoubtKind.MayWait)),
-    };
-
-    [Theory]
-    [InlineData("ph", "Pass", true)]
-    [InlineData("pph", "Weak", true)]
-    [InlineData("ppp", "Open", false)]
-    [InlineData("pppp", "Fail", true)]
-    [InlineData("f", "Fail", true)]
-    [InlineData("ppps", "Open", false)]
-    [InlineData("pppss", "Fail", true)]
-    [InlineData("ddddph", "Pass", true)]
-    [InlineData("dddddd", "Unclear", false)]
-    [InlineData("ddddddd", "Unclear", true)]
-    [InlineData("wwwwwwwwww", "Unclear", false)]
-    [InlineData("wwwwwwwwwwpppp", "Fail", true)]
-    public void Time_with_an_unclear_verdict_does_not_count_towards_the_recovery_timeout(
-        string looks, string verdict, bool isOver)
-    {
-        var simulator = new Cluster(new ClusterOptions(), Instant.Epoch).Simulator;
-        var step = TimeSpan.FromSeconds(10);
-        var recovery = new Recovery(new Limits(Prompt: step, Timeout: 3 * step), simulator);
-
-        Judgement? last = null;
-        foreach (var look in looks)
-        {
-            last = recovery.Decide(Looks[look]);
-            simulator.Observers.RealTime.Now += step;
-        }
-
-        Assert.Equal((verdict, isOver), ($"{last!.Verdict}", recovery.IsOver));
-    }
-
     [Theory]
     [InlineData("Skipped Pass", "Pass")]
     [InlineData("Pass Weak", "Weak")]
@@ -89,22 +44,6 @@ public sealed class RecoveryTests
         Assert.InRange((run.Cluster.Now - run.Stories[0].Time).TotalSeconds, 104, 135);
     }
 
-    [Fact]
-    public void A_stall_across_the_return_of_an_agent_does_not_count_as_calm_time()
-    {
-        var run = new HandRun();
-        run.Act("agents partition agent({agent}) --return-after 8s", 0);
-        var recovery = new Recovery(Limits.Of(new()), run.Cluster.Simulator) { AwaitsEnd = true };
-        recovery.Decide(Looks['h']);
-
-        run.Wait(20);
-        var afterStall = recovery.Decide(Looks['h']).Verdict;
-        run.Wait(5);
-        var afterCalmTime = recovery.Decide(Looks['h']).Verdict;
-
-        Assert.Equal((Verdict.Open, Verdict.Pass), (afterStall, afterCalmTime));
-    }
-
     [Theory]
     [InlineData("", true)]
     [InlineData("--return-after 60s", false)]
@@ -114,7 +53,7 @@ public sealed class RecoveryTests
         var run = new HandRun();
         run.Act($"agents partition agent({{agent}}) {time}", 0);
 
-        var judgement = run.Ask(new() { HardTimeout = TimeSpan.FromMinutes(5) });
+        var judgement = run.Ask(new() { OwnTimeout = TimeSpan.FromMinutes(5) });
 
         Assert.True(judgement.HasRecovered);
         Assert.Equal(lasts, run.Cluster.View.AllAgents.Any(agent => agent.IsPartitioned));

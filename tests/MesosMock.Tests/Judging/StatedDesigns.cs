@@ -12,7 +12,7 @@ public sealed partial class AgreementTests
     private const string Kill = "agents kill agent({agent}) --detect 1s";
     private const string ShortJobs = "task_rule = [{ match = 'task(*)', run_for = '6s' }]";
 
-    private static readonly Dictionary<string, StatedDesign> Designs = new()
+    internal static readonly Dictionary<string, StatedDesign> Designs = new()
     {
         ["queue"] = new(
             new(Purpose: Purpose.Queue),
@@ -94,7 +94,7 @@ public sealed partial class AgreementTests
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: true);
 
-        var (judgements, export) = await JudgeInFiveWaysAsync(row);
+        var (judgements, export) = await JudgeInAllWaysAsync(row);
 
         Assert.True(judgements.All(one => IsTrue(one, bug)), $"{Tell(judgements)}\n{export}");
     }
@@ -107,7 +107,7 @@ public sealed partial class AgreementTests
     {
         var row = Designs[name].RowOf(new(bug, failure, lasts), isStated: false);
 
-        var (judgements, export) = await JudgeInFiveWaysAsync(row);
+        var (judgements, export) = await JudgeInAllWaysAsync(row);
 
         Assert.True(
             judgements.All(one => IsTrue(one, bug) || !IsCertain(one)),
@@ -137,7 +137,7 @@ public sealed partial class AgreementTests
     private static bool IsCertain(Judgement judgement) => judgement
         is { Verdict: not Verdict.Unclear, Unverified: [], Problem: null or { Guess: Guess.None } };
 
-    private static string Tell(Judgement[] judgements) => string.Join(
+    internal static string Tell(Judgement[] judgements) => string.Join(
         " | ", judgements.Select(one => $"{one.Verdict} {one.Problem?.Text} {one.Doubt?.Text}"));
 
     private static ProbeState? MeetsDemand(SimulatedRunner runner)
@@ -149,7 +149,7 @@ public sealed partial class AgreementTests
         return isMet ? ProbeState.Healthy : ProbeState.Unhealthy;
     }
 
-    private sealed record StatedDesign(
+    internal sealed record StatedDesign(
         FrameworkTraits Traits, string Statement, params PlantedBug[] Bugs)
     {
         public string Rules { get; init; } = "";

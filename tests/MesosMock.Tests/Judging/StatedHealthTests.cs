@@ -32,7 +32,7 @@ public sealed class StatedHealthTests
     [InlineData("Healthy", "Pass")]
     [InlineData("Unhealthy", "Fail")]
     [InlineData("TimedOut", "Fail")]
-    [InlineData("NotStarted", "Fail")]
+    [InlineData("NotStarted", "Unclear")]
     [InlineData(null, "Fail")]
     public void Recovery_passes_only_if_the_health_probe_succeeds_after_the_calm_time(
         string? later, string expected)
@@ -103,12 +103,13 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_framework_that_keeps_waiting_for_an_unreachable_task_is_judged_weak()
+    public void A_framework_that_keeps_waiting_for_a_dead_agent_fails_by_a_guess()
     {
         var story = Start(new() { Patience = 300 }, "").Act("agents kill agent({agent})", 200);
 
-        Assert.Equal(Verdict.Weak, story.Judgement!.Verdict);
-        Assert.StartsWith("weak: still waits for 1 unreachable task", story.End);
+        Assert.Equal(Verdict.Fail, story.Judgement!.Verdict);
+        Assert.Equal(Guess.ReplacesUnreachable, story.Judgement.Problem?.Guess);
+        Assert.Contains(story.Steps, step => step.Text.Contains("unreachable_wait"));
     }
 
     [Theory]
@@ -127,6 +128,64 @@ public sealed class StatedHealthTests
         var judgement = Start(traits, $"retries_jobs = true\n{Jobs}").ExpectRecovery(30, Fail);
 
         Assert.Equal(expected, $"{judgement.Verdict} {judgement.Unverified.Count}");
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "Pass")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "Fail HealthyTaskCopied")]
+    public void A_job_that_ends_during_a_failover_must_not_run_again(Bug bug, string expected)
+    {
+        var run = Start(new(bug, Purpose.Queue), $"kind = 'queue'\nretries_jobs = true\n{Jobs}");
+
+        var judgement = run.ExpectRecovery(60, "master failover --gap 10s");
+
+        Assert.Equal(expected, $"{judgement.Verdict} {judgement.Problem?.Kind}".TrimEnd());
+    }
+
+    [Fact]
+    public void A_job_that_had_finished_before_a_failover_and_runs_again_is_not_verified()
+    {
+        // The first job after the failover has the name of the queue's first job.
+        var hasFailedOver = false;
+        string? renamed = null;
+        var traits = new FrameworkTraits(Purpose: Purpose.Queue)
+        {
+            NameOf = Rename,
+            IdOf = (work, launch) => $"{Rename(work)}.{launch}",
+        };
+        var run = Start(traits, $"kind = 'queue'\n{Jobs}");
+        run.Ask(new() { PrecedesAction = true });
+        run.AwaitRunningTask();
+        run.Act("master failover --gap 10s", 0);
+        hasFailedOver = true;
+
+        var story = run.Wait(60);
+
+        Assert.Contains("that it meant to run work-0 again", story.End);
+
+        string Rename(string work)
+        {
+            renamed ??= hasFailedOver ? work : null;
+            return work == renamed ? "work-0" : work;
+        }
+    }
+
+    [Theory]
+    [InlineData(
+        Bug.ReplacesWithOtherApp, "apps", "task-failed agent-returns", "api in place of web")]
+    [InlineData(Bug.IgnoresFailed, "autoscaler", "task-failed", null)]
+    public async Task With_stated_health_grade_names_a_cause_only_with_evidence(
+        Bug bug, string design, string checks, string? cause)
+    {
+        var row = AgreementTests.Designs[design].RowOf(new(bug, Fail), isStated: true);
+        var plan = SimulatedGrade.Only(checks.Split(' ')) with { Server = row.Options };
+
+        var grade = await SimulatedGrade.RunAsync(row.Traits, plan);
+
+        var text = new CauseText(Assert.Single(grade.Causes));
+        Assert.All(grade.Checks, check => Assert.Equal("lost", check.Word));
+        Assert.Equal(cause is null, text.Remedy is "");
+        Assert.Contains(cause ?? "probe", string.Join('\n', GradeText.Summary(grade)));
     }
 
     [Fact]
@@ -175,7 +234,7 @@ public sealed class StatedHealthTests
         var run = new HandRun(bug);
         run.Act(line, 0);
         var steady =
-            WaitExpression.Of(new SteadyQuestion { HardTimeout = TimeSpan.FromMinutes(1) });
+            WaitExpression.Of(new SteadyQuestion { OwnTimeout = TimeSpan.FromMinutes(1) });
 
         for (var second = 0; second <= 60; second++)
         {

@@ -147,7 +147,7 @@ public sealed class ShortageTests
     public void The_verdict_is_unclear_while_a_resource_shortage_prevents_a_relaunch()
     {
         var run = StartRun(Bug.None);
-        Assert.Contains("shortage has yet to end", run.Act("resources shortage for 5m", 30).End);
+        Assert.Contains("fail a task during", run.Act("resources shortage for 5m", 30).End);
 
         Assert.Matches("^unclear: no agent has room .* shortage", run.Act(Fail, 240).End);
         Assert.StartsWith("recovered", run.Wait(120).End);

@@ -90,6 +90,18 @@ internal sealed class HandRun
         return Ask(question with { Action = action }, skips);
     }
 
+    /// <summary>Runs actions between two plain waits for <c>steady</c>, as <c>ctl</c> does.
+    /// </summary>
+    public Judgement ActAndWait(double seconds, params string[] lines)
+    {
+        var question = new SteadyQuestion { Timeout = TimeSpan.FromSeconds(seconds) };
+        var before = Ask(question);
+        Assert.True(before.HasRecovered, before.Problem?.Text);
+        AwaitRunningTask();
+        Array.ForEach(lines, line => Act(line, 0));
+        return Ask(question);
+    }
+
     /// <summary>Waits until a task runs, since a batch framework has none between two
     /// jobs.</summary>
     public void AwaitRunningTask()

@@ -104,9 +104,10 @@ public sealed class StoryExportTests
         var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), bug);
         var parsed = Assert.IsType<ParsedAction>(ActionLines.Parse(line));
 
-        var (verdict, _) = LiveReplay.Weigh(result, [new(default, parsed, ActionFacts.None)]);
+        var outcome = WatchedRun.Weigh(
+            LiveReplay.Conclude(result), result, [new(default, parsed, ActionFacts.None)]);
 
-        Assert.Equal(expected, $"{verdict}");
+        Assert.Equal(expected, $"{outcome.Verdict}");
     }
 
     [Fact]

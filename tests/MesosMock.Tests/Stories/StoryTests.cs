@@ -145,7 +145,7 @@ public sealed class StoryTests
             var story = runner.Cluster.View.Stories.Single();
             var isSteady = story.End.Contains("recovered") || story.End.Contains("no harm");
             Assert.True(
-                isSteady == (result.Verdict == Verdict.Pass),
+                isSteady == (result.Verdict is Verdict.Pass or Verdict.Weak),
                 $"{bug}: {result.Verdict}; {story.End}");
         }
     }

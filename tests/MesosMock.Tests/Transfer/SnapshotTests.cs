@@ -50,9 +50,13 @@ public sealed class SnapshotTests
         {
             View = cluster.Cluster.View,
 
-            // A journal entry's operations are not sent to remote consoles: only wait conditions
-            // read them, and those run in the mock.
-            Journal = [.. journal.Entries.Select(entry => entry with { Operations = default })],
+            // A journal entry's operations and task names are not sent to remote consoles: only
+            // wait conditions read them, and those run in the mock.
+            Journal =
+            [
+                .. journal.Entries.Select(entry =>
+                    entry with { Operations = default, TaskName = null, LaunchedNames = default }),
+            ],
             Totals = new(1, 2, 3),
             TrafficMissed = 5,
             Traffic =

@@ -14,6 +14,7 @@ internal sealed class CauseText(Cause cause)
         _ => $"{MainTitle}; or it forgot the work when it subscribed again",
     };
 
+    /// <summary>What to change; empty if nothing on the wire shows the cause.</summary>
     public string Remedy => cause.Alternative is { } other
         ? $"{MainRemedy} If that works at other times: {new CauseText(other).Remedy}"
         : MainRemedy;
@@ -61,6 +62,9 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.NoKill => "it sent no KILL when a task that it had replaced came back",
         MistakeKind.NoSecondKill => "it did not repeat a KILL, although the task ran on",
         MistakeKind.NeedlessLaunch => "it launched work that it had launched already",
+        MistakeKind.OtherWork =>
+            $"it launched {First.Swap?.Launched} in place of {First.Swap?.Missing}",
+        MistakeKind.Hung => "it stayed subscribed, but stopped answering offers and updates",
         MistakeKind.LaunchAtSubscribe => "it launched the same work again after a new SUBSCRIBE",
         MistakeKind.LaunchAtRestart => "it launched the same work again after its restart",
         MistakeKind.KillAtSubscribe => "it sent a KILL for a healthy task after a new SUBSCRIBE",
@@ -120,6 +124,9 @@ internal sealed class CauseText(Cause cause)
             + "repeat it with backoff until the task's terminal update comes.",
         MistakeKind.NeedlessLaunch => "Launch work again only when its current task id has "
             + $"ended. {MustOf(Fault)}".TrimEnd(),
+        MistakeKind.OtherWork => "Launch a replacement with the work of the task that has ended.",
+        MistakeKind.Hung => "Never block the loop that reads events, and wait for nothing in it "
+            + "that only a later event can bring.",
         MistakeKind.LaunchAtSubscribe => "Keep your tasks across subscriptions and restarts, and "
             + "reconcile them. Launch again only after an update says that a task was lost.",
         MistakeKind.LaunchAtRestart => "Store each launch before its ACCEPT, and each update "
@@ -133,6 +140,9 @@ internal sealed class CauseText(Cause cause)
     };
 
     private Blame First => cause.Checks[0];
+
+    private bool IsSlowByStatement => cause.Simplest
+        is { WeakReason: WeakReason.Slow, Played.Framework.HasStatedHealth: true };
 
     private string Subject => cause.Mistake.Subject;
 
@@ -205,6 +215,10 @@ internal sealed class CauseText(Cause cause)
         ProblemKind.NewId => "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",
         ProblemKind.CallFlood => "Pause between repeated calls, and let the pauses grow.",
         ProblemKind.UpdateUnacknowledged => "Acknowledge each update that has a uuid.",
+
+        // The wire does not show why the user's statement is unmet, or was met late.
+        ProblemKind.Unhealthy or ProblemKind.ProbeFailed => "",
+        _ when IsSlowByStatement => "",
         _ when MustOf(Fault) is { } must => must,
         _ when cause.Simplest.WeakReason == WeakReason.Slow =>
             "Shorten the pauses before it tries again, or give a longer timeout.",

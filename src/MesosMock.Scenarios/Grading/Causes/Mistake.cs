@@ -73,6 +73,12 @@ internal enum MistakeKind
     NoKill,
     NoSecondKill,
     NeedlessLaunch,
+
+    /// <summary>The framework replaced a task by one that does other work.</summary>
+    OtherWork,
+
+    /// <summary>The framework stayed subscribed, and made no further call.</summary>
+    Hung,
     LaunchAtSubscribe,
     LaunchAtRestart,
     NeedlessKill,
@@ -96,6 +102,9 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     /// <summary>The mistake to report instead if the framework handles the same update at other
     /// times; null for none.</summary>
     public Mistake? Alternative { get; init; }
+
+    /// <summary>The work of <see cref="MistakeKind.OtherWork"/>; null for other mistakes.</summary>
+    public (string Launched, string Missing)? Swap { get; init; }
 
     /// <summary>Whether the framework has subscribed in this check, and sent no RECONCILE
     /// since.</summary>

@@ -33,6 +33,13 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private bool HasSubscribedAgain => LastSubscribed is { } subscribed
         && (subscribed.Time - Wire.Start).TotalSeconds >= result.Timeline.FirstFailure?.At;
 
+    /// <summary>Whether only the user's condition or probe has found the problem. It does not say
+    /// which task is missing or too many, so the wire must show that.</summary>
+    private bool IsUnmetStatement => result.Problem is { IsOfStatedHealth: true };
+
+    private JournalEntry? LastQuestion =>
+        Entries.Latest(entry => entry.Is(EventType.Offers) || entry.Is(EventType.Update));
+
     private Blame HeldOffers => Found(
         MistakeKind.HeldOffers,
         Entries.Latest(entry => entry.Is(EventType.Offers)) ?? Entries.Earliest(IsAction));
@@ -178,6 +185,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         { Problem.Kind: ProblemKind.Left or ProblemKind.NoExit or ProblemKind.NewId } => null,
         { Problem.Kind: ProblemKind.StreamSilent } or { Rule: "HB-IGNORED" } =>
             Found(MistakeKind.KeptSilentStream, Entries.Latest(IsAction)),
+        { Problem.Kind: ProblemKind.Unanswered } => Found(MistakeKind.Hung, LastQuestion),
         { Damage: Damage.Dead } => FindMissingSubscribe(),
         { Damage: Damage.Twice } or { Rule: "KILL-FORGOTTEN" } => FindCopy(),
         { DecidingClaim: not null } when result.Check == CheckCatalogue.OfferShare => HeldOffers,
@@ -242,8 +250,10 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var copies = Tasks.GroupBy(lane => lane.Work).SelectMany(work => work.Skip(1));
         var ids = copies.Select(lane => lane.Name).ToHashSet();
         var failedAt = result.Timeline.FirstFailure?.At ?? 0;
+        var twice = result.Problem?.Tasks ?? [];
         var additions = _ends.Additions
             .Where(added => (added.Accept.Time - Wire.Start).TotalSeconds >= failedAt)
+            .Where(added => !IsUnmetStatement || twice.Contains(added.Task))
             .OrderByDescending(added => ids.Contains(added.Task));
         if (additions.ToList() is not [var (_, accept), ..])
         {
@@ -283,8 +293,14 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         {
             // A failed user-defined health condition does not tell whether too few tasks run or too
             // many, so also look for a duplicate.
-            var mayBeCopy = result.Problem is { IsOfStatedHealth: true };
-            return FindUnreportedEnd() ?? (mayBeCopy ? FindCopy() : null);
+            var ofStatement =
+                IsUnmetStatement ? FindCopy() ?? FindOtherWork(_ends.KilledOnReturn) : null;
+            return FindUnreportedEnd() ?? ofStatement;
+        }
+
+        if (IsUnmetStatement && FindLaunchesAfter(end) is not [])
+        {
+            return FindOtherWork(_ends.Unreplaced);
         }
 
         // Ignore an unconfirmed launch just before the check's end: a periodic job's last launch
@@ -295,6 +311,41 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         return hasTried
             ? FindUnconfirmedLaunch()
             : FindRefusal(end.First) ?? FindStarvation(end) ?? FindIgnoredEnd(end);
+    }
+
+    private List<(string Task, JournalEntry Accept)> FindLaunchesAfter(TaskEnd end) =>
+        _ends.Additions.FindAll(added => added.Accept.Sequence > end.First.Sequence);
+
+    /// <summary>Explains an unmet statement although the framework has launched tasks after the
+    /// failure. They may be its new jobs or a new demand, unless it only keeps services.</summary>
+    private Blame? FindOtherWork(List<TaskEnd> ends)
+    {
+        var keepsServices = result is
+        {
+            Problem.Kind: ProblemKind.Unhealthy,
+            Played.Framework.HasJobs: false,
+        };
+        if (!keepsServices || ends is not [var end, ..])
+        {
+            return null;
+        }
+
+        var later = FindLaunchesAfter(end);
+        if (later.Count != ends.Count)
+        {
+            return null;
+        }
+
+        var (task, accept) = later[0];
+        var launched = Tasks.FirstOrDefault(lane => lane.Name == task)?.TaskName;
+        var missing = Tasks.FirstOrDefault(lane => lane.Name == end.First.Task)?.TaskName;
+        if (launched is null || missing is null || launched == missing)
+        {
+            return null;
+        }
+
+        var mistake = new Mistake(MistakeKind.OtherWork);
+        return new(result, mistake, accept) { Swap = (launched, missing) };
     }
 
     private Blame? FindUnconfirmedLaunch() =>

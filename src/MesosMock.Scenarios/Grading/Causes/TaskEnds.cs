@@ -16,6 +16,7 @@ internal sealed class TaskEnds
 
     // Tasks that were replaced or killed, and so need no reaction when they end.
     private readonly HashSet<string> _unwanted = [];
+    private readonly Dictionary<string, TaskEnd> _returned = [];
     private JournalEntry? _accept;
     private long _lastRevive;
 
@@ -38,6 +39,10 @@ internal sealed class TaskEnds
     public List<TaskEnd> Replaced { get; } = [];
 
     public List<TaskEnd> Unreplaced { get; } = [];
+
+    /// <summary>The ends of unreplaced tasks that came back, and that the framework then killed as
+    /// if it had replaced them.</summary>
+    public List<TaskEnd> KilledOnReturn { get; } = [];
 
     /// <summary>The ACCEPT calls that launched additional tasks rather than replacements, by task
     /// id.</summary>
@@ -65,6 +70,10 @@ internal sealed class TaskEnds
         else if (entry.Is(CallType.Kill) && entry.Task is { } killed)
         {
             _unwanted.Add(killed);
+            if (_returned.Remove(killed, out var end))
+            {
+                KilledOnReturn.Add(end);
+            }
         }
         else if (entry.Is(EventType.Update) && entry.Task is { } task)
         {
@@ -85,6 +94,11 @@ internal sealed class TaskEnds
         if (_unwanted.Contains(task))
         {
             return;
+        }
+
+        if (earlier is not null && !IsEnd(update))
+        {
+            _returned[task] = earlier;
         }
 
         var hasEndedForGood = _lanes[task].LastOrDefault() is { HasEnded: true, WasLost: false };

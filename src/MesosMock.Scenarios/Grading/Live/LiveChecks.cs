@@ -76,13 +76,6 @@ internal sealed record LiveChecks(
             framework.IsKnown ? FindObstacle(check, framework) : "the framework has been removed";
     }
 
-    public LiveRunner CreateRunner(LiveFramework framework, Action<long, string> onAction)
-    {
-        var plan = new RunPlan { OnAction = onAction };
-        var supervisor = framework.Facts.HasProcess ? Supervisor : null;
-        return new LiveRunner(new ScenarioRunner(Server, supervisor, plan, Time), framework);
-    }
-
     private static int PlaceInProfile(Check check)
     {
         const int First = 0;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Grading;
@@ -16,13 +15,8 @@ internal sealed class LivePlay(
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan StartTimeMin = TimeSpan.FromSeconds(60);
 
-    // A mock that is shutting down never replies to an action.
-    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
-
     private readonly LiveFramework _framework = new(id);
-
-    // The check's own actions by their sequence numbers. Another thread adds them.
-    private readonly ConcurrentDictionary<long, ActionInfo?> _ownActions = [];
+    private readonly WatchedRun _watched = new(live, onFailure: _ => { });
     private long? _firstEntry;
 
     // The last speed other than 1 that the clock had during the check; null if it had none.
@@ -63,9 +57,6 @@ internal sealed class LivePlay(
 
     private static bool HealsAll(CheckStep step) =>
         step.Actions.Any(action => action.Action is HealAllAction);
-
-    private void OnAction(long sequence, string line) =>
-        _ownActions[sequence] = ActionLines.Parse(line)?.Action.Info;
 
     /// <summary>Watches the clock and the stories until cancelled.</summary>
     private async Task WatchAsync(CancellationTokenSource stop)
@@ -116,7 +107,8 @@ internal sealed class LivePlay(
         };
 
         // The test bed owns the runner, and disposes it.
-        var runner = live.CreateRunner(_framework, OnAction);
+        var runner = new LiveRunner(
+            _watched.CreateRunner(new RunPlan(), _framework.Facts.HasProcess), _framework);
         MockStarter useRunner = (_, _, _) => Task.FromResult<IScenarioRunner>(runner);
         await using var bed = new TestBed(plan, useRunner, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);
@@ -139,7 +131,7 @@ internal sealed class LivePlay(
             return new(check, Verdict.NotApplicable, obstacle);
         }
 
-        return await InjectAsync(bed, runner, plan, start);
+        return await InjectAsync(bed, plan, start);
     }
 
     private static Task<ScenarioResult> AwaitSteadyAsync(TestBed bed, GradePlan plan)
@@ -153,8 +145,7 @@ internal sealed class LivePlay(
             CheckStep.Wait(CheckStep.Steady, limit));
     }
 
-    private async Task<CheckResult> InjectAsync(
-        TestBed bed, LiveRunner runner, GradePlan plan, Instant start)
+    private async Task<CheckResult> InjectAsync(TestBed bed, GradePlan plan, Instant start)
     {
         var before = await Server.TakeViewAsync();
         var usualRules = FindUsualRules(before, start);
@@ -180,7 +171,7 @@ internal sealed class LivePlay(
         try
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
-            var weighed = Weigh(result, before, await TakeViewAsync(runner));
+            var weighed = Weigh(result, before, await FindUserActionsAsync());
             if (weighed.Verdict is Verdict.Fail or Verdict.Weak)
             {
                 var failed = ScenarioOf(file, weighed.Rule, before);
@@ -192,7 +183,7 @@ internal sealed class LivePlay(
         finally
         {
             process?.Keep(toKeep);
-            await HealAsync(before, await TakeViewAsync(runner));
+            await HealAsync(before);
         }
     }
 
@@ -240,15 +231,11 @@ internal sealed class LivePlay(
         };
     }
 
-    /// <summary>Takes a snapshot once the scenario's last action has its reply. Without its
-    /// sequence number, that action would be taken for the user's.</summary>
-    private async Task<ClusterView> TakeViewAsync(LiveRunner runner)
-    {
-        var view = await Server.TakeViewAsync();
-        await runner.LastAction.WaitAsync(ReplyTimeout, live.Time)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return view;
-    }
+    /// <summary>The actions with which the user has changed the cluster since the check's failure
+    /// began.</summary>
+    private async Task<DoneAction[]> FindUserActionsAsync() => Array.FindAll(
+        await _watched.FindUserActionsAsync(),
+        action => action.Entry.Sequence > _firstEntry && action.Parsed.Action.Info.HasStory);
 
     /// <summary>The check without the action <c>heal</c>, which would also end the user's faults
     /// and reset the clock speed.</summary>
@@ -276,47 +263,41 @@ internal sealed class LivePlay(
             view.Stories.Count == 0 || time < view.Stories[0].Time;
     }
 
-    /// <summary>Changes a bad verdict to "unclear" if something other than the check may have
-    /// caused it.</summary>
-    private CheckResult Weigh(CheckResult result, ClusterView before, ClusterView after)
+    /// <summary>Changes a verdict to "unclear" if something other than the check may have caused
+    /// it.</summary>
+    private CheckResult Weigh(CheckResult result, ClusterView before, DoneAction[] ofUser)
     {
-        if (result.Verdict == Verdict.Pass)
+        if (result is { Verdict: Verdict.Pass, Sentence: "" })
         {
-            return result.Sentence.Length == 0
-                ? result with { Sentence = "no error and no warning" }
-                : result;
+            result = result with { Sentence = "no error and no warning" };
+        }
+
+        if (result.Doubt is { Kind: not DoubtKind.NotInjected })
+        {
+            return result;
         }
 
         var hasCrashed = result.Problem is { Damage: Damage.Dead };
         var hasLintError = result.Verdict == Verdict.Fail && result.Rule is not null;
-        var isExcused = result.Doubt is { Kind: not DoubtKind.NotInjected };
-        if (isExcused || !Verdicts.IsExcusable(result.Verdict, hasCrashed, hasLintError))
+        var doubt = WatchedRun.FindDoubt(result.Verdict, hasCrashed, hasLintError, ofUser);
+        if (Verdicts.IsExcusable(result.Verdict, hasCrashed, hasLintError))
         {
-            return result;
+            doubt ??= FindDisturbance(result, before);
         }
 
-        var doubt = FindDoubt(result, before, after);
-        if (doubt is null)
-        {
-            return result;
-        }
-
-        return new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt };
+        return doubt is null
+            ? result
+            : new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt };
     }
 
     /// <summary>Looks for disturbances from outside, since a check assumes a cluster of its own.
     /// </summary>
     /// <returns>Null if nothing else can have caused a bad verdict.</returns>
-    private Doubt? FindDoubt(CheckResult result, ClusterView before, ClusterView after)
+    private Doubt? FindDisturbance(CheckResult result, ClusterView before)
     {
         if (_changedSpeed is { } factor)
         {
             return Doubt.OfSpeed(factor);
-        }
-
-        if (after.Stories.FirstOrDefault(IsUserAction) is { } story)
-        {
-            return Doubt.OfOtherAction($"action #{FindUserAction(story)}");
         }
 
         var name = _framework.Facts.Seen.Name;
@@ -349,10 +330,12 @@ internal sealed class LivePlay(
 
     /// <summary>Ends the failures that the check left active. If the user has acted meanwhile, some
     /// of them may be the user's, so all of them stay.</summary>
-    private async Task HealAsync(ClusterView before, ClusterView view)
+    private async Task HealAsync(ClusterView before)
     {
+        var ofUser = await FindUserActionsAsync();
+        var view = await Server.TakeViewAsync();
         onProgress(FindFailure(view.Stories));
-        var hasActedAlone = view.Stories.Any(IsOwnAction) && !view.Stories.Any(IsUserAction);
+        var hasActedAlone = ofUser is [] && view.Stories.Any(one => _watched.IsOwn(one.Sequence));
         if (!hasActedAlone)
         {
             return;
@@ -374,26 +357,5 @@ internal sealed class LivePlay(
     /// <summary>The story of the check's last action that breaks something; null for none.
     /// </summary>
     private long? FindFailure(IReadOnlyList<ActionStory> stories) =>
-        stories.LastOrDefault(IsOwnFailure)?.Sequence;
-
-    private bool IsOwnFailure(ActionStory story) =>
-        _ownActions.TryGetValue(story.Sequence, out var info)
-        && info is not { RestoresCapacity: true };
-
-    private bool IsOwnAction(ActionStory story) => _ownActions.ContainsKey(story.Sequence);
-
-    /// <summary>Whether the user ran an action while the check was running.</summary>
-    private bool IsUserAction(ActionStory story) => FindUserAction(story) is not null;
-
-    private long? FindUserAction(ActionStory story)
-    {
-        if (IsOfUser(story.Sequence))
-        {
-            return story.Sequence;
-        }
-
-        return IsOfUser(story.LastAction) ? story.LastAction : null;
-
-        bool IsOfUser(long action) => action > _firstEntry && !_ownActions.ContainsKey(action);
-    }
+        stories.LastOrDefault(story => _watched.IsOwnFailure(story.Sequence))?.Sequence;
 }

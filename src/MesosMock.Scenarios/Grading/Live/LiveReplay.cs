@@ -1,3 +1,5 @@
+using MesosMock.Server.Control;
+
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Runs the export of a story on a fresh interactive mock, so the verdict is the same as
@@ -15,7 +17,7 @@ internal sealed class LiveReplay(
     /// <param name="process">The framework.</param>
     /// <param name="onProgress">Receives the replay's progress.</param>
     /// <param name="cancellationToken">Ends the replay with <see cref="Verdict.Skipped"/>.</param>
-    public async Task<(Verdict Verdict, string Sentence)> PlayAsync(
+    public async Task<PlayOutcome> PlayAsync(
         SchedulerProcess process,
         Action<ScenarioProgress> onProgress,
         CancellationToken cancellationToken)
@@ -33,27 +35,28 @@ internal sealed class LiveReplay(
         process.Keep(played with { LastEntry = live.Server.Journal.Last });
         if (cancellationToken.IsCancellationRequested)
         {
-            return (Verdict.Skipped, "it has no verdict");
+            return PlayOutcome.Cancelled;
         }
 
-        var ofUser = await watched.FindUserActionsAsync(cancellationToken);
+        var ofUser = await watched.FindUserActionsAsync();
         if (stop.IsCancellationRequested || quick?.IsDoubtful(result) == true)
         {
             // Do not restart the replay if the user has run an action: that would replace the
             // cluster on which they are working.
             if (ofUser.FirstOrDefault(action => !WatchedRun.IsDebugging(action)) is { } other)
             {
-                return (Verdict.Unclear, Doubt.OfOtherAction(other.Line).Text);
+                return new(played.Title, Verdict.Unclear, Doubt.OfOtherAction(other.Line).Text);
             }
 
             live.Replays?.ReplayAndLearn(played);
-            return (Verdict.Skipped, "it plays again, and learns the steady state first");
+            return PlayOutcome.Refuse("it plays again, and learns the steady state first");
         }
 
-        var (verdict, sentence) = Weigh(result, ofUser);
+        var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
         var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
             && live.Supervisor?.Flags.Work is null;
-        return (verdict, lacksWork ? $"{sentence}; if it needs work, give --work CMD" : sentence);
+        var advice = lacksWork ? "; if it needs work, give --work CMD" : "";
+        return outcome with { Sentence = outcome.Sentence + advice };
 
         void OnProgress(ScenarioProgress progress)
         {
@@ -65,48 +68,23 @@ internal sealed class LiveReplay(
         }
     }
 
-    /// <summary>
-    /// Adjusts a replay's verdict for the user's actions, which may have caused or fixed a failure.
-    /// Merely pausing the cluster can expire the framework's timers, but cannot cause a pass.
-    /// </summary>
-    public static (Verdict Verdict, string Sentence) Weigh(
-        ScenarioResult result, IEnumerable<DoneAction> ofUser) =>
-        Weigh(Conclude(result), result, ofUser);
-
-    /// <summary>Adjusts a verdict that the caller has already derived, to account for the user's
-    /// actions.</summary>
-    public static (Verdict Verdict, string Sentence) Weigh(
-        (Verdict, string) own, ScenarioResult result, IEnumerable<DoneAction> ofUser)
-    {
-        var (verdict, sentence) = own;
-        var relevant = verdict == Verdict.Pass
-            ? ofUser.Where(action => action.Parsed.Action.Info.HasStory)
-            : ofUser.Where(action => !action.Parsed.Action.Info.IsQuestion);
-        var hasLintError =
-            CheckVerdict.FindingsOf(result).Any(found => found.Finding.Severity == Severity.Error);
-        var mayBeOfUser = verdict == Verdict.Pass
-            ? !result.Framework.HasExited
-            : Verdicts.IsExcusable(verdict, result.Framework.HasExited, hasLintError);
-        if (!mayBeOfUser || relevant.FirstOrDefault() is not { } other)
+    public static PlayOutcome Conclude(ScenarioResult result) =>
+        new(result.Scenario.Name, result.Verdict, Explain(result))
         {
-            return (verdict, sentence);
-        }
+            Unverified = result.Unverified,
+        };
 
-        var doubt = Doubt.OfOtherAction($"your {other.Name}");
-        return (Verdict.Unclear, $"{doubt.Text}: {sentence}");
-    }
-
-    public static (Verdict Verdict, string Sentence) Conclude(ScenarioResult result)
+    private static string Explain(ScenarioResult result)
     {
         var verdict = result.Verdict;
         if (verdict == Verdict.Pass)
         {
-            return (verdict, result.Scenario.Name + JudgementText.NotVerified(result.Unverified));
+            return result.Scenario.Name + JudgementText.NotVerified(result.Unverified);
         }
 
         if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)
         {
-            return (verdict, result.AbortReason ?? "");
+            return result.AbortReason ?? "";
         }
 
         var newest = result.Findings.Select(proven => proven.Finding)
@@ -114,10 +92,10 @@ internal sealed class LiveReplay(
             .MaxBy(finding => finding.Last);
         if (step is { Step.Verb: Verb.Never, Because: null } && newest is not null)
         {
-            return (verdict, $"{step.Text}; the linter's last finding: {newest.Message}");
+            return $"{step.Text}; the linter's last finding: {newest.Message}";
         }
 
         var details = string.Join("; ", step.Details.Prepend(step.Text));
-        return (verdict, step.Problem?.Text ?? step.Because ?? details);
+        return step.Problem?.Text ?? step.Because ?? details;
     }
 }

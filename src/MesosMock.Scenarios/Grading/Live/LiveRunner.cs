@@ -4,9 +4,6 @@ namespace MesosMock.Scenarios.Grading;
 /// <see cref="LiveFramework"/>.</summary>
 internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework) : IScenarioRunner
 {
-    /// <inheritdoc cref="ScenarioRunner.LastAction"/>
-    public Task LastAction => runner.LastAction;
-
     public Task<ScenarioResult> PlayAsync(Scenario scenario, CancellationToken cancellationToken)
     {
         var variables = scenario.Variables.UnionBy(framework.Variables, variable => variable.Key);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -9,6 +10,9 @@ namespace MesosMock.Scenarios.Grading;
 /// something.</param>
 internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
 {
+    // A mock that is shutting down never replies to an action.
+    private static readonly TimeSpan ReplyTimeout = TimeSpan.FromSeconds(5);
+
     private readonly ConcurrentDictionary<long, string> _ownLines = [];
     private Func<Task> _findLastAction = () => Task.CompletedTask;
 
@@ -23,29 +27,70 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         return ActionLines.Parse(line)?.Action.Info is { IsDebugging: true };
     }
 
-    /// <summary>Creates a runner whose end leaves the mock and the framework running.</summary>
-    public ScenarioRunner CreateRunner(RunPlan plan)
+    /// <summary>
+    /// Finds the action of the user that leaves a verdict unclear, since it may have caused or
+    /// mended a failure. Merely pausing the cluster can expire the framework's timers, but cannot
+    /// cause a pass.
+    /// </summary>
+    /// <returns>Null if the verdict stands.</returns>
+    public static Doubt? FindDoubt(
+        Verdict verdict, bool hasCrashed, bool hasLintError, IEnumerable<DoneAction> ofUser)
     {
+        var isPass = verdict == Verdict.Pass;
+        var mayBeOfUser =
+            isPass ? !hasCrashed : Verdicts.IsExcusable(verdict, hasCrashed, hasLintError);
+        var other = ofUser.FirstOrDefault(action =>
+            isPass ? action.Parsed.Action.Info.HasStory : !action.Parsed.Action.Info.IsQuestion);
+        return mayBeOfUser && other is not null ? Doubt.OfOtherAction($"your {other.Name}") : null;
+    }
+
+    /// <summary>Adjusts the outcome of a scenario for the user's actions.</summary>
+    public static PlayOutcome Weigh(
+        PlayOutcome outcome, ScenarioResult result, IEnumerable<DoneAction> ofUser)
+    {
+        var hasLintError =
+            CheckVerdict.FindingsOf(result).Any(found => found.Finding.Severity == Severity.Error);
+        var doubt = FindDoubt(outcome.Verdict, result.Framework.HasExited, hasLintError, ofUser);
+        return doubt is null
+            ? outcome
+            : new(outcome.Title, Verdict.Unclear, $"{doubt.Text}: {outcome.Sentence}");
+    }
+
+    /// <summary>Whether a scenario has run the action of a journal entry, and that breaks
+    /// something.</summary>
+    public bool IsOwnFailure(long action) => _ownLines.TryGetValue(action, out var line)
+        && ActionLines.Parse(line)?.Action.Info is not { RestoresCapacity: true };
+
+    /// <summary>Whether a scenario has run the action of a journal entry.</summary>
+    public bool IsOwn(long action) => _ownLines.ContainsKey(action);
+
+    /// <summary>Creates a runner whose end leaves the mock and the framework running.</summary>
+    /// <param name="plan">The framework's commands.</param>
+    /// <param name="hasProcess">Whether the mock's own process is the framework under test.</param>
+    public ScenarioRunner CreateRunner(RunPlan plan, bool hasProcess = true)
+    {
+        var supervisor = hasProcess ? live.Supervisor : null;
         var runner = new ScenarioRunner(
-            live.Server, live.Supervisor, plan with { OnAction = OnAction }, live.Time);
+            live.Server, supervisor, plan with { OnAction = OnAction }, live.Time);
         _findLastAction = () => runner.LastAction;
         return runner;
     }
 
     /// <summary>The user's actions, except those that set a breakpoint.</summary>
-    public async Task<DoneAction[]> FindUserActionsAsync(CancellationToken cancellationToken)
+    public async Task<DoneAction[]> FindUserActionsAsync()
     {
         // A scenario may end before its last action has a reply, and therefore a sequence number.
-        await _findLastAction().WaitAsync(cancellationToken);
+        await _findLastAction().WaitAsync(ReplyTimeout, live.Time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
-        var ofUser = run.Actions.Where(action => !_ownLines.ContainsKey(action.Entry.Sequence));
+        var ofUser = run.Actions.Where(action => !IsOwn(action.Entry.Sequence));
         return [.. ofUser.Where(action => action.Name != BreakActions.Noun)];
     }
 
     private void OnAction(long sequence, string line)
     {
         _ownLines[sequence] = line;
-        if (ActionLines.Parse(line)?.Action.Info is not { RestoresCapacity: true })
+        if (IsOwnFailure(sequence))
         {
             onFailure(sequence);
         }

@@ -230,9 +230,7 @@ internal static partial class GradeText
         string[] unverified = [.. grade.Checks.SelectMany(check => check.Unverified).Distinct()];
         if (unverified is not [])
         {
-            var advice = grade.Facts.Seen.HasStatedHealth
-                ? ""
-                : ". State what healthy means in [framework], or give --probe";
+            var advice = AdviseOn(unverified, grade.Facts.Seen.HasStatedHealth);
             yield return $"not verified: {JudgementText.List(unverified, countMax: 3)}{advice}; "
                 + "see mesosmock help verdicts";
         }
@@ -254,6 +252,16 @@ internal static partial class GradeText
             yield return "passes now, and can be deleted from the baseline: "
                 + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
+    }
+
+    private static string AdviseOn(string[] unverified, bool hasStatedHealth)
+    {
+        if (unverified is [JudgementText.CanLaunch])
+        {
+            return ". --profile full tests that";
+        }
+
+        return hasStatedHealth ? "" : ". State what healthy means in [framework], or give --probe";
     }
 
     /// <summary>Lists several causes in an overview, since the details of the first one fill a
@@ -307,7 +315,7 @@ internal static partial class GradeText
         [
             .. Wrap(LabelOf(result), text.Title),
             .. error.SelectMany(line => Wrap("  wrote  ", line.Trim()).Take(ErrorRowsMax)),
-            .. Wrap("  fix    ", text.Remedy),
+            .. text.Remedy is "" ? [] : Wrap("  fix    ", text.Remedy),
             .. Wrap("  check  ", $"{result.Check.Id}: {result.Check.Description}"),
             .. FormatEvidence(blame.Evidence),
         ];

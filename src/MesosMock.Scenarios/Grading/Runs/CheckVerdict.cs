@@ -146,14 +146,26 @@ internal sealed class CheckVerdict(
             return judged;
         }
 
-        var unverified =
-            file.HoldsJobs ? [JudgementText.AllJobs, .. result.Unverified] : result.Unverified;
+        var unverified = FindUnverified();
         return judged with
         {
             Unverified = unverified,
             Outcome = judged.Sentence,
             Sentence = judged.Sentence + JudgementText.NotVerified(unverified),
         };
+    }
+
+    private List<string> FindUnverified()
+    {
+        List<string> unverified = file.HoldsJobs ? [JudgementText.AllJobs] : [];
+        unverified.AddRange(result.Unverified);
+        if (file.Liveness.Count > 0)
+        {
+            // The liveness test has made the framework launch a task.
+            unverified.Remove(JudgementText.CanLaunch);
+        }
+
+        return unverified;
     }
 
     /// <returns>Null for a single flap, which may be an update of its FrameworkInfo.</returns>

@@ -175,6 +175,7 @@ internal sealed class AgentAction(ActionInfo info)
             + "running.")
         {
             Role = ActionRole.Failure,
+            WithholdsOffers = true,
             IsRare = true,
             Undo = UndoKind.Healing,
             Key = 'i',
@@ -317,6 +318,7 @@ internal sealed class AgentAction(ActionInfo info)
             "Stops offering the agent; outstanding offers stay. An offer selects its agent.")
         {
             Role = ActionRole.Failure,
+            WithholdsOffers = true,
             TargetsToo = TargetKind.Offer,
             Undo = UndoKind.Exact,
             Key = 'w',

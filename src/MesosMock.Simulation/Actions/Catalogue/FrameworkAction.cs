@@ -51,6 +51,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             "Stops making offers to the framework; outstanding offers stay.")
         {
             Role = ActionRole.Failure,
+            WithholdsOffers = true,
             StoryTitle = (targets, _) => $"stop offers to {targets}",
             Parameters = [new(For, ParameterType.Duration, "time until offers resume")],
             Undo = UndoKind.Exact,

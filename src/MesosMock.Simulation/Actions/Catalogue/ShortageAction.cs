@@ -16,6 +16,7 @@ internal sealed class ShortageAction : ClusterAction
         + "they free is taken, too. A share of 0 ends it.")
     {
         Role = ActionRole.Failure,
+        WithholdsOffers = true,
         StoryTitle = (_, _) => "resource shortage",
         Parameters =
         [

@@ -18,6 +18,8 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
     private BackgroundFramework? _competitor;
     private bool _isWithholding;
 
+    private readonly OfferLifetimes _lifetimes = new();
+
     public override FaultDefinition Definition => new()
     {
         Id = "offer.hoard-pressure",
@@ -35,8 +37,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         NeedsFiniteCapacity = "its competitor",
     };
 
-    public override Blocks BlocksWhenFiring =>
-        Value(OfferTimeout) is { IsZero: true } ? Blocks.Launches : Blocks.Nothing;
+    public override Blocks BlocksWhenFiring => _lifetimes.Blocks;
 
     public override void OnArmed()
     {
@@ -93,6 +94,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         if (mayFire && Value(OfferTimeout) is not null && TryFire(subject))
         {
             var timeout = DrawOrNever(OfferTimeout, subject);
+            _lifetimes.Note(timeout ?? TimeSpan.MaxValue, Simulator);
             After(timeout, () => Simulator.Faults.RescindIfOpen(offer, OfferOutcome.Expired));
         }
     }

@@ -10,6 +10,8 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
     private static readonly TypedParameter<RaceKind> Race = Parameter.Choice(
         "race", RaceKind.BeforeAccept, "With silent, no RESCIND event is sent.");
 
+    private readonly OfferLifetimes _lifetimes = new();
+
     public override FaultDefinition Definition => new()
     {
         Id = "offer.rescind-race",
@@ -27,9 +29,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
     };
 
     public override Blocks BlocksWhenFiring =>
-        Value(Race) == RaceKind.OnAccept || Value(RescindAfter).IsZero
-            ? Blocks.Launches
-            : Blocks.Nothing;
+        Value(Race) == RaceKind.OnAccept ? Blocks.Launches : _lifetimes.Blocks;
 
     private enum RaceKind
     {
@@ -43,7 +43,8 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         var subject = FaultSubject.Of(offer);
         if (Value(Race) != RaceKind.OnAccept && TryFire(subject))
         {
-            After(Draw(RescindAfter, subject), () => Rescind(offer));
+            var age = _lifetimes.Note(Draw(RescindAfter, subject), Simulator);
+            After(age, () => Rescind(offer));
         }
     }
 

@@ -8,6 +8,8 @@ internal sealed class OfferTimeout : Fault, IOfferFault
     private static readonly TypedParameter<DurationDistribution> Jitter = Parameter.Duration(
         "jitter", "0s", "Largest random deviation from that age.");
 
+    private readonly OfferLifetimes _lifetimes = new();
+
     public override FaultDefinition Definition => new()
     {
         Id = "offer.timeout",
@@ -23,15 +25,14 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Parameters = [Timeout, Jitter],
     };
 
-    public override Blocks BlocksWhenFiring =>
-        Value(Timeout).IsZero && Value(Jitter).IsZero ? Blocks.Launches : Blocks.Nothing;
+    public override Blocks BlocksWhenFiring => _lifetimes.Blocks;
 
     public void OnOffered(Offer offer)
     {
         var subject = FaultSubject.Of(offer);
         if (TryFire(subject))
         {
-            var age = AgeOf(subject);
+            var age = _lifetimes.Note(AgeOf(subject), Simulator);
             After(age, () => Simulator.Faults.RescindIfOpen(offer, OfferOutcome.Expired));
         }
     }

@@ -327,6 +327,8 @@ internal sealed class FaultRule
         _hits[framework.Info.Name] = Simulator.Now;
     }
 
+    public bool HasHitFramework => _hits.Count > 0;
+
     /// <summary>When this fault rule last hit a framework's call, event or task; null if it never
     /// has.</summary>
     public Instant? LastHitOf(Framework framework) =>

@@ -14,6 +14,9 @@ internal sealed class FrameworkMetrics
 
     private readonly long[] _events = new long[(int)Enum.GetValues<EventType>().Max() + 1];
 
+    private long _offersAtLastCall;
+    private long _updatesAtLastCall;
+
     public long OffersSent { get; set; }
 
     public long OffersAccepted { get; set; }
@@ -23,6 +26,15 @@ internal sealed class FrameworkMetrics
     public long OffersRescinded { get; set; }
 
     public long AllCalls => _calls.Sum();
+
+    /// <summary>The calls that show that the framework reacts to its stream.</summary>
+    public long CallsButSubscribe { get; private set; }
+
+    public bool HasCalledSinceSubscribe { get; private set; }
+
+    public bool HasOffersSinceLastCall => OffersSent > _offersAtLastCall;
+
+    public bool HasUpdatesSinceLastCall => Events(EventType.Update) > _updatesAtLastCall;
 
     public long Calls(CallType type) => _calls[(int)type];
 
@@ -73,7 +85,17 @@ internal sealed class FrameworkMetrics
     /// <summary>Counts a launched task's terminal state; refused launches do not count.</summary>
     public void CountEnd(TaskState state) => _ends[(int)state]++;
 
-    public void CountCall(CallType type) => _calls[(int)type]++;
+    public void CountCall(CallType type)
+    {
+        _calls[(int)type]++;
+        HasCalledSinceSubscribe = type != CallType.Subscribe;
+        if (HasCalledSinceSubscribe)
+        {
+            CallsButSubscribe++;
+            _offersAtLastCall = OffersSent;
+            _updatesAtLastCall = Events(EventType.Update);
+        }
+    }
 
     public void CountEvent(EventType type) => _events[(int)type]++;
 

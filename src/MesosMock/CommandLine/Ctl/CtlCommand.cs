@@ -178,7 +178,7 @@ internal sealed record CtlQuery(
         new(Wait, "Waits until an expression holds: 'count(task(state=RUNNING)) == 6'.",
             [
                 new("timeout", "maximum time, such as 5s, also for the mock to start; default 30s, "
-                    + "or for steady the mock's [framework] timeout"),
+                    + "but steady waits for its verdict"),
                 new("after", "counts events and calls since that entry of the journal, not now; "
                     + "last-action: since the newest action"),
             ]),

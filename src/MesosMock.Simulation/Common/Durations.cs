@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Running;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>The functions that <see cref="Math"/> lacks for <see cref="TimeSpan"/>.</summary>
 internal static class Durations

@@ -1,0 +1,87 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>What the judges need to know about the failures that actions have injected.</summary>
+internal interface IInjectedFailures
+{
+    /// <summary>Whether no action has changed the cluster yet.</summary>
+    bool IsEmpty { get; }
+
+    /// <summary>Whether a failure still waits for its verdict.</summary>
+    bool IsFollowing { get; }
+
+    FailureState State { get; }
+
+    /// <summary>How often a failure has taken a later step, such as an agent's return. Read
+    /// <see cref="State"/> first.</summary>
+    long Steps { get; }
+}
+
+/// <summary>How far the injected failures have got. A failure is named by the journal entry of its
+/// action, and 0 stands for none.</summary>
+internal sealed record FailureState
+{
+    public static FailureState None { get; } = new();
+
+    /// <summary>The next step of any failure that is not over; null for none.</summary>
+    public PlannedStep? Planned { get; init; }
+
+    public long First { get; init; }
+
+    public long Newest { get; init; }
+
+    /// <summary>The newest failure that has hit a target.</summary>
+    public long NewestHit { get; init; }
+
+    /// <summary>The newest failure that is known to have reached a framework.</summary>
+    public long NewestNoticed { get; init; }
+
+    /// <summary>The newest failure that has caused a message to a framework, even if it has hit
+    /// none of its tasks.</summary>
+    public long NewestTold { get; init; }
+
+    /// <summary>Why the newest failure has tested nothing, if it has not.</summary>
+    public Doubt Miss { get; init; } = Doubt.NotInjected;
+
+    /// <summary>The newest failure whose outage was shortened.</summary>
+    public long NewestShortened { get; init; }
+
+    /// <summary>The time that the shortened outage would have taken.</summary>
+    public TimeSpan FullOutage { get; init; }
+
+    /// <summary>Whether failures were injected after a journal entry, and none of them has hit a
+    /// target.</summary>
+    public bool HasOnlyMissed(long entry) => Newest > entry && NewestHit <= entry;
+}
+
+/// <summary>The next scheduled event of an injected failure that is still in progress.</summary>
+/// <param name="Text">Such as <c>S0 has yet to return</c>.</param>
+/// <param name="At">When the step comes; null if it needs another action.</param>
+internal sealed record PlannedStep(string Text, Instant? At)
+{
+    /// <summary>Whether the failure's scheduled event is an agent's return.</summary>
+    public bool IsReturn { get; init; }
+
+    /// <summary>Whether the scheduled event ends a partition for which the user gave no
+    /// duration.</summary>
+    public bool IsDefaultReturn { get; init; }
+
+    public string Unverified => $"that it survives the end of the failure ({Text})";
+
+    /// <returns>Null without a step.</returns>
+    public static PlannedStep? Earliest(IEnumerable<PlannedStep?> steps) =>
+        steps.OfType<PlannedStep>().MinBy(step => step.At?.Ticks ?? long.MaxValue);
+
+    /// <summary>The real time until the step; null if it needs another action, or the cluster's
+    /// time stands still.</summary>
+    public TimeSpan? FindDelay(Simulator simulator)
+    {
+        if (At is not { } at || simulator.Clock.IsPaused)
+        {
+            return null;
+        }
+
+        // A far step at a low speed would overflow a TimeSpan.
+        var seconds = (at - simulator.Now).TotalSeconds / simulator.Clock.Speed;
+        return TimeSpan.FromSeconds(Math.Min(seconds, Limits.None.TotalSeconds));
+    }
+}

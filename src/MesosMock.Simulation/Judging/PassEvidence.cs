@@ -1,0 +1,62 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Collects what a pass of one framework could not verify since the last action.</summary>
+internal sealed class PassEvidence(Presence presence, Responsiveness answers, Simulator simulator)
+{
+    private long _launchesAtAction = -1;
+    private long _subscriptionsAtAction = long.MaxValue;
+
+    /// <summary>Clauses that hold until the next action.</summary>
+    public IReadOnlyList<string> Notes { get; set; } = [];
+
+    /// <summary>Healthy tasks that the framework killed, which is tolerated while the user's health
+    /// condition holds.</summary>
+    public IReadOnlyList<string> ToleratedKills { get; set; } = [];
+
+    /// <summary>The clauses of the last poll that found the framework steady.</summary>
+    public IReadOnlyList<string> OfLastPass { get; private set; } = [];
+
+    private Framework Framework => presence.Framework;
+
+    public void OnAction()
+    {
+        _launchesAtAction = Framework.Launches;
+        _subscriptionsAtAction = presence.Subscriptions;
+        Notes = [];
+        ToleratedKills = [];
+        OfLastPass = [];
+    }
+
+    /// <summary>Call it when the framework is steady.</summary>
+    /// <param name="workload">The framework's expected work; null until it is learned.</param>
+    /// <param name="tasks">The framework's tasks.</param>
+    /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
+    public void Collect(ExpectedWork? workload, TaskSurvey tasks, bool hasOnlyJobs)
+    {
+        var hasLaunched = Framework.Launches > _launchesAtAction;
+        var ofWork = workload?.FindUnverified(hasOnlyJobs, hasLaunched) ?? [];
+        List<string> clauses = [.. Notes, .. ofWork];
+        if (ToleratedKills is not [])
+        {
+            clauses.Add($"that it meant to kill {JudgementText.List(ToleratedKills)}");
+        }
+
+        if (answers.IsSilent && _launchesAtAction >= 0)
+        {
+            clauses.Add(JudgementText.Answers);
+        }
+
+        if (presence.Subscriptions > _subscriptionsAtAction && !HasLaunchedOnStream(tasks))
+        {
+            clauses.Add(JudgementText.CanLaunch);
+        }
+
+        clauses.AddRange(simulator.Observers.Health?.FindUnverified(Framework) ?? []);
+        OfLastPass = [.. clauses.Distinct()];
+    }
+
+    /// <summary>Whether a framework with services has launched a task since it subscribed again.
+    /// Its old tasks run on even if it can no longer use an offer.</summary>
+    private bool HasLaunchedOnStream(TaskSurvey tasks) =>
+        tasks.Services is [] || Framework.Launches > presence.LaunchesBeforeStream;
+}

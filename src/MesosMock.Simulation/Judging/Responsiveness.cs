@@ -1,0 +1,128 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// Finds out whether a framework still answers after a failure. Its tasks may look healthy while it
+/// hangs or is suspended; then it leaves offers and updates without any call. A framework that has
+/// been seen to hold offers, or to answer slowly, need not answer before its verdict.
+/// </summary>
+internal sealed class Responsiveness(Presence presence, Simulator simulator)
+{
+    // A framework that is silent for this long has stood still.
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
+
+    // A framework that keeps an offer for this long without a failure does so by design.
+    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(3);
+
+    private bool _holdsOffers;
+    private bool _hasAnsweredLate;
+    private Instant _answeredAt;
+
+    // The framework's oldest offer, and since when the framework could certainly have answered it.
+    private (Offer Offer, TimeSpan Since)? _oldest;
+
+    // The real time since which the framework has been asked and silent, and its calls until then.
+    private (TimeSpan Since, long Calls)? _silence;
+
+    /// <summary>Whether the framework has made no call since offers or updates that came a while
+    /// ago.</summary>
+    public bool IsSilent => Now - _silence?.Since >= AnswerTime;
+
+    private Framework Framework => presence.Framework;
+
+    private FrameworkMetrics Metrics => Framework.Metrics;
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    /// <summary>A failure has taken a step, or the framework has a new stream, so it must show
+    /// again that it runs.</summary>
+    public void OnStep()
+    {
+        _hasAnsweredLate = false;
+        _silence = null;
+    }
+
+    /// <summary>Learns how the framework treats offers. Call it only while there is no failure.
+    /// </summary>
+    public void Learn()
+    {
+        if (Framework.Offers.First is not { } offer)
+        {
+            return;
+        }
+
+        // An offer also grows old while the mock or the framework stands still.
+        var time = simulator.Observers.RealTime;
+        var ran = Now - time.Lost;
+        if (_oldest?.Offer != offer)
+        {
+            var age = (simulator.Now - offer.MadeAt) / simulator.Clock.Speed;
+            _oldest = (offer, ran - Durations.Max(TimeSpan.Zero, age - time.Stalled - time.Lost));
+        }
+
+        _holdsOffers |= ran - _oldest.Value.Since >= HoldTime;
+    }
+
+    /// <summary>Tracks the framework's silence; call it at each poll.</summary>
+    public void Update()
+    {
+        var isAsked = presence.IsListening() && (HasUnansweredOffers() || HasUnansweredUpdates());
+        if (_silence is { } silence && (!isAsked || silence.Calls != Metrics.CallsButSubscribe))
+        {
+            // One late answer is enough, or a framework with a slow loop would never be calm.
+            _hasAnsweredLate |= IsSilent && silence.Calls != Metrics.CallsButSubscribe;
+            _silence = null;
+        }
+
+        if (isAsked)
+        {
+            _silence ??= (Now, Metrics.CallsButSubscribe);
+        }
+        else
+        {
+            _answeredAt = simulator.Now;
+        }
+    }
+
+    /// <returns>Null unless the verdict must wait for an answer.</returns>
+    public Problem? FindProblem()
+    {
+        if (_silence is not { } silence || _holdsOffers || _hasAnsweredLate || !MustAnswer())
+        {
+            return null;
+        }
+
+        var name = Framework.Info.Name;
+        return IsSilent
+            ? new(ProblemKind.Unanswered, name) { Found = (Now - silence.Since).TotalSeconds }
+            : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
+    }
+
+    private bool HasUnansweredOffers() =>
+        Metrics.HasOffersSinceLastCall && Framework.Offers.Count > 0;
+
+    private bool HasUnansweredUpdates() => Metrics.HasUpdatesSinceLastCall
+        && simulator.PendingStatuses.Views.Any(wait => wait.FrameworkId == Framework.Id);
+
+    private bool MustAnswer()
+    {
+        // A framework that has never declined an offer may be one that holds them.
+        var mayHold = Metrics is { OffersDeclined: 0, HasCalledSinceSubscribe: true }
+            && !HasUnansweredUpdates();
+        return !mayHold && !simulator.Faults.Rules.Any(MayHaveSwallowedMessage);
+    }
+
+    /// <summary>Whether a fault may have kept the question from the framework, or its answer from
+    /// the master.</summary>
+    private bool MayHaveSwallowedMessage(FaultRule rule)
+    {
+        if (!rule.IsOver && rule.Fault.BlocksNow(Framework) != Blocks.Nothing)
+        {
+            return true;
+        }
+
+        return rule.Fault.BlocksWhenFiring != Blocks.Nothing
+            && rule.LastHitOf(Framework) is { } hit
+            && hit >= _answeredAt
+            && hit >= Framework.ReregisteredAt;
+    }
+}
