@@ -15,6 +15,12 @@ if (args is ["stories"])
     return;
 }
 
+if (args is ["judge"])
+{
+    JudgeCost.Run(Console.Out);
+    return;
+}
+
 if (args is ["kept"])
 {
     KeptBytes.Run(Console.Out);

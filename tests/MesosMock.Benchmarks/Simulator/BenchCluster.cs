@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Waiting;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Benchmarks.Simulator;
@@ -55,6 +56,14 @@ internal sealed class BenchCluster
     public long Ended { get; private set; }
 
     public void NextRound() => Advance(TimeSpan.FromSeconds(1));
+
+    /// <summary>Lets time pass, and then evaluates a wait, as the server does after each turn.
+    /// </summary>
+    public void Turn(TimeSpan time, WaitExpression? wait)
+    {
+        Advance(time);
+        _ = wait?.IsMet(_cluster);
+    }
 
     public void Act(string line) => Apply(new Command.Act(line));
 
