@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -73,9 +74,9 @@ public readonly record struct JournalEntry
     /// expressions read it.</summary>
     internal string? TaskName { get; init; }
 
-    /// <summary>The names of the tasks that an ACCEPT launches; null for other entries. Only wait
+    /// <summary>The names of the tasks that an ACCEPT launches; empty for other entries. Only wait
     /// expressions read them.</summary>
-    internal string[]? LaunchedNames { get; init; }
+    internal Repeated<string> LaunchedNames { get; init; }
 
     /// <summary>What has happened to a stream, if the entry is of that kind.</summary>
     internal StreamChange StreamChange { get; init; }

@@ -205,7 +205,7 @@ internal sealed class EntryCondition(
         Agent => glob.Matches(entry.Agent) || glob.Matches(ShortIdOf(entry.Agent)),
         Task => glob.Matches(entry.Task),
         Name => glob.Matches(entry.TaskName)
-            || Array.Exists(entry.LaunchedNames ?? [], name => glob.Matches(name)),
+            || entry.LaunchedNames.Any(name => glob.Matches(name)),
         State => IsState(entry.State, glob),
         Reason =>
             glob.Matches(entry.Reason, ignoreCase: true)
