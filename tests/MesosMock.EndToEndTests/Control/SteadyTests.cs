@@ -44,14 +44,14 @@ public sealed class SteadyTests
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
     [Trait(Tier.Name, Tier.Native)]
-    public async Task Ctl_waits_for_steady_for_the_configured_timeout_plus_the_calm_time()
+    public async Task Ctl_gives_a_framework_the_configured_timeout_to_become_steady()
     {
         await using var cluster = await RecoveryTests.StartAsync("replicas = 4\ntimeout = '4s'");
 
         var (_, output, _) = await MockCommand.RunAsync(
             "ctl", "--url", $"{cluster.Url}", "--json", "wait", "steady");
 
-        Assert.Contains("not met within 5 s", output);
+        Assert.Contains("not met within 4 s", output);
     }
 
     [Fact]
