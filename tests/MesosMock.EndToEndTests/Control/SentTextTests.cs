@@ -10,6 +10,8 @@ namespace MesosMock.EndToEndTests.Control;
 [Trait(Tier.Name, Tier.Native)]
 public sealed class SentTextTests : IDisposable
 {
+    private const string Error = "frameworks error all";
+
     private const string Executor =
         """ "executor":{"executor_id":{"value":"e"},"command":{"value":"true"}} """;
 
@@ -91,6 +93,8 @@ public sealed class SentTextTests : IDisposable
 
         foreach (var sent in CasesOf(texts))
         {
+            // A repeated update may come before the ERROR, which ends the subscription.
+            runner.IsAcknowledging = sent.Action != Error;
             await send(mock, sent);
 
             Assert.Equal(sent, sent with { Text = await ReadTextAsync(runner, updates) });
@@ -106,7 +110,7 @@ public sealed class SentTextTests : IDisposable
         [
             .. some.Select(text => new SentText("tasks message all", "text", text)),
             .. some.Select(text => new SentText("tasks force all RUNNING", "message", text)),
-            new SentText("frameworks error all", "text", string.Concat(some)),
+            new SentText(Error, "text", string.Concat(some)),
         ];
     }
 

@@ -29,7 +29,7 @@ internal sealed class TaskRunner(Subscriber framework) : IDisposable
     public string Program { get; init; } = """ "command":{"value":"true"} """;
 
     /// <summary>Whether the framework acknowledges updates.</summary>
-    public bool IsAcknowledging { get; init; } = true;
+    public bool IsAcknowledging { get; set; } = true;
 
     public static async Task<TaskRunner> SubscribeAsync(int port, string name) =>
         new(await Subscriber.SubscribeAsync(
