@@ -7,6 +7,8 @@ namespace MesosMock.SystemTests.Bindings;
 /// <param name="FirstTest">The file that the manual shows.</param>
 internal sealed record Binding(string Name, string Language, string Sample, string FirstTest)
 {
+    private const string FirstRelease = "0310462";
+
     private const string Jars = "printf '/usr/share/java/%s.jar:'";
 
     private const string JUnitApi =
@@ -72,18 +74,25 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 ls internal/mesosmock/LICENSE
                 go test -c -vet=off -o example.test
                 """,
-            InstallAsReleased = """
-                go mod init example
-                mkdir unpacked
-                tar -xzf "$packages"/mesosmock-*-go.tar.gz --strip-components=1 -C unpacked
-                go mod edit -require mesosmock@v0.0.0 -replace mesosmock=./unpacked
-                go test -c -vet=off
-                """,
             InstallSources = """
-                go mod init example
-                go mod edit -require mesosmock@v0.0.0 -replace "mesosmock=$sources"
-                go test -c -vet=off
+                go mod init example.com/scheduler
+                mkdir -p internal/mesosmock
+                cp "$sources/mesosmock.go" internal/mesosmock
+                go test -c -vet=off -o example.test
                 """,
+            InFirstRelease = (
+                Package: """
+                    go mod init example
+                    mkdir unpacked
+                    tar -xzf "$packages"/mesosmock-*-go.tar.gz --strip-components=1 -C unpacked
+                    go mod edit -require mesosmock@v0.0.0 -replace mesosmock=./unpacked
+                    go test -c -vet=off
+                    """,
+                Sources: """
+                    go mod init example
+                    go mod edit -require mesosmock@v0.0.0 -replace "mesosmock=$sources"
+                    go test -c -vet=off
+                    """),
             NeedsProgramOnPath = true,
             RunFirstTest = "../example.test -test.run Survives",
             RunSteps = "../example.test -test.v -test.run Case",
@@ -109,9 +118,9 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
 
     public required string Install { get; init; }
 
-    /// <summary>Installs the current package by the last release's instructions; null if they are
-    /// unchanged.</summary>
-    public string? InstallAsReleased { get; init; }
+    /// <summary>How the first release with bindings installed the package and the sources; null if
+    /// that is unchanged.</summary>
+    public (string Package, string Sources)? InFirstRelease { get; init; }
 
     public bool NeedsProgramOnPath { get; init; }
 
@@ -125,13 +134,20 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
 
     /// <summary>A released version of this language binding, with the current mesosmock
     /// executable.</summary>
-    public Binding ReleasedIn(string folder) =>
-        this with { Root = folder, Install = InstallSources, NeedsProgramOnPath = true };
+    public Binding ReleasedIn(string folder) => this with
+    {
+        Root = folder,
+        Install = FindOldCommands(folder)?.Sources ?? InstallSources,
+        NeedsProgramOnPath = true,
+    };
 
     /// <summary>The current package of this language binding, with the tests of an earlier
     /// release.</summary>
     public Binding WithTestsOf(string folder) =>
-        this with { Root = folder, Install = InstallAsReleased ?? Install };
+        this with { Root = folder, Install = FindOldCommands(folder)?.Package ?? Install };
+
+    private (string Package, string Sources)? FindOldCommands(string folder) =>
+        Path.GetFileName(folder) == FirstRelease ? InFirstRelease : null;
 
     private static string CommandsWith(string words) =>
         Blocks.Single(block => block.Text.Contains(words)).Text;
