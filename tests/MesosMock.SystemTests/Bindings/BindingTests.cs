@@ -60,15 +60,16 @@ public sealed class BindingTests
 
     /// <summary>
     /// Chooses a released binding's test cases, skipping those that the current binding runs with
-    /// identical files. One short case stays, so that the installation is always tested. A case
-    /// that only some languages play today is played in those alone.
+    /// identical files. One short case stays, so that the installation is always tested. Beside
+    /// the manual's first test, which passes and fails, only Python plays cases with a sample.
     /// </summary>
     /// <param name="released">The binding, whose root is the folder of a release.</param>
     /// <param name="part">The binding's folder that comes from the release; empty for all.</param>
     private static BindingCase[] ChooseCases(Binding released, string part)
     {
-        var cases = Array.FindAll(CasesIn(released.Root), one => !Cases.Any(
-            today => today.Name == one.Name && today.Except.Contains(released.Name)));
+        var cases = Array.FindAll(
+            CasesIn(released.Root),
+            one => released.Name == "python" || one.Steps is null || !one.RunsSample);
         if (!IsUnchanged(released, part))
         {
             return cases;
