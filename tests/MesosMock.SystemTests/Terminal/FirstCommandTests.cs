@@ -38,9 +38,13 @@ public sealed class FirstCommandTests
     {
         await screen.WaitForMatchAsync(@"(?s)▸● (web|api|db).*offer \d");
         await screen.PressAsync("c");
-        await screen.WaitForMatchAsync("(?s)CUT OFF.*told demo: .*UNREACHABLE.*demo launched");
+        await screen.WaitForAsync("CUT OFF");
         await screen.WaitForAsync("✓ recovered after");
+
+        // The panel has room for only the newest steps, and for fewer if the verdict has a remark,
+        // as on a busy machine. The page of all stories keeps them.
         await screen.PressAsync("u", "W");
+        await screen.WaitForMatchAsync("(?s)told demo: .*UNREACHABLE.*demo launched");
         await screen.WaitForMatchAsync("(?s)demo killed.*✓ recovered after");
         await screen.PressAsync("Enter");
     }
