@@ -19,6 +19,7 @@ public sealed class Cluster
         AgentArrivals.AddGroups(options.Agents, _simulator);
         _simulator.Allocator.Start();
         _simulator.ResourcePressure.Start();
+        _simulator.FailureSources.OnConfigured();
         _simulator.Faults.Reconfigure(options.Faults);
         _simulator.AgentProcesses.Report();
     }

@@ -58,7 +58,7 @@ internal sealed class Observers
 
     /// <summary>Whether the linter or another observer needs simulator turns because it waits for
     /// real time to pass.</summary>
-    public bool NeedsTurns => Linter is { IsWatching: true } || Stories.IsFollowing;
+    public bool NeedsTurns => Linter is { IsWatching: true } || Stories.NeedsTurns;
 
     /// <summary>Polls the judges for a wait. The open stories see the same poll, so they have their
     /// verdicts before the test changes its framework again.</summary>
@@ -79,12 +79,36 @@ internal sealed class Observers
         {
             Stories.BeforeShortening();
         }
+        else if (command is Command.Operator { Call: var call })
+        {
+            Stories.BeforeOperatorCall(call);
+        }
     }
 
     public void OnCommandApplied(Command command, CallReply reply)
     {
         Linter?.Turn.End(command, _commandEntry, reply);
         History?.OnCommandApplied(command, _commandEntry, reply);
+        if (command is Command.Operator { Call: var call }
+            && Stories.AfterOperatorCall(call, _commandEntry, reply.IsSuccess) is { } story)
+        {
+            _related.RelateLastingTo(story);
+        }
+    }
+
+    /// <param name="source">A new part of the configuration that injects failures.</param>
+    /// <param name="entry">The journal entry that announces it.</param>
+    public void OnSourceConfigured(ConfiguredSource source, long entry) =>
+        Stories.Begin(source, entry);
+
+    /// <summary>Tells the stories that a ratio, a rule or a fault is about to fail something.
+    /// </summary>
+    public void OnFailureDue(FailureHit hit)
+    {
+        if (Stories.BeforeHit(hit) is { Head.Source: StorySource.Configuration } story)
+        {
+            _related.RelateLastingTo(story);
+        }
     }
 
     public void OnTimerDue(Timer timer) => Linter?.Turn.Begin(timer);

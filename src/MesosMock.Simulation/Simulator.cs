@@ -30,6 +30,8 @@ internal sealed class Simulator
         AgentProcesses = new(this);
         Offers = new(this);
         Tasks = new(this);
+        TaskIdentities = new(this);
+        FailureSources = new(this);
         Containers = new(this);
         Statuses = new(this);
         Reasons = new(this);
@@ -126,6 +128,10 @@ internal sealed class Simulator
     public OfferTable Offers { get; }
 
     public TaskTable Tasks { get; }
+
+    public TaskIdentities TaskIdentities { get; }
+
+    public FailureSources FailureSources { get; }
 
     public Containers Containers { get; }
 

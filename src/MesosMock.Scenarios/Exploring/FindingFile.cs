@@ -49,7 +49,10 @@ internal static class FindingFile
             steps.Add(CheckStep.Never($"lint({result.Rule})"));
         }
 
-        steps.AddRange(file.OwnSteps.Skip(file.Opening.Count));
+        steps.AddRange(PinnedTargets.Pin(
+            [.. file.OwnSteps.Skip(file.Opening.Count)],
+            [.. result.Played?.Steps.Skip(file.Opening.Count) ?? []],
+            result.Played?.Framework.Problem));
         if (result.HasRecovered || result.HasFailedLiveness)
         {
             // Fail a task and expect recovery. Leave out the opening check for steady, which only

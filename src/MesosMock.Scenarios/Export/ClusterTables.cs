@@ -6,11 +6,12 @@ internal static class ClusterTables
 {
     private const string Root = "cluster";
 
-    public static IEnumerable<string> LinesOf(ClusterView view)
+    public static IEnumerable<string> LinesOf(ClusterView view) => LinesOf(view, view.Options);
+
+    public static IEnumerable<string> LinesOf(ClusterView view, ClusterOptions options)
     {
-        var options = view.Options;
         var hasUsualAgents = HasUsualAgents(options);
-        var keys = ChangedKeys.OfRunningCluster(view);
+        var keys = ChangedKeys.OfRunningCluster(view, options);
         if (hasUsualAgents)
         {
             keys.AddRange(KeysOfAgentCount(options.Agents[0].Count));

@@ -21,30 +21,14 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     /// <summary>Whether an earlier action is exported only because its effect was still active when
     /// the chosen story began.</summary>
-    public bool IsPreparation(long action) => Stories is [var first, ..] && action < first.Sequence;
+    public bool IsPreparation(long action) => Stories is not [] && action < Stories.Min(StartOf);
 
     /// <summary>Counts the earlier actions' stories that the export omits. Reproducing the bug may
     /// still need them.</summary>
     public int CountEarlierLeftOut(ClusterView view) =>
-        view.Stories.Count(story => IsPreparation(story.Sequence) && !Includes(story.Sequence));
-
-    /// <summary>Finds an agent that the exported story targets, and that got its tasks through
-    /// actions that are not exported. The agent would be empty when the scenario runs.</summary>
-    /// <returns>The agent's short ID; null for none.</returns>
-    public string? FindAgentWithMovedTasks(PastRun run, ClusterView view)
-    {
-        if (run.HasGaps || CountEarlierLeftOut(view) == 0)
-        {
-            return null;
-        }
-
-        var hitAgents = from action in run.Actions
-                        let sequence = action.Entry.Sequence
-                        where Includes(sequence) && !IsPreparation(sequence)
-                        where action.Facts.TasksHit > 0
-                        select action.Facts.Agent;
-        return hitAgents.OfType<string>().FirstOrDefault(agent => !run.FirstAgents.Contains(agent));
-    }
+        view.Stories.Count(story => story.Source != StorySource.Configuration
+            && IsPreparation(story.Sequence)
+            && !Includes(story.Sequence));
 
     /// <summary>Keeps only the lint findings of the exported stories, with their times in those
     /// stories.</summary>
@@ -61,4 +45,9 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
                let time = inStories[finding.Rule].Max(seen => seen.Time)
                select finding with { First = time, Last = time };
     }
+
+    private static long StartOf(ActionStory story) =>
+        story is { Source: StorySource.Configuration, Hits: [var first, ..] }
+            ? first.Sequence
+            : story.Sequence;
 }

@@ -1,40 +1,32 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Replaces the ids in an action line by names that are the same when the exported
-/// scenario runs.</summary>
+/// <summary>Replaces the ids in an action line by selectors that find the same targets when the
+/// exported scenario runs. For tasks these come from <see cref="TaskIdentities"/>.</summary>
 internal sealed partial class LastingNames
 {
     private const string Target = "target";
 
-    // Tolerance for comparing status timestamps, which are seconds in a double.
-    private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
-
-    // These markers replace {framework} and {agent} until the braces in users' texts are doubled.
+    // This marker replaces {framework} until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
-    private readonly string _agentMarker = $"{Guid.NewGuid():N}";
     private readonly ClusterView _view;
     private readonly FrameworkView[] _frameworks;
     private readonly FrameworkView? _tested;
-    private readonly ILookup<string, TaskView> _byId;
-    private readonly ILookup<string, TaskView> _byName;
-    private readonly ILookup<string, TaskView> _byStem;
     private readonly ILookup<string, TaskView> _finishedJobs;
-    private readonly ILookup<string?, Instant> _losses;
-    private readonly HashSet<string?> _ranLater;
+    private readonly Instant _firstActionAt;
     private readonly long? _subscriptionSequence;
-    private readonly Dictionary<(string Key, object Tasks), bool> _sequentialByKey = [];
 
     /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
-    /// <param name="first">The first action that becomes a step.</param>
-    public LastingNames(PastRun run, ClusterView view, JournalEntry first)
+    /// <param name="firstActionAt">The time of the first action that becomes a step.</param>
+    public LastingNames(PastRun run, ClusterView view, Instant firstActionAt)
     {
         _view = view;
+        _firstActionAt = firstActionAt;
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
 
         // The oldest framework is under test, unless it had left before the first action.
@@ -42,94 +34,193 @@ internal sealed partial class LastingNames
             .Where(framework => !framework.IsPhantom)
             .OrderBy(framework => framework.RegisteredAt)
             .ToList();
-        var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, first.Time));
+        var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
         _tested = oldestPresent ?? oldestFirst.FirstOrDefault();
-        var tasks = _frameworks
-            .SelectMany(PastRun.AllTasksOf)
-            .Concat(view.AwaitedAgents.SelectMany(agent => agent.Tasks))
-            .DistinctBy(task => (task.FrameworkId, task.Id, task.LaunchedAt))
-            .OrderBy(task => task.LaunchedAt)
-            .ToList();
-        _byId = tasks.ToLookup(task => task.Id.Value);
-        _byName = tasks.ToLookup(task => task.Info.Name);
-        _byStem = tasks.ToLookup(task => StemOf(task.Id.Value));
         var endsByItself = view.DrawnEnds.Any(end => end.Value > 0) || view.Options.RunsTasks;
-        _finishedJobs = tasks
+        _finishedJobs = _frameworks.SelectMany(PastRun.AllTasksOf)
             .Where(task => endsByItself && task.State == TaskState.Finished)
             .ToLookup(task => JobPatternOf(task.Info.Name));
-        _losses = run.Changes.Where(change => change.Kind == ChangeKind.Lost)
-            .ToLookup(change => change.Entry.Task, change => change.Entry.Time);
-        var laterStarts = run.Changes
-            .Where(change => change.Kind is ChangeKind.Ran or ChangeKind.RanAgain)
-            .Where(change => change.Entry.Sequence > first.Sequence);
-        _ranLater = [.. laterStarts.Select(change => change.Entry.Task)];
         _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
     /// <summary>The framework under test; null without one.</summary>
     public FrameworkView? Tested => _tested;
 
-    /// <summary>The short id of the agent that <c>{agent}</c> replaces; null for none.</summary>
-    public string? ReplacedAgent { get; init; }
-
     private string? Framework => _tested?.Info.Name;
 
     /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
-    public void Write(WrittenStep step)
+    /// <param name="step">The step.</param>
+    /// <param name="tasks">The tasks that stand for the action's targets; none to keep its
+    /// selectors.</param>
+    public void Write(WrittenStep step, IReadOnlyList<TaskIdentity> tasks)
     {
         var parsed = step.Action.Parsed;
         var found = new Targets(step);
-        string[] selectors =
-            [.. parsed.Selectors.Select(selector => TextOf(RenameSelector(selector, found)))];
-        var arguments = new ActionArguments();
-        foreach (var name in parsed.Arguments.Given)
+        var pinned = SelectTasks(tasks, found);
+        var selectors = pinned is [] || parsed.Selectors is []
+            ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
+            : pinned;
+        if (pinned is [_, _, ..] && parsed.Action is FaultShortcut)
         {
-            var value = parsed.Arguments.Required(name);
-            if (name == Target && Selector.TryParse(value, out var target, out _))
-            {
-                var uncounted = new Targets(step);
-                var renamed = RenameSelector(target!, uncounted); // valid, so parsed
-                value = $"{renamed}";
-            }
-
-            Set(name, value);
+            selectors = [Merge(pinned)];
         }
 
-        if (found.AreVague && !parsed.Arguments.Given.Contains(ActionNames.Mode.Name))
+        var arguments = RenameArguments(step, pinned);
+        if (found.AreVague && !arguments.Given.Contains(ActionNames.Mode.Name))
         {
-            Set(ActionNames.Mode.Name, $"{found.Count}");
+            arguments.Given.Add(ActionNames.Mode.Name);
+            arguments.Set(ActionNames.Mode.Name, $"{found.Count}");
         }
 
         // The selectors go between the action's name and its options.
         var bareLine = ActionFormatter.Of(parsed with { Selectors = [], Arguments = arguments });
         var options = bareLine[step.Action.Name.Length..];
-        var head = string.Join(' ', [step.Action.Name, .. selectors.Distinct()]);
+        var head = string.Join(' ', [step.Action.Name, .. selectors.Select(TextOf).Distinct()]);
         step.Line = Escape(head + options);
-        if (found.Awaited is { } awaited)
+        var conditions = found.Awaited.Select(awaited => $"count({awaited}) > 0");
+        var condition = string.Join(" and ", conditions.Distinct());
+        if (WaitExpression.TryParse(condition, out _, out _))
         {
-            var condition = $"count({awaited}) > 0";
-            if (WaitExpression.TryParse(condition, out _, out _))
-            {
-                step.When = Escape(condition);
-            }
+            step.When = Escape(condition);
         }
 
         if (_subscriptionSequence is { } subscribed && step.Action.Entry.Sequence < subscribed)
         {
             step.Notes.Add("this was done before the framework subscribed");
         }
-
-        void Set(string name, string value)
-        {
-            arguments.Given.Add(name);
-            arguments.Set(name, value);
-        }
     }
 
     private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
         framework.UnregisteredAt < time || framework.DisconnectedAt < time;
 
-    private Selector RenameSelector(Selector selector, Targets found)
+    private static FieldCondition Field(TargetField field, params string[] values) =>
+        new(field, Key: null, [.. values.Select(value => new Glob(value))]);
+
+    private static Selector With(Selector selector, FieldCondition field) =>
+        selector.Find(field.Field) is null
+            ? new(selector.Kind, selector.Names, selector.Fields.Add(field))
+            : selector;
+
+    /// <summary>One selector for the tasks of several, since a fault rule has only one.</summary>
+    private static Selector Merge(List<Selector> selectors)
+    {
+        var fields = selectors.SelectMany(selector => selector.Fields)
+            .GroupBy(field => field.Field, field => field.Globs)
+            .Where(same => same.Count() == selectors.Count)
+            .Select(same => new FieldCondition(
+                same.Key, Key: null, [.. same.SelectMany(globs => globs).Distinct()]));
+        var names = selectors.SelectMany(selector => selector.Names).Distinct();
+        return new(TargetKind.Task, [.. names], [.. fields]);
+    }
+
+    private ActionArguments RenameArguments(WrittenStep step, List<Selector> pinned)
+    {
+        var parsed = step.Action.Parsed;
+        var arguments = new ActionArguments();
+        foreach (var name in parsed.Arguments.Given)
+        {
+            // The draw of the original action has chosen the pinned targets already.
+            if (name == ActionNames.Mode.Name && pinned is not [] && parsed.Selectors is not [])
+            {
+                continue;
+            }
+
+            var value = parsed.Arguments.Required(name);
+            if (name == Target && Selector.TryParse(value, out var target, out _))
+            {
+                var uncounted = new Targets(step);
+                value = $"{(pinned is [] ? Rename(target!, uncounted) : Merge(pinned))}"; // parsed
+            }
+
+            arguments.Given.Add(name);
+            arguments.Set(name, value);
+        }
+
+        return arguments;
+    }
+
+    private List<Selector> SelectTasks(IReadOnlyList<TaskIdentity> tasks, Targets found)
+    {
+        var selectors = tasks.Select(task => SelectTask(task, found)).ToList();
+        if (selectors is [])
+        {
+            return [];
+        }
+
+        var empty = found.Step.Action.Facts.Agents.Except(tasks.Select(task => task.Agent));
+        Glob[] names = [.. empty.Select(agent => new Glob(AgentOf(agent)))];
+        var hasSelectors = found.Step.Action.Parsed.Action is not (FaultShortcut or AddFault);
+        if (names is not [] && hasSelectors)
+        {
+            found.Count += names.Length;
+            selectors.Add(new(TargetKind.Agent, [.. names], []));
+        }
+
+        return selectors;
+    }
+
+    private Selector SelectTask(TaskIdentity task, Targets found)
+    {
+        var action = found.Step.Action;
+        found.Count++;
+        if (SelectJob(task, found) is { } job)
+        {
+            return job;
+        }
+
+        var own = Selector.Of(task.Selector);
+        var fields = own.Fields.Select(field => RenameField(field, TargetKind.Task, found));
+        var selector = new Selector(TargetKind.Task, own.Names, [.. fields]);
+
+        // A task that was launched during the story may start later when the scenario runs.
+        var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
+        if (action.HitsStart)
+        {
+            var starting = Field(TargetField.State, "STAGING", "STARTING");
+            found.Awaited.Add(TextOf(With(selector, starting)));
+        }
+        else if (wasLaunchedLater && (task.HasRun || action.IsRepeated))
+        {
+            found.Awaited.Add(TextOf(With(selector, Field(TargetField.State, "RUNNING"))));
+        }
+
+        return selector;
+    }
+
+    /// <summary>Selects a task that ends by itself. Only a periodic job comes again under its name;
+    /// any other may have ended or not yet started when the scenario runs.</summary>
+    /// <returns>Null if no similar task has finished by itself.</returns>
+    private Selector? SelectJob(TaskIdentity task, Targets found)
+    {
+        var pattern = JobPatternOf(task.Name);
+        if (task.IsService || !_finishedJobs.Contains(pattern))
+        {
+            return null;
+        }
+
+        var action = found.Step.Action;
+        found.MarkVague($"job {task.Id} may be over next time, so any like it is taken then");
+        var isPeriodic = _finishedJobs[pattern].Any(job => job.Info.Name == task.Name
+            && job.LaunchedAt < task.LaunchedAt);
+        FieldCondition[] others = isPeriodic
+            ? []
+            : [Field(TargetField.Name, pattern), Field(TargetField.ElseReplica, "*")];
+        var state = action.HitsStart
+            ? Field(TargetField.State, "STAGING", "STARTING")
+            : Field(TargetField.State, "RUNNING");
+        Glob[] names = task.Name is "" ? [] : [new(task.Name)];
+        return AwaitJob(new(TargetKind.Task, [.. names], [state, .. others]), found);
+    }
+
+    /// <summary>Batch tasks are short-lived, so the exported step first waits for one.</summary>
+    private static Selector AwaitJob(Selector selector, Targets found)
+    {
+        found.Awaited.Add(TextOf(selector));
+        found.Step.AwaitsJob = true;
+        return selector;
+    }
+
+    private Selector Rename(Selector selector, Targets found)
     {
         if (selector.Kind is not { } kind)
         {
@@ -149,42 +240,27 @@ internal sealed partial class LastingNames
         if (kind == TargetKind.Offer && !selector.Names.Any())
         {
             // Offers are short-lived, so the exported step first waits for one.
-            found.Awaited = TextOf(selector);
+            found.Awaited.Add(TextOf(selector));
         }
 
         var names = RenameGlobs(selector.Names, name => RenameTarget(kind, name, found));
         var fields = selector.Fields.Select(field => RenameField(field, kind, found));
         var renamed = new Selector(kind, [.. names], [.. fields]);
-        var selectsAnyJob = _finishedJobs.Count > 0 && selector.Names.All(name => name.IsOpen)
-            && selector.Fields.Any(field => field.Field == TargetField.State);
-        if (kind != TargetKind.Task || !(found.HasJob || selectsAnyJob))
-        {
-            return renamed;
-        }
-
-        // Batch tasks are short-lived, so the exported step first waits for a running one.
-        var running = new FieldCondition(TargetField.State, Key: null, [new Glob("RUNNING")]);
-        var hasState = renamed.Fields.Any(field => field.Field == TargetField.State);
-        if (!hasState)
-        {
-            renamed = new Selector(kind, [.. renamed.Names], [.. renamed.Fields, running]);
-        }
-
-        found.Awaited = TextOf(renamed);
-        found.Step.AwaitsJob = true;
-        return renamed;
+        var selectsAnyJob = kind == TargetKind.Task && _finishedJobs.Count > 0
+            && selector.Names.All(name => name.IsOpen)
+            && selector.Find(TargetField.State) is not null;
+        return selectsAnyJob ? AwaitJob(renamed, found) : renamed;
     }
 
     private FieldCondition RenameField(FieldCondition field, TargetKind kind, Targets found)
     {
-        return field with { Globs = [.. RenameGlobs(field.Globs, Rename)] };
+        return field with { Globs = [.. RenameGlobs(field.Globs, RenameValue)] };
 
-        string Rename(string text) => field.Field switch
+        string RenameValue(string text) => field.Field switch
         {
-            TargetField.Id when kind == TargetKind.Task => RenameTask(text, found, isIdField: true),
             TargetField.Id when kind is TargetKind.Agent or TargetKind.Framework =>
                 ShortId.Shorten(text),
-            TargetField.Id => RenameTarget(kind, text, found),
+            TargetField.Id when kind != TargetKind.Task => RenameTarget(kind, text, found),
             TargetField.Agent => AgentOf(text),
             TargetField.Framework => RenameFramework(text, found.Step),
             _ => text,
@@ -202,10 +278,10 @@ internal sealed partial class LastingNames
             case TargetKind.Agent:
                 return AgentOf(name);
             case TargetKind.Task:
-                return RenameTask(name, found, isIdField: false);
+                return FindOwnName(name) ?? name;
             case TargetKind.Offer:
                 found.Count++;
-                found.Awaited = "offer(*)";
+                found.Awaited.Add("offer(*)");
                 found.MarkVague(
                     $"offer {ShortId.Of(name)} has another id next time, so any is taken");
                 return "*";
@@ -214,15 +290,23 @@ internal sealed partial class LastingNames
         }
     }
 
+    /// <summary>An older mock does not say how to find a task again, and no mock does for very
+    /// many. A name that one task at a time has is still better than an id.</summary>
+    /// <returns>Null if the text is no id of such a task.</returns>
+    private string? FindOwnName(string id)
+    {
+        var tasks = _frameworks.SelectMany(PastRun.AllTasksOf);
+        var name = tasks.FirstOrDefault(task => task.Id.Value == id)?.Info.Name;
+        var live = _frameworks.SelectMany(framework => framework.Tasks);
+        return name is not (null or "") && live.Count(task => task.Info.Name == name) <= 1
+            ? name
+            : null;
+    }
+
     /// <summary>The exported scenario's name for an agent. IDs from a saved state cannot be used,
     /// since a scenario's agents get other IDs.</summary>
     private string AgentOf(string name)
     {
-        if (ShortId.Shorten(name) == ReplacedAgent)
-        {
-            return _agentMarker;
-        }
-
         var hasSavedIds = _view.Options.Agents.Any(group => group.Ids.Length > 0);
         if (!hasSavedIds)
         {
@@ -252,191 +336,20 @@ internal sealed partial class LastingNames
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    /// <summary>Expands a task's short name to its id; returns any other text unchanged.</summary>
-    private string ExpandShortName(string text)
-    {
-        if (_byId.Contains(text) || _byName.Contains(text))
-        {
-            return text;
-        }
-
-        var glob = new Glob(text);
-        return _byId.Select(tasks => tasks.Key).FirstOrDefault(id => glob.Matches(id), text);
-    }
-
-    private string RenameTask(string typed, Targets found, bool isIdField)
-    {
-        var id = ExpandShortName(typed);
-        found.Count++;
-        if (!isIdField && RenameJob(id, found) is { } job)
-        {
-            return job;
-        }
-
-        var stem = StemOf(id);
-        var looksLikeName = _byName.Contains(id) || stem == id;
-        if (looksLikeName && !_byId.Contains(id))
-        {
-            return id;
-        }
-
-        // A new master has forgotten ended tasks, so take such a task's name from a replacement
-        // with the same id stem.
-        var task = _byId[id].LastOrDefault() ?? _byStem[stem].LastOrDefault();
-        var name = task?.Info.Name ?? "";
-        var lastingName = ChooseTaskName(id, name, isIdField);
-        var selectsByStem = lastingName != id && lastingName != name;
-        if (selectsByStem && !RanSequentially(stem, _byStem))
-        {
-            found.MarkVague($"task {id} has another id next time, so any like it is taken");
-        }
-        else if (task is null)
-        {
-            found.MarkVague($"task {id} is forgotten, so any like it is taken");
-        }
-        else if (lastingName == id && RandomPart().IsMatch(id))
-        {
-            found.Step.Notes.Add($"task {id} may have another id next time");
-        }
-
-        // Wait for a task that was launched during the story, since it may start later when the
-        // exported scenario runs.
-        if (_ranLater.Contains(id) && task is not null)
-        {
-            var isSuccessor = task.Id.Value != id;
-            if (isSuccessor || RanAt(task, found.Step.Action.Entry.Time))
-            {
-                found.Awaited = $"task({SelectorWriter.Quote(lastingName)},state=RUNNING)";
-            }
-        }
-
-        return lastingName;
-    }
-
-    /// <summary>Chooses how the exported scenario selects a batch task. Only a periodic job keeps
-    /// its name; any other may have ended or not yet started when the scenario runs.</summary>
-    /// <returns>Null if no similar task has finished by itself.</returns>
-    private string? RenameJob(string id, Targets found)
-    {
-        var name = _byId[id].LastOrDefault()?.Info.Name ?? id;
-        var pattern = JobPatternOf(name);
-        if (!_finishedJobs.Contains(pattern))
-        {
-            return null;
-        }
-
-        found.HasJob = true;
-        found.MarkVague($"job {id} may be over next time, so any like it is taken");
-        var isPeriodic = _finishedJobs[pattern].Any(job => job.Info.Name == name
-            && EndOf(job) < found.Step.Action.Entry.Time);
-        return isPeriodic ? name : pattern;
-    }
-
     private static string JobPatternOf(string name) => NumberedEnd().Replace(name, "*");
-
-    /// <summary>Chooses how the exported scenario selects a task: by its ID, its name, or the stem
-    /// of its ID.</summary>
-    private string ChooseTaskName(string id, string name, bool isIdField)
-    {
-        if (name == id && !RandomPart().IsMatch(id))
-        {
-            return id;
-        }
-
-        if (!isIdField && RanSequentially(name, _byName) && IsLasting(name, id))
-        {
-            return name;
-        }
-
-        var stem = StemOf(id);
-        return stem == id ? id : $"{stem}*";
-    }
-
-    /// <summary>Whether the tasks that share a name or an ID stem ran one after the other, and not
-    /// in parallel.</summary>
-    private bool RanSequentially(string key, ILookup<string, TaskView> tasks)
-    {
-        if (!_sequentialByKey.TryGetValue((key, tasks), out var isSequential))
-        {
-            var successive = tasks[key].Zip(tasks[key].Skip(1));
-            isSequential = key.Length > 0
-                && successive.All(pair => EndsBefore(pair.First, pair.Second));
-            _sequentialByKey[(key, tasks)] = isSequential;
-        }
-
-        return isSequential;
-    }
-
-    private bool EndsBefore(TaskView task, TaskView next) =>
-        EndOf(task) is { } end && end <= next.LaunchedAt + Rounding;
-
-    /// <summary>Whether a task's name stays the same across launches, rather than being generated
-    /// for each.</summary>
-    private bool IsLasting(string name, string id)
-    {
-        var isIdOfSuccessor = !_byId.Contains(id) && _byId.Contains(name);
-        return !RandomPart().IsMatch(name) && !isIdOfSuccessor;
-    }
-
-    /// <summary>When a task stopped being healthy; null if it never did. A task that came back with
-    /// its agent has no status for that, but the journal records it.</summary>
-    private Instant? EndOf(TaskView task)
-    {
-        var ends = TimesOf(
-            task,
-            state => state is not (TaskState.Staging or TaskState.Starting or TaskState.Running));
-        var losses = _losses[task.Id.Value].Where(time => time >= task.LaunchedAt);
-        var times = ends.Concat(losses).ToList();
-        return times.Count > 0 ? times.Min() : null;
-    }
-
-    private bool RanAt(TaskView task, Instant time)
-    {
-        var starts = TimesOf(task, state => state == TaskState.Running);
-        var hadEnded = EndOf(task) is { } end && end + Rounding < time;
-        return starts.Any(start => start < time) && !hadEnded;
-    }
-
-    /// <summary>The timestamps of those status updates of a task whose state matches.</summary>
-    private static IEnumerable<Instant> TimesOf(TaskView task, Predicate<TaskState> matches) =>
-        Enumerable.Range(0, task.Statuses.Count)
-            .Where(index => matches(task.Statuses[index].State))
-            .Select(task.ReachedAt);
 
     private static bool RefersTo(string name, string id) =>
         name == id || name == SelectorMatcher.Suffix(id);
 
-    /// <summary>An id without the counter at its end: <c>web-2.</c> of <c>web-2.17</c>.
-    /// </summary>
-    private static string StemOf(string id)
-    {
-        var stem = WorkCensus.WithoutCounter(id);
-        if (string.IsNullOrEmpty(stem))
-        {
-            return "";
-        }
-
-        var lengthWithSeparator = Math.Min(id.Length, stem.Length + 1);
-        return id[..lengthWithSeparator];
-    }
-
     private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
-    /// <summary>Doubles all braces, then turns the markers into variables.</summary>
-    private string Escape(string text)
-    {
-        var escaped = text.Replace("{", "{{").Replace("}", "}}");
-        return escaped.Replace(_frameworkMarker, "{" + Template.Framework + "}")
-            .Replace(_agentMarker, "{" + Template.Agent + "}");
-    }
+    /// <summary>Doubles all braces, then turns the marker into its variable.</summary>
+    private string Escape(string text) =>
+        Template.Escape(text).Replace(_frameworkMarker, "{" + Template.Framework + "}");
 
     // Matches the end of a name, from its first number or hash on: "12" in "job-12".
     [GeneratedRegex("([0-9a-fA-F]{8}|[0-9]).*")]
     private static partial Regex NumberedEnd();
-
-    // Matches a part of a UUID, a hash or a timestamp.
-    [GeneratedRegex("[0-9a-fA-F]{8}")]
-    private static partial Regex RandomPart();
 
     /// <summary>What was learned about the targets of one step.</summary>
     private sealed class Targets(WrittenStep step)
@@ -450,11 +363,8 @@ internal sealed partial class LastingNames
         /// targets.</summary>
         public bool AreVague { get; private set; }
 
-        /// <summary>Whether one of the targets is a task that ends by itself.</summary>
-        public bool HasJob { get; set; }
-
-        /// <summary>A selector that must match before the step runs; null for none.</summary>
-        public string? Awaited { get; set; }
+        /// <summary>The selectors that must match before the step runs.</summary>
+        public List<string> Awaited { get; } = [];
 
         public void MarkVague(string why)
         {

@@ -1,4 +1,3 @@
-using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 
@@ -10,23 +9,9 @@ internal sealed class PastRun
 {
     private const int PageSize = 4_096;
 
-    private static readonly string Running = EnumNames<TaskState>.Name(TaskState.Running);
-
-    private static readonly string[] LostStates =
-    [
-        .. new[]
-        {
-            TaskState.Failed, TaskState.Killed, TaskState.Error, TaskState.Lost, TaskState.Dropped,
-            TaskState.Unreachable, TaskState.Gone, TaskState.GoneByOperator,
-        }.Select(EnumNames<TaskState>.Name),
-    ];
-
     private readonly List<DoneAction> _actions = [];
-    private readonly List<PastChange> _changes = [];
-    private readonly Dictionary<(string? Framework, string Task), string?> _states = [];
-    private readonly HashSet<string> _firstAgents = [];
     private JournalEntry? _pendingAction;
-    private int _unreplacedTasks;
+    private bool _hasSeenTask;
 
     public PastRun(IClusterJournal journal, ClusterView view)
     {
@@ -55,17 +40,11 @@ internal sealed class PastRun
 
         FrameworkView[] real =
             [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(known => !known.IsPhantom)];
-        IsIdle = real.Length > 0 && _states.Count == 0 && !real.SelectMany(AllTasksOf).Any();
+        IsIdle = real.Length > 0 && !_hasSeenTask && !real.SelectMany(AllTasksOf).Any();
     }
 
     /// <summary>The actions that were not refused, the oldest first.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
-
-    /// <summary>The changes that were reported to frameworks, oldest first.</summary>
-    public IReadOnlyList<PastChange> Changes => _changes;
-
-    /// <summary>The short ids of the agents that had tasks before the first action.</summary>
-    public IReadOnlySet<string> FirstAgents => _firstAgents;
 
     /// <summary>Whether the journal has dropped entries.</summary>
     public bool HasGaps { get; }
@@ -74,8 +53,7 @@ internal sealed class PastRun
     public bool IsIdle { get; }
 
     /// <summary>The oldest SUBSCRIBED event in the journal; null for none.</summary>
-    public JournalEntry? FirstSubscription =>
-        _changes.Find(change => change.Kind == ChangeKind.Subscribed)?.Entry;
+    public JournalEntry? FirstSubscription { get; private set; }
 
     public static IEnumerable<TaskView> AllTasksOf(FrameworkView framework) =>
         framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
@@ -91,10 +69,10 @@ internal sealed class PastRun
                 ObserveNote(entry);
                 break;
             case { EventType: EventType.Subscribed }:
-                Add(ChangeKind.Subscribed, entry);
+                FirstSubscription ??= entry;
                 break;
-            case { Kind: JournalKind.Event, Task: { } task, State: { } state }:
-                ObserveUpdate(entry, task, state);
+            case { Kind: JournalKind.Event, Task: not null, State: not null }:
+                _hasSeenTask = true;
                 break;
         }
     }
@@ -119,40 +97,6 @@ internal sealed class PastRun
             _actions.Add(new DoneAction(action, parsed, summary.Facts));
         }
     }
-
-    private void ObserveUpdate(in JournalEntry entry, string task, string state)
-    {
-        // Compare with the task's previous state, since reconciliation and retried updates repeat
-        // it.
-        var before = _states.GetValueOrDefault((entry.Framework, task));
-        _states[(entry.Framework, task)] = state;
-        var isBeforeFirstAction = _actions.Count == 0 && _pendingAction is null;
-        if (isBeforeFirstAction)
-        {
-            _firstAgents.Add(ShortId.Shorten(entry.Agent ?? ""));
-            return;
-        }
-
-        if (state == Running && before != Running)
-        {
-            if (_unreplacedTasks > 0)
-            {
-                Add(ChangeKind.RanAgain, entry);
-                _unreplacedTasks--;
-            }
-            else
-            {
-                Add(ChangeKind.Ran, entry);
-            }
-        }
-        else if (LostStates.Contains(state) && !LostStates.Contains(before))
-        {
-            Add(ChangeKind.Lost, entry);
-            _unreplacedTasks++;
-        }
-    }
-
-    private void Add(ChangeKind kind, in JournalEntry entry) => _changes.Add(new(kind, entry));
 }
 
 /// <summary>An action that the cluster has carried out.</summary>
@@ -164,16 +108,20 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
     public string Name => Parsed.Action.Info.Name;
 
     public string Line => Entry.Detail ?? "";
-}
 
-internal sealed record PastChange(ChangeKind Kind, JournalEntry Entry);
+    /// <summary>Whether nobody ran the action: it repeats a failure that had another source.
+    /// </summary>
+    public bool IsRepeated { get; init; }
 
-internal enum ChangeKind
-{
-    Subscribed,
-    Lost,
-    Ran,
+    /// <summary>Whether that failure hit a task before it ran.</summary>
+    public bool HitsStart { get; init; }
 
-    /// <summary>A task began to run while a lost task had not yet been replaced.</summary>
-    RanAgain,
+    /// <summary>The story of that failure's source; null for other actions.</summary>
+    public ActionStory? Origin { get; init; }
+
+    /// <summary>What followed that failure; null unless it is the last of its source.</summary>
+    public ActionStory? Story { get; init; }
+
+    /// <summary>A comment on that failure for the exported file; null for none.</summary>
+    public string? Note { get; init; }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -11,14 +10,6 @@ internal static class ScenarioWriter
     public const string DemoBatchTasks = $"task(batch-*,framework={DemoName})";
 
     private const string DemoName = "demo";
-    private const string Within = "60s";
-    private const string JobWithin = "5m";
-    private const int SeenMax = 8;
-    private const string Connected = "count(framework(state=connected)) > 0";
-    private const string Duel = "framework.duel";
-
-    // A shorter pause would be rounded to 0s.
-    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
 
     // The time that a scenario needs in addition to its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
@@ -49,10 +40,11 @@ internal static class ScenarioWriter
     public static string SeedLineOf(ClusterView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
 
-    /// <summary>The scenario step that submits work as the exported run did; none without
-    /// <c>--work</c>.</summary>
-    public static string[] WorkStepOf(ClusterView view) =>
-        view.FrameworkFlags?.Work is null ? [] : [Table(("after", "1s"), ("do", Step.Work))];
+    public static string Comment(string text) => $"# {Visible(text)}";
+
+    /// <summary>How much real time the seed needs to repeat a failure; zero for none.</summary>
+    public static TimeSpan TimeUntil(StoryHit? hit, ClusterView view) =>
+        hit is null ? TimeSpan.Zero : (hit.Time - view.StartedAt) / view.Options.Speed;
 
     /// <summary>A single-line TOML string with no invisible characters.</summary>
     public static string Quote(string text)
@@ -80,13 +72,22 @@ internal static class ScenarioWriter
     {
         var view = source.View;
         var run = new PastRun(source.Journal, view);
-        var steps = new StepList(run, view, scope);
+        var repeated = new RepeatedFailures(scope, run, view);
+        var steps = new StepList(run, view, scope, repeated);
         var bugs = new SeenBugs(steps, run, view, scope);
         var count = steps.Steps.Count(step => step.Line is not null);
         var isMarked = !scope.IsWholeRun && title is null;
-        var testsWithoutAction = bugs.HasAny && scope.IsWholeRun;
+        var testsWithoutAction = repeated.AwaitedFault is not null
+            || (bugs.HasAny && scope.IsWholeRun);
         if (count == 0 && !testsWithoutAction)
         {
+            // Without any action, the configuration's last failure is all that has happened.
+            var configured = view.StoriesByLastAction.LastOrDefault(story => story.Hits is not []);
+            if (scope.IsWholeRun && configured is { Source: StorySource.Configuration })
+            {
+                return Write(source with { Story = configured.Sequence });
+            }
+
             return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
         }
 
@@ -99,17 +100,17 @@ internal static class ScenarioWriter
             title += $" (without {earlier})";
         }
 
+        var stepLines = new ScenarioSteps(steps, bugs, repeated, run, view).Write();
         string[] lines =
         [
             .. notes.Select(Comment),
             SeedLineOf(view),
-            .. TimeoutOf(steps.RealTime + bugs.RealTime),
+            .. TimeoutOf(steps.RealTime + bugs.RealTime + TimeUntil(repeated.AwaitedFault, view)),
             "",
             "step = [",
-            .. OpeningOf(bugs, run, view).Select(line => $"  {line}"),
-            .. StepsOf(steps, bugs, run, view).Select(line => $"  {line}"),
+            .. stepLines.Select(line => $"  {line}"),
             "]",
-            .. ClusterTables.LinesOf(view),
+            .. ClusterTables.LinesOf(view, repeated.Options),
         ];
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
@@ -221,213 +222,6 @@ internal static class ScenarioWriter
             yield return $"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\"";
         }
     }
-
-    /// <summary>The scenario expression that holds while the framework is healthy.</summary>
-    private static string HealthyExpressionOf(PastRun run, ClusterView view) =>
-        run.IsIdle && !IsStated(FrameworkDesign.HealthyKey, view) ? Connected : "steady";
-
-    /// <returns>Null if the file's table <c>[framework]</c> has the limit.</returns>
-    private static string? LimitOf(ClusterView view) =>
-        IsStated(FrameworkDesign.TimeoutKey, view) ? null : Within;
-
-    private static bool IsStated(string key, ClusterView view) => ChangedKeys.OfRunningCluster(view)
-        .Exists(changed => changed.Key == $"{FrameworkDesign.Table}.{key}");
-
-    private static IEnumerable<string> OpeningOf(SeenBugs bugs, PastRun run, ClusterView view)
-    {
-        if (view.Lint.IsEnabled)
-        {
-            foreach (var rule in bugs.Rules.Prepend("error"))
-            {
-                yield return Table(("never", $"lint({rule})"));
-            }
-        }
-
-        foreach (var line in WorkStepOf(view))
-        {
-            yield return line;
-        }
-
-        if (HealthyExpressionOf(run, view) == Connected)
-        {
-            yield return Comment("The framework ran no task, so it cannot be steady.");
-        }
-
-        // Use "expect" if the framework never became steady: that is its failure, and a "wait" step
-        // would report the test itself as broken.
-        var verb = bugs.IsFoundAtStart ? "expect" : "wait";
-        yield return Table(
-            ("after", PauseOf(bugs.FirstPause)),
-            (verb, HealthyExpressionOf(run, view)),
-            ("within", bugs.IsFoundAtStart ? Within : LimitOf(view)));
-    }
-
-    private static IEnumerable<string> StepsOf(
-        StepList steps, SeenBugs bugs, PastRun run, ClusterView view)
-    {
-        var healthy = HealthyExpressionOf(run, view);
-        var waited = TimeSpan.Zero;
-        Dictionary<WrittenStep, string> ids = [];
-        foreach (var step in steps.Steps)
-        {
-            if (step is { Line: not null, Story.Lapse: { } lapse })
-            {
-                // Start the "never" step after the pause, since the behaviour that it forbids may
-                // be a valid reaction to an earlier step.
-                if (PauseOf(step.After - waited) is { } pause)
-                {
-                    yield return Table(("after", pause), ("wait", Connected));
-                    waited = step.After;
-                }
-
-                var mistakeAt = step.Action.Entry.Time + lapse.After;
-                var nextId = AssignIdToNextStep(mistakeAt, steps, ids);
-                yield return Table(("never", lapse.Never), ("until", nextId));
-            }
-
-            var lines = LinesOf(step, waited, step.Id ?? ids.GetValueOrDefault(step));
-            foreach (var line in step.Notes.Select(Comment).Concat(lines))
-            {
-                yield return line;
-            }
-
-            if (step.Line is not null)
-            {
-                waited = TimeSpan.Zero;
-            }
-
-            if (step.Action.Parsed.AddsFault(Duel))
-            {
-                healthy = $"fault({Duel})";
-                yield return Comment("The framework may leave now, but must not fight for its id.");
-            }
-
-            if (bugs.FindUnrecovered(step) is { } problem)
-            {
-                // Count the whole timeout of the exported "expect" step as time waited, since the
-                // step times out while the framework has the bug.
-                waited = problem.From + (problem.Length * steps.Speed);
-                yield return Comment($"{problem.Text}; delete the next step if that is meant");
-                yield return Table(
-                    ("after", PauseOf(problem.From)),
-                    ("expect", healthy),
-                    ("within", Seconds(problem.Length)));
-            }
-        }
-
-        if (steps.Steps.Any(step => step.Line is not null))
-        {
-            foreach (var line in ClosingOf(bugs, view, healthy, waited))
-            {
-                yield return line;
-            }
-        }
-    }
-
-    private static string[] ClosingOf(
-        SeenBugs bugs, ClusterView view, string healthy, TimeSpan waited)
-    {
-        var pause = PauseOf(bugs.LastPause - waited);
-        if (bugs.Obstacle is not { } obstacle)
-        {
-            return [Table(("after", pause), ("expect", healthy), ("within", LimitOf(view)))];
-        }
-
-        var cures = string.Join(", ", RemediesOf(obstacle, view).Select(Quote));
-        return
-        [
-            Comment($"unclear without the next step: {obstacle.Text}"),
-            $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
-            Table(("expect", healthy), ("within", LimitOf(view))),
-        ];
-    }
-
-    /// <summary>
-    /// The actions that remove what blocks a framework's recovery. They heal all faults, since
-    /// fault numbers may differ in the scenario, and only the first blocker is known.
-    /// </summary>
-    private static IEnumerable<string> RemediesOf(Doubt obstacle, ClusterView view)
-    {
-        yield return Doubt.HealAll;
-        foreach (var item in view.ActiveChanges)
-        {
-            var isLastingRatio = item is { Kind: ActiveChangeKind.Ratio, Until: null };
-            var isOutOfService = item.Condition
-                is AgentCondition.Deactivated or AgentCondition.Draining or AgentCondition.Drained;
-            if (isLastingRatio || isOutOfService)
-            {
-                yield return item.EndLine;
-            }
-        }
-
-        var gone = view.AllAgents.Count(
-            agent => agent.Status is AgentStatus.Gone or AgentStatus.Removed);
-        if (obstacle.Kind == DoubtKind.NoRoom && gone > 0)
-        {
-            yield return $"{Doubt.AddAgent} {gone}";
-        }
-    }
-
-    /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> that
-    /// forbids the mistake ends there, since that step may make the behaviour valid.</summary>
-    /// <returns>The id; null without such a step.</returns>
-    private static string? AssignIdToNextStep(
-        Instant mistakeAt, StepList steps, Dictionary<WrittenStep, string> ids)
-    {
-        var next = steps.Steps.FirstOrDefault(
-            step => step.Line is not null && step.Action.Entry.Time > mistakeAt);
-        if (next is null)
-        {
-            return null;
-        }
-
-        ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}";
-        return ids[next];
-    }
-
-    /// <param name="step">The step.</param>
-    /// <param name="waited">The part of the step's pause that the previous step has already
-    /// used.</param>
-    /// <param name="id">The step's ID; null for none.</param>
-    private static IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited, string? id)
-    {
-        if (step.Line is not { } line)
-        {
-            yield break;
-        }
-
-        yield return Table(
-            ("after", PauseOf(step.After - waited)),
-            ("when", step.When),
-            ("within", step is { AwaitsJob: true, When: not null } ? JobWithin : null),
-            ("do", line),
-            ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
-            ("id", id));
-        if (step.Story is { } story)
-        {
-            // Leave out the framework's output: it may have secrets, and the scenario file is meant
-            // to be committed.
-            var ofCluster = story.Steps.Where(seen => seen.Kind != StoryStepKind.Output);
-            foreach (var seen in ofCluster.Take(SeenMax))
-            {
-                yield return Comment($"  +{Seconds(seen.After)} {seen.Text}");
-            }
-
-            yield return Comment($"  seen: {story.End}");
-        }
-    }
-
-    private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;
-
-    private static string Table(params (string Key, string? Value)[] keys)
-    {
-        var pairs = from key in keys
-                    where key.Value is not null
-                    select $"{key.Key} = {Quote(key.Value)}";
-        return $"{{ {string.Join(", ", pairs)} }},";
-    }
-
-    private static string Comment(string text) => $"# {Visible(text)}";
 
     private static string ShellWord(string path) =>
         TerminalLines.Join([path.StartsWith('-') ? $"./{path}" : path]);

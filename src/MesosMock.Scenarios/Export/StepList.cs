@@ -10,7 +10,11 @@ internal sealed class StepList
     // for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
+    // The longest pause before a repeated failure; the rest was the wait for chance.
+    private static readonly TimeSpan ChanceMax = TimeSpan.FromSeconds(5);
+
     private readonly ExportScope _scope;
+    private readonly AgentsByTasks _agents;
     private readonly Dictionary<long, ActionStory> _stories;
     private readonly LastingNames _names;
     private readonly List<WrittenStep> _steps = [];
@@ -39,11 +43,12 @@ internal sealed class StepList
     // The step that killed or paused the framework's process; null while the process runs.
     private WrittenStep? _stop;
 
-    public StepList(PastRun run, ClusterView view, ExportScope scope)
+    public StepList(PastRun run, ClusterView view, ExportScope scope, RepeatedFailures repeated)
     {
         bool IsExported(DoneAction action)
         {
-            var isChosen = scope.Includes(action.Entry.Sequence);
+            var isChosen = action.IsRepeated
+                || (scope.Includes(action.Entry.Sequence) && !repeated.Replaces(action));
             return isChosen && !action.Parsed.Action.Info.IsQuestion && !IsDebugging(action);
         }
 
@@ -56,17 +61,17 @@ internal sealed class StepList
 
         _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
-        var first = run.Actions.FirstOrDefault(IsExported);
-        _names = new LastingNames(run, view, first?.Entry ?? default)
-        {
-            ReplacedAgent = scope.FindAgentWithMovedTasks(run, view),
-        };
-        foreach (var number in Enumerable.Range(1, _lastRule))
+        var actions = repeated.Actions.Concat(run.Actions)
+            .OrderBy(action => action.Entry.Sequence)
+            .ToList();
+        _names = new LastingNames(run, view, actions.Find(IsExported)?.Entry.Time ?? default);
+        _agents = new AgentsByTasks(actions.Where(IsExported));
+        foreach (var number in Enumerable.Range(1, repeated.Options.Faults.Count))
         {
             _newRuleNumbers[number] = number;
         }
 
-        foreach (var action in run.Actions)
+        foreach (var action in actions)
         {
             Add(action, IsExported(action));
         }
@@ -108,6 +113,12 @@ internal sealed class StepList
 
     private void Add(DoneAction action, bool isExported)
     {
+        if (action.IsRepeated)
+        {
+            AddRepeated(action);
+            return;
+        }
+
         var undone = FindUndone(action);
         if (undone is null)
         {
@@ -155,6 +166,21 @@ internal sealed class StepList
         if (rule is { } number)
         {
             _newRuleNumbers[number] = _newRuleNumbers.Count + 1;
+        }
+
+        AdvanceTime(step);
+    }
+
+    private void AddRepeated(DoneAction action)
+    {
+        var step = new WrittenStep(action) { Story = action.Story };
+        _steps.Add(step);
+        step.Notes.AddRange(action.Note is { } note ? [note] : []);
+        _names.Write(step, _agents.Choose(action, action.Origin));
+        if (action.Parsed.Action is AddFault)
+        {
+            // The rule takes a number in the scenario, but no exported step refers to it.
+            _newRuleNumbers[-_steps.Count] = _newRuleNumbers.Count + 1;
         }
 
         AdvanceTime(step);
@@ -233,18 +259,27 @@ internal sealed class StepList
                 step.Line = $"time step {DurationText.Format(action.Facts.TimeJump)}";
                 return null;
             case "undo":
-                if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var target))
-                {
-                    return "it undoes an action that is not exported";
-                }
-
-                target.Id ??= AllocateId(target.Action);
-                step.Line = $"undo {{{target.Id}}}";
-                return null;
+                return SetUndo(step, undone);
+            case var _ when _agents.FindRepaired(action) is { } failure:
+                return SetUndo(step, failure);
             default:
-                _names.Write(step);
+                var story = _stories.GetValueOrDefault(action.Entry.Sequence);
+                _names.Write(step, _agents.Choose(action, story));
                 return null;
         }
+    }
+
+    /// <inheritdoc cref="SetLineOrExplain"/>
+    private string? SetUndo(WrittenStep step, DoneAction? undone)
+    {
+        if (undone is null || !_written.TryGetValue(undone.Entry.Sequence, out var target))
+        {
+            return "it undoes an action that is not exported";
+        }
+
+        target.Id ??= AllocateId(target.Action);
+        step.Line = $"undo {{{target.Id}}}";
+        return null;
     }
 
     private DoneAction? FindUndone(DoneAction action)
@@ -306,7 +341,8 @@ internal sealed class StepList
 
         if (_lastStepEnd is { } previousEnd && due > previousEnd)
         {
-            step.After = due - previousEnd;
+            var pause = due - previousEnd;
+            step.After = action.IsRepeated ? Durations.Min(pause, ChanceMax) : pause;
         }
 
         _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();

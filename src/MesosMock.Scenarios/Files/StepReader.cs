@@ -434,7 +434,9 @@ internal sealed class StepReader(
     /// <returns>The error, if it is too late to learn the framework's healthy state.</returns>
     private string? LearnAndFindProblem(string word)
     {
-        var isLate = _isDisturbed && !_isLearned;
+        var isStated = design.Replicas is not null
+            || (design.Healthy is not null && word == SteadyCondition.Word);
+        var isLate = _isDisturbed && !_isLearned && !isStated;
         _isLearned = true;
         return isLate
             ? $"the first {word} learns the normal state, so it must come before the first do; "

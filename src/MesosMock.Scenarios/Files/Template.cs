@@ -25,6 +25,9 @@ internal static partial class Template
 
     public static bool IsName(string text) => Name().IsMatch(text);
 
+    /// <summary>Doubles the braces of a text, so that it has no variable.</summary>
+    public static string Escape(string text) => text.Replace("{", "{{").Replace("}", "}}");
+
     /// <summary>The variable names in a text, each once.</summary>
     public static IEnumerable<string> NamesIn(string text) => Placeholder().Matches(text)
         .Select(match => match.Groups["name"])

@@ -133,6 +133,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                 yield break;
             }
 
+            NoteSubstitutes(line);
             var outcome = StartLine(step, line);
             while (!outcome.IsCompleted)
             {
@@ -151,6 +152,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             }
 
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
+            var past = run.Cluster.Simulator.Actions.History.Find(outcome.Result.Sequence ?? 0);
+            run.Notes.Facts.Add(past?.Result.Facts ?? ActionFacts.None);
             Disturb(line);
 
             // The action may have made the cluster stop at a breakpoint.
@@ -201,6 +204,29 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             }
 
             run.Results.NoteRounds(step, round, refused, reason);
+        }
+    }
+
+    /// <summary>Notes the selectors of a line that find their task only by its order.</summary>
+    private void NoteSubstitutes(string line)
+    {
+        if (ActionLines.Parse(run.Variables.Fill(line)) is not { } parsed)
+        {
+            return;
+        }
+
+        var target = parsed.Action is AddFault ? parsed.Arguments.Text("target") : null;
+        Selector.TryParse(target ?? "", out var ofFault, out _);
+        foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
+        {
+            var tasks = run.Cluster.Simulator.Targets.Substitutes(selector).ToList();
+            if (tasks is not [])
+            {
+                var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";
+                var name = ShortId.Words(selector.Names[0].Text);
+                run.Notes.Unverified.Add(
+                    $"that it hit the same task (none is named {name}, so it took {taken})");
+            }
         }
     }
 

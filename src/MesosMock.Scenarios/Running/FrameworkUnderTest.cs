@@ -91,7 +91,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
 
     /// <summary>Whether the judge's history can say if the framework is steady. It cannot if a
     /// failure came before the replicas were learned.</summary>
-    public bool MayBeJudged => _judge is not null && !(IsLearning && _isDisturbed);
+    public bool MayBeJudged => _judge is not null && !IsTooLateToLearn;
 
     /// <summary>The judge's history. Read it only if <see cref="MayBeJudged"/>.</summary>
     public HealthHistory History => _judge!.History; // as the summary says
@@ -134,6 +134,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public Timeline Timeline => _recorder.Close();
 
     private bool IsLearning => Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
+
+    private bool IsTooLateToLearn =>
+        IsLearning && _isDisturbed && _judge is not { IsWorkStated: true };
 
     private bool OutlivesProcess => IsDetached || CanAnswer;
 
@@ -275,7 +278,7 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     /// <returns>Unknown if it is too late to learn the replicas.</returns>
     public Truth EvaluateSteady(out string whyNot)
     {
-        if (IsLearning && _isDisturbed)
+        if (IsTooLateToLearn)
         {
             whyNot = "its replicas were not counted before the first do";
             return Truth.Unknown;

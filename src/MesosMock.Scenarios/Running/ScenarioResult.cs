@@ -206,6 +206,9 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
+    /// <summary>What each of the step's action lines has hit, in their order.</summary>
+    public IReadOnlyList<ActionFacts> Facts { get; init; } = [];
+
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 

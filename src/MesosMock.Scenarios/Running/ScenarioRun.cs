@@ -151,7 +151,8 @@ internal sealed class ScenarioRun(
         {
             Problem = watch?.Problem,
             Doubt = watch?.Doubt,
-            Unverified = watch?.Unverified ?? [],
+            Unverified = [.. watch?.Unverified ?? [], .. Notes.Unverified],
+            Facts = [.. Notes.Facts],
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes.Texts],
@@ -238,6 +239,12 @@ internal sealed class StepNotes
 
     public IReadOnlyList<string> Texts => _texts;
 
+    /// <inheritdoc cref="Judgement.Unverified"/>
+    public List<string> Unverified { get; } = [];
+
+    /// <inheritdoc cref="StepResult.Facts"/>
+    public List<ActionFacts> Facts { get; } = [];
+
     /// <summary>How many of the step's action lines were refused, plus how many of its waits were
     /// given up.</summary>
     public int FailureCount { get; private set; }
@@ -253,6 +260,8 @@ internal sealed class StepNotes
     public void Clear()
     {
         _texts.Clear();
+        Unverified.Clear();
+        Facts.Clear();
         FailureCount = 0;
     }
 }

@@ -52,13 +52,15 @@ internal sealed class RecordReader(Stream file) : IDisposable
             }
 
             // The first released version wrote no behaviour version.
-            var isOfThisVersion = header.TryGetProperty(RecordJson.Behaviour, out var behaviour)
-                && behaviour.GetInt32() == RecordJson.BehaviourVersion;
-            IsOfOtherVersion = !isOfThisVersion;
+            var hasBehaviour = header.TryGetProperty(RecordJson.Behaviour, out var written);
+            var behaviour = hasBehaviour ? written.GetInt32() : 0;
+            IsOfOtherVersion =
+                behaviour is not (RecordJson.BehaviourVersion or RecordJson.OlderBehaviourVersion);
             _lastLineTime = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
             var options = RecordedParts.Read<ClusterOptions>(
                 header.GetProperty(RecordJson.Cluster), typeof(ClusterOptions));
-            return (options, _lastLineTime);
+            var isOlder = behaviour <= RecordJson.OlderBehaviourVersion;
+            return (options with { IsOfOlderRecord = isOlder }, _lastLineTime);
         });
     }
 

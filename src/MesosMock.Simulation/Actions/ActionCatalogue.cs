@@ -266,6 +266,7 @@ internal abstract class TargetedAction<T>(
     {
         Offer offer => $"{offer.Agent.Index} {offer.Framework.Info.Name}",
         Framework framework => framework.Info.Name,
+        ClusterTask task => task.DrawKey,
         _ => idOf(target),
     };
 
@@ -286,6 +287,12 @@ internal abstract class TargetedAction<T>(
 
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
+        var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
+        if (isPicked || context.Line.Selectors.All(selector => selector.IsExact))
+        {
+            facts = facts.WithTargets(targets, context.Simulator);
+        }
+
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
         var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
         var skipped = found.Count - eligible.Length;

@@ -26,8 +26,17 @@ internal static class ActionFormatter
         }
 
         var named = info.Parameters.Where(parameter => !parameter.IsPositional);
-        AppendGiven(line, parsed, named.Append(ActionNames.Mode));
+        AppendGiven(line, parsed, info.Targets is null ? named : named.Append(ActionNames.Mode));
         AppendGiven(line, parsed, info.Parameters.Where(parameter => parameter.IsRest));
+        return line.ToString();
+    }
+
+    /// <summary>The line as versions before 0.6.0 wrote it, which their records' digests include.
+    /// They repeated the mode of <c>fault add</c> at the end.</summary>
+    public static string OfOlderRecord(ParsedAction parsed)
+    {
+        var line = new StringBuilder(Of(parsed));
+        AppendGiven(line, parsed, parsed.Action is AddFault ? [ActionNames.Mode] : []);
         return line.ToString();
     }
 

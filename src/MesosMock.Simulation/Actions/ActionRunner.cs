@@ -24,7 +24,9 @@ internal sealed class ActionRunner(Simulator simulator)
 
     private CallReply ExecuteAndRecord(ParsedAction parsed)
     {
-        var line = ActionFormatter.Of(parsed);
+        var line = simulator.Options.IsOfOlderRecord
+            ? ActionFormatter.OfOlderRecord(parsed)
+            : ActionFormatter.Of(parsed);
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var outcome = Execute(parsed, sequence);

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
@@ -55,7 +57,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
 
     private static ExecutorKey KeyOf(ClusterTask task) =>
-        new(task.Agent, task.Framework, task.Subject);
+        new(task.Agent, task.Framework, task.Id);
 
     private void RemoveExited()
     {
@@ -66,7 +68,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         }
     }
 
-    private readonly record struct ExecutorKey(Agent Agent, Framework Framework, ulong TaskSubject);
+    private readonly record struct ExecutorKey(Agent Agent, Framework Framework, TaskId Task);
 
     /// <summary>The timer for a command executor's exit. If its agent has been down since the task
     /// ended, the task's result is lost.</summary>

@@ -68,6 +68,11 @@ internal sealed class PlannedExit(Executor executor, int? status) : Timer
 
     public override void Fire(Simulator simulator)
     {
+        if (executor.LiveTasks is [var task, ..])
+        {
+            simulator.FailureSources.BeforeExit(task, status);
+        }
+
         if (status is { } given)
         {
             simulator.Executors.End(executor, given);

@@ -207,10 +207,16 @@ internal sealed class TaskLifecycle(Simulator simulator)
         simulator.Timers.Set(new EarlyEnd(task, makeStatus), simulator.Now + after);
 
     /// <summary>Ends a task in the state that a random draw has given it.</summary>
-    public void EndAsDrawn(ClusterTask task, double draw, TaskState end)
+    /// <param name="task">The task.</param>
+    /// <param name="draw">The random number.</param>
+    /// <param name="end">The state.</param>
+    /// <param name="followsPlan">Whether the task's own plan came before the ratios.</param>
+    public void EndAsDrawn(ClusterTask task, double draw, TaskState end, bool followsPlan)
     {
+        var status = simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end));
+        simulator.FailureSources.BeforeEnd(task, end, status, followsPlan);
         simulator.Journal.Draw("task_end", task, draw, end);
-        End(task, simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end)));
+        End(task, status);
     }
 
     /// <summary>A task disappears from its agent without a status update.</summary>
@@ -367,6 +373,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         if (task.RegistersTooLate)
         {
+            simulator.FailureSources.BeforeExit(task, status: null);
             End(task, simulator.Reasons.StatusOf(
                 task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
             return;
@@ -411,9 +418,10 @@ internal sealed class TaskLifecycle(Simulator simulator)
     private void Drop(ClusterTask task, double draw)
     {
         simulator.Tasks.Ends.CountDraw(TaskState.Dropped);
-        simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
         var state = StateToReport(task, TaskState.Dropped);
         var status = simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state);
+        simulator.FailureSources.BeforeEnd(task, TaskState.Dropped, status, followsPlan: true);
+        simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
         if (task.Plan?.ReasonOf(state) is null)
         {
             // Only this task is ended here: the other tasks of its group get the same random draw,
@@ -478,7 +486,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
 
         simulator.Tasks.Ends.CountDraw(end);
-        EndAsDrawn(task, draw, end);
+        EndAsDrawn(task, draw, end, followsPlan: true);
     }
 
     private TaskState StateToReport(ClusterTask task, TaskState drawn)

@@ -11,6 +11,9 @@ internal sealed class OccurrenceCounter
     private readonly Dictionary<ulong, long> _counts = [];
     private readonly Queue<ulong> _oldestFirst = new();
 
+    /// <summary>How many launches of a task id there have been.</summary>
+    public long Peek(ulong subject) => _counts.GetValueOrDefault(subject);
+
     /// <summary>Counts a launch of a task id, and returns how many launches of that id came
     /// before.</summary>
     public long Next(ulong subject)

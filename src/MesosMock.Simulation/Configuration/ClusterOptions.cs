@@ -37,6 +37,10 @@ public sealed record ClusterOptions
     /// <summary>Gives the masters other ids than the seed alone would.</summary>
     internal ulong MasterIdOffset { get; init; }
 
+    /// <summary>Whether the cluster replays a record of a version before 0.6.0. Such a version drew
+    /// by the ids of all tasks, and its journal has no entries for configured failures.</summary>
+    internal bool IsOfOlderRecord { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
     internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
@@ -318,6 +322,19 @@ public sealed record ClusterOptions
                 RunFor = DurationDistribution.Constant(TimeSpan.FromDays(365)),
             },
         ],
+    };
+
+    /// <summary>A copy of these options with other values of those that may change at runtime.
+    /// </summary>
+    internal ClusterOptions With(LiveOptions live) => this with
+    {
+        TaskState = live.TaskState,
+        Agent = live.Agent,
+        Resources = live.Resources,
+        Faults = live.Faults,
+        TaskRules = live.TaskRules,
+        ExecutorRules = live.ExecutorRules ?? [],
+        RealTasks = live.RealTasks ?? RealTasks,
     };
 
     /// <summary>A copy of these options that behaves like real Mesos wherever the mock's defaults

@@ -37,31 +37,43 @@ internal sealed class AgentEmulation : Timer
     {
         var subject = (ulong)agent.Index;
         var draw = simulator.Random.Uniform("agent_failure", subject, _round);
+        var failure = ChooseFailure(draw, ratios);
+        if (failure == Failure.None)
+        {
+            return;
+        }
+
         var outages = simulator.AgentOutages;
-        switch (ChooseFailure(draw, ratios))
+        var detection = DrawDelay("agent_detected", ratios.DelayAgentDetected);
+        var absence = DrawDelay("agent_return", ratios.DelayAgentReturn);
+        var detect = $"--detect {DurationText.Format(detection)}";
+        var time = DurationText.Format(absence);
+        switch (failure)
         {
             case Failure.Killed:
-                outages.Kill(agent, DrawDetection());
+                Announce("agent_killed", "kill", detect);
+                outages.Kill(agent, detection);
                 break;
             case Failure.Partitioned:
-                outages.Partition(agent, DrawDetection(), DrawReturn());
+                Announce("agent_partitioned", "partition", $"{detect} --return-after {time}");
+                outages.Partition(agent, detection, absence);
                 break;
             case Failure.Restarted:
-                outages.Restart(agent, DrawReturn());
+                Announce("agent_restarted", "restart", $"--down {time}");
+                outages.Restart(agent, absence);
                 break;
             case Failure.NewId:
-                outages.LoseId(agent, DrawReturn());
+                Announce("agent_new_id", "new-id", $"--down {time}");
+                outages.LoseId(agent, absence);
                 break;
-            case Failure.Gone:
+            default:
+                Announce("agent_gone", "gone", options: "");
                 simulator.Agents.Losses.MarkGone(agent);
-                break;
-            case Failure.None:
                 break;
         }
 
-        TimeSpan DrawDetection() => DrawDelay("agent_detected", ratios.DelayAgentDetected);
-
-        TimeSpan DrawReturn() => DrawDelay("agent_return", ratios.DelayAgentReturn);
+        void Announce(string ratio, string verb, string options) =>
+            simulator.FailureSources.BeforeOutage(agent, ratio, draw, verb, options);
 
         TimeSpan DrawDelay(string rule, DurationDistribution delay) =>
             delay.Sample(simulator.Random.Uniform(rule, subject, _round));

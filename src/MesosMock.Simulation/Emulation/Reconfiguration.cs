@@ -8,21 +8,13 @@ internal static class Reconfiguration
 {
     public static void Apply(LiveOptions options, Simulator simulator)
     {
-        var before = simulator.Options;
-        simulator.Options = before with
-        {
-            TaskState = options.TaskState,
-            Agent = options.Agent,
-            Resources = KeepCompetitors(options.Resources, simulator),
-            Faults = options.Faults,
-            TaskRules = options.TaskRules,
-            ExecutorRules = options.ExecutorRules ?? [],
-            RealTasks = options.RealTasks ?? before.RealTasks,
-        };
+        var resources = KeepCompetitors(options.Resources, simulator);
+        simulator.Options = simulator.Options.With(options with { Resources = resources });
         simulator.SettingOverrides.Configure(EmulationValues.Of(simulator.Options));
         simulator.TaskRules = new(simulator.Options);
         simulator.ExecutorRules = new(simulator.Options);
         simulator.RealTasks?.Reconfigure();
+        simulator.FailureSources.OnConfigured();
         simulator.Faults.Reconfigure(options.Faults);
     }
 

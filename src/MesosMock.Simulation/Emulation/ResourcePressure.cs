@@ -91,6 +91,11 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
     public override void Fire(Simulator simulator)
     {
         _round++;
+        if (Options.RatioLost > 0)
+        {
+            simulator.FailureSources.BeforeResourceLoss(Options.RatioLost, Options.DelayReturn);
+        }
+
         for (var index = 0; index < simulator.AgentTable.Count; index++)
         {
             if (simulator.AgentTable[index] is { IsOfferable: true } agent)

@@ -88,7 +88,7 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
             // its executor.
             if (IsRunningService(task, simulator))
             {
-                simulator.TaskLifecycle.EndAsDrawn(task, draw, draws.End);
+                simulator.TaskLifecycle.EndAsDrawn(task, draw, draws.End, followsPlan: false);
             }
         }
     }

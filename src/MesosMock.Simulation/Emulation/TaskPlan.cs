@@ -50,9 +50,12 @@ internal sealed record TaskPlan
     /// toggle.</summary>
     public DurationDistribution? HealthFlapPeriod => HealthFlaps.LastOrDefault();
 
-    /// <summary>A plan for a task that ends in one state after a delay.</summary>
+    /// <summary>Whether a fault has chosen the task's end.</summary>
+    public bool IsOfFault { get; private init; }
+
+    /// <summary>A fault's plan for a task that ends in one state after a delay.</summary>
     public static TaskPlan EndingAs(TaskState state, DurationDistribution runFor) =>
-        new() { RunFor = runFor, Ends = [(state, Share: 1)] };
+        new() { RunFor = runFor, Ends = [(state, Share: 1)], IsOfFault = true };
 
     /// <summary>Maps a uniform random draw to the task's terminal state; null if the global ratios
     /// decide.</summary>

@@ -80,6 +80,20 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
+    /// <summary>Writes a random draw that fails an agent to the journal.</summary>
+    public void Draw(string rule, Agent agent, double value) => Cause = Add(new JournalEntry
+    {
+        Kind = JournalKind.Draw,
+        Type = rule,
+        Agent = agent.Id.Value,
+        Value = value,
+    });
+
+    /// <summary>Writes a note that is no line of the master's log.</summary>
+    /// <returns>The number of its entry.</returns>
+    public long Note(string text) =>
+        Add(new JournalEntry { Kind = JournalKind.Note, Type = "note", Detail = text });
+
     /// <summary>Writes to the journal what an agent does to a real process.</summary>
     public void NoteProcess(RealProcess process, string text)
     {

@@ -65,6 +65,31 @@ internal sealed record ActionFacts
 
     /// <summary>The short id of the action's agent; null unless it targeted exactly one.</summary>
     public string? Agent { get; init; }
+
+    /// <summary>The tasks that the action has named or drawn, or those on such agents; empty if its
+    /// selectors stand for whatever they match, and for very many targets.</summary>
+    public IReadOnlyList<TaskIdentity> Tasks { get; init; } = [];
+
+    /// <summary>The short ids of those agents.</summary>
+    public IReadOnlyList<string> Agents { get; init; } = [];
+
+    /// <summary>Adds how another run finds the targets. Call it before the action changes them.
+    /// </summary>
+    public ActionFacts WithTargets(IReadOnlyList<object> targets, Simulator simulator)
+    {
+        if (targets.Count > TaskIdentities.TasksMax || !simulator.Journal.IsKept)
+        {
+            return this;
+        }
+
+        var agents = targets.OfType<Agent>().ToList();
+        var tasks = targets.OfType<ClusterTask>().Concat(TaskForecast.Living(agents));
+        return this with
+        {
+            Tasks = simulator.TaskIdentities.Describe(tasks),
+            Agents = [.. agents.Select(SelectorMatcher.ShortIdOf)],
+        };
+    }
 }
 
 /// <summary>What has happened to an agent, in words that follow the agent's name.</summary>

@@ -32,7 +32,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// <summary>The journal entry up to which a wait has had its verdict.</summary>
     public long JudgedUpTo { get; set; }
 
-    public HealthHistory History => (Judge ?? judges.All.FirstOrDefault())?.History ?? _absence;
+    public HealthHistory History =>
+        (Judge ?? judges.ForWaits.FirstOrDefault())?.History ?? _absence;
 
     /// <summary>Whether the framework has left or exited, so that a wait may be meant for the next
     /// one.</summary>
@@ -208,7 +209,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
 
         var history = History.Copy();
-        var notes = Judge is null ? judges.All.FirstOrDefault()?.Evidence.OfLastPass : null;
+        var notes = Judge is null ? judges.ForWaits.FirstOrDefault()?.Evidence.OfLastPass : null;
         if (_hasBaseline)
         {
             // A new framework means that another test begins, so forget the previous test's

@@ -17,6 +17,7 @@ internal sealed class ExpectedWork(
     Instant since)
 {
     private readonly JobWatch _jobs = new();
+    private readonly Instant _since = since;
     private RepeatedJobs _repeated = new();
     private Instant _steadyAt = since;
     private long? _examinedFingerprint;
@@ -73,7 +74,7 @@ internal sealed class ExpectedWork(
     public Problem? Examine(Framework framework, TaskSurvey tasks, bool ignoresJobs)
     {
         var ofServices = health is null
-            ? CompareWithBaseline(tasks)
+            ? CompareWithBaseline(tasks) ?? FindRefused(framework, tasks)
             : ExamineStated(health, tasks, framework.Info.Name);
         var isFinal = _historyProblem is { IsFinal: true };
 
@@ -165,6 +166,27 @@ internal sealed class ExpectedWork(
             && baseline.Known is { Nameless: 0 }
             && tasks.Services.Exists(task => task.OverAt is not null);
         return isStated || isReturnedCopy ? problem : problem with { Guess = Guess.SameTasks };
+    }
+
+    /// <summary>A service whose launch a ratio has refused was never a task, so no baseline has it.
+    /// </summary>
+    private Problem? FindRefused(Framework framework, TaskSurvey tasks)
+    {
+        var waiting = framework.Succession.RefusedCount > 0 ? framework.Succession.Unreplaced : [];
+        var refused = waiting.Where(task => task.IsRefused && task.LaunchedAt >= _since);
+        string[] names = [.. refused.Where(isService).Select(task => task.Info.Name)];
+        if (names is [])
+        {
+            return null;
+        }
+
+        return new(ProblemKind.WorkMissing, framework.Info.Name)
+        {
+            Tasks = names,
+            Found = tasks.Running,
+            Expected = tasks.Running + names.Length,
+            Guess = Guess.SameTasks,
+        };
     }
 
     private Problem? ExamineStated(StatedHealth stated, TaskSurvey tasks, string name)

@@ -24,6 +24,14 @@ internal sealed class Judges(Simulator simulator)
     /// null if none has.</summary>
     public Problem? BystanderFailure { get; set; }
 
+    /// <summary>Whether the judges are about a failure that an action has asked for. Waits know
+    /// nothing of other failures, so they then share no judge, and nobody needs a quick poll.
+    /// </summary>
+    public bool ServesWaits { get; set; }
+
+    /// <summary>The judges that waits may use.</summary>
+    public IEnumerable<Judge> ForWaits => ServesWaits ? All : [];
+
     /// <summary>The uncapped pause between the judges' polls, which grows with the number of
     /// tasks.</summary>
     public TimeSpan FullPause => PausePerTask * CostOfLook();
@@ -47,13 +55,13 @@ internal sealed class Judges(Simulator simulator)
     {
         PlanNextLook();
         var takesCensus = IsSmallEnoughForCensus;
-        if (_watched.FirstOrDefault() is { } tested
+        if (ServesWaits && _watched.FirstOrDefault() is { } tested
             && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
         {
             Awaited.OnFailed(tested.Judge);
         }
 
-        var shared = FindSharedJudge(isBeforeAction: learnsWork);
+        var shared = ServesWaits ? FindSharedJudge(isBeforeAction: learnsWork) : null;
         _watched.RemoveAll(watched => !watched.Judge.Framework.CanAnswer);
         _watched.RemoveAll(watched => watched.Judge.Framework == shared?.Framework);
         if (shared is not null)
@@ -126,11 +134,16 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewFrameworks(learnsWork: false);
-        Awaited.Look(isPolled: true);
+        if (ServesWaits)
+        {
+            Awaited.Look(isPolled: true);
+        }
+
         return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
-    private void PlanNextLook() => _nextLookAt = simulator.Observers.RealTime.Now + Pause;
+    private void PlanNextLook() =>
+        _nextLookAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : FullPause);
 
     /// <summary>The judge of the waits, if its baseline also serves the stories; else null. A new
     /// story must not be blamed for the framework's earlier problem.</summary>
@@ -190,7 +203,7 @@ internal sealed class Judges(Simulator simulator)
         {
             var replicas = watched.Judge.Steady?.Replicas ?? 0;
             watched.ReplicasAtFailure = Math.Max(watched.ReplicasAtFailure, replicas);
-            if (watched.Judge.Expected.IsBystander)
+            if (ServesWaits && watched.Judge.Expected.IsBystander)
             {
                 BystanderFailure = judgement.Problem;
             }

@@ -70,9 +70,6 @@ internal sealed class WorkCensus
     /// only their number is compared.</summary>
     public bool HasNameless => _nameless.Count > 0;
 
-    /// <summary>An id without its trailing counter: <c>web-2</c> of <c>web-2.17</c>.</summary>
-    public static string WithoutCounter(string id) => WorkKey.WithoutCounter(id).ToString();
-
     /// <summary>The key that a task shares with its replacements; the task's name if no key is
     /// known.</summary>
     public static string PieceOf(ClusterTask task, KnownWork? known)

@@ -117,6 +117,20 @@ internal sealed class ClusterTask
     /// <summary>Whether the task's framework has sent a KILL for it.</summary>
     public bool IsKillAsked { get; set; }
 
+    /// <summary>The number of the task's replica; see <see cref="TaskSuccession"/>.</summary>
+    public int Replica { get; set; }
+
+    /// <summary>The task that this one replaces; null for the first task of a replica.</summary>
+    public ReplacedTask? Replaces { get; set; }
+
+    public bool IsReplaced { get; set; }
+
+    /// <summary>Whether a ratio has refused the launch, so that the master never lists the task.
+    /// </summary>
+    public bool IsRefused { get; set; }
+
+    public (double Cpus, double Mem) Size => (ResourcesView.Cpus, ResourcesView.Mem);
+
     /// <summary>The user that the task's command names; null if none.</summary>
     public string? User => Info.Command?.User ?? Executor?.Info.Command?.User;
 
@@ -162,9 +176,14 @@ internal sealed class ClusterTask
 
     // ---- the task's emulated lifecycle ----
 
-    /// <summary>The key that seeds the task's random draws, made from framework name and task
-    /// id.</summary>
-    public required ulong Subject { get; init; }
+    /// <summary>The key that seeds the task's random draws: from the framework's name and the
+    /// task's id, or from its replica if the id is random.</summary>
+    public required ulong Subject { get; set; }
+
+    public bool HasRandomId { get; set; }
+
+    /// <summary>Stands for the task when one of several is drawn.</summary>
+    public string DrawKey => HasRandomId ? $"{Subject}" : Id.Value;
 
     /// <summary>How often the task's id was used before; each use gets new random draws.</summary>
     public required long IdUse { get; set; }

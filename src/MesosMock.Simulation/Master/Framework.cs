@@ -124,6 +124,10 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public TaskCounts TaskCounts { get; } = new();
 
+    public TaskSuccession Succession { get; } = new();
+
+    public ReplicaChoice Replicas => field ??= new(this);
+
     public LinkedDictionary<(AgentId Agent, ExecutorId Executor), Executor> Executors =>
         field ??= new(this);
 

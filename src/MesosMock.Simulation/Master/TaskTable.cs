@@ -34,6 +34,8 @@ internal sealed class TaskTable(Simulator simulator)
         task.State = status.State;
         task.Statuses = [status];
         HoldResources(task);
+        task.Framework.Succession.Prepare(task);
+        task.Framework.Succession.Add(task);
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
@@ -147,6 +149,7 @@ internal sealed class TaskTable(Simulator simulator)
         {
             simulator.Metrics.CountEnd(end);
             task.Framework.Metrics.CountEnd(end.State);
+            NoteOver(task, end.State);
         }
 
         if (!task.State.IsTerminal())
@@ -282,6 +285,7 @@ internal sealed class TaskTable(Simulator simulator)
         {
             simulator.Metrics.CountEnd(status);
             task.OverAt ??= simulator.Now;
+            NoteOver(task, newest);
         }
 
         if (newest.IsTerminal())
@@ -299,6 +303,12 @@ internal sealed class TaskTable(Simulator simulator)
         task.Framework.TaskCounts.Count(task, sign: -1);
         task.State = newest;
         task.Framework.TaskCounts.Count(task, sign: 1);
+    }
+
+    private void NoteOver(ClusterTask task, TaskState state)
+    {
+        var isDone = state == TaskState.Finished && !task.IsService(simulator);
+        task.Framework.Succession.OnOver(task, needsReplacement: !isDone);
     }
 
     private static bool RepeatsLastState(ClusterTask task, TaskStatusInfo status) =>
@@ -411,6 +421,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Place = TaskPlace.Tracked;
         task.Framework.Tasks.Add(task);
         task.Agent.Track(task);
+        task.Framework.Succession.OnListed(task);
         task.Framework.TaskCounts.Count(task, sign: 1);
     }
 

@@ -29,6 +29,7 @@ public sealed class Selector
         Kind = kind;
         Names = names;
         Fields = fields;
+        HasOrder = fields.Any(condition => TargetFields.IsOrder(condition.Field));
     }
 
     /// <summary>Selects all targets of the requested kind.</summary>
@@ -51,6 +52,9 @@ public sealed class Selector
     internal bool SelectsExistingTasks => Kind == TargetKind.Task
         && (IsExact
             || Fields.Any(condition => condition.Field is TargetField.Id or TargetField.State));
+
+    /// <summary>Whether the selector counts replicas; see <see cref="ReplicaChoice"/>.</summary>
+    internal bool HasOrder { get; }
 
     internal bool NamesFramework => Kind is TargetKind.Framework or TargetKind.Stream
         || Fields.Any(condition => condition.Field == TargetField.Framework);
@@ -147,10 +151,16 @@ public sealed class Selector
         null => true,
         TargetKind.Agent => Matches(task.Agent),
         TargetKind.Framework or TargetKind.Stream => Matches(task.Framework),
-        TargetKind.Task => MatchesName(task.Info.Name, task.Id.Value)
+        TargetKind.Task => (HasOrder ? task.Framework.Replicas.Contains(this, task) : IsNamed(task))
             && Fields.All(field => SelectorMatcher.Matches(task, field)),
         _ => false,
     };
+
+    internal bool IsNamed(ClusterTask task) => MatchesName(task.Info.Name, task.Id.Value);
+
+    /// <returns>Null if the selector does not have the field.</returns>
+    internal FieldCondition? Find(TargetField field) =>
+        Fields.FirstOrDefault(condition => condition.Field == field);
 
     internal bool Matches(Offer offer) => Kind switch
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Selectors;
@@ -18,6 +19,15 @@ internal enum TargetField
 
     /// <summary>The selector field that matches an agent attribute with a given name.</summary>
     Attribute,
+    Cpus,
+    Mem,
+
+    /// <summary>The place of a task's replica among those that the rest of a selector matches.
+    /// </summary>
+    Replica,
+
+    /// <summary>That place without the selector's names, if no task has one of them.</summary>
+    ElseReplica,
 }
 
 /// <summary>The selector fields of each kind of target, and their names.</summary>
@@ -34,12 +44,18 @@ internal static class TargetFields
         ("role", TargetField.Role),
         ("framework", TargetField.Framework),
         ("agent", TargetField.Agent),
+        ("cpus", TargetField.Cpus),
+        ("mem", TargetField.Mem),
+        ("replica", TargetField.Replica),
+        ("else_replica", TargetField.ElseReplica),
         ("label.", TargetField.Label),
         ("attr.", TargetField.Attribute),
     ];
 
     public static bool Has(TargetKind kind, TargetField field) => kind switch
     {
+        _ when field is TargetField.Cpus or TargetField.Mem || IsOrder(field) =>
+            kind == TargetKind.Task,
         TargetKind.Agent => field is not (TargetField.Role or TargetField.Label
             or TargetField.Agent),
         TargetKind.Task => true,
@@ -47,6 +63,31 @@ internal static class TargetFields
             or TargetField.Name),
         _ => field is not (TargetField.Rack or TargetField.Attribute or TargetField.Framework),
     };
+
+    /// <summary>Whether a field counts tasks, and so depends on other tasks.</summary>
+    public static bool IsOrder(TargetField field) =>
+        field is TargetField.Replica or TargetField.ElseReplica;
+
+    /// <summary>Why a value is invalid for a field; null if it is valid.</summary>
+    public static ActionRefusal? Check(TargetKind kind, TargetField field, string value)
+    {
+        if (field == TargetField.State)
+        {
+            return TargetStates.Check(kind, value);
+        }
+
+        var isPlace = value == "*" || (value.All(char.IsAsciiDigit) && value[0] != '0');
+        if (IsOrder(field) && !isPlace)
+        {
+            return ActionRefusal.Bad(
+                $"{NameOf(field, key: null)}={value} is no place; allowed: a number from 1, or *");
+        }
+
+        var isAmount = double.TryParse(value, CultureInfo.InvariantCulture, out _);
+        return field is TargetField.Cpus or TargetField.Mem && !isAmount
+            ? ActionRefusal.Bad($"{NameOf(field, key: null)}={value} is no number")
+            : null;
+    }
 
     /// <summary>Parses a field's name; for a label or an attribute, also its key.</summary>
     public static bool TryParse(string name, out TargetField field, out string? key)

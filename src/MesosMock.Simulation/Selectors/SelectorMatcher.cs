@@ -14,6 +14,8 @@ internal static class SelectorMatcher
 
     public static string ShortIdOf(Offer offer) => Suffix(offer.Id.Value);
 
+    public static string TextOf(double amount) => amount.ToString(CultureInfo.InvariantCulture);
+
     /// <summary>All state names by which a selector matches this agent, the most specific
     /// first.</summary>
     public static IEnumerable<string> StatesOf(Agent agent) =>
@@ -60,6 +62,10 @@ internal static class SelectorMatcher
             TargetField.Agent => IsAgentNamed(task.Agent, condition),
             TargetField.Host or TargetField.Rack or TargetField.Attribute =>
                 Matches(task.Agent, condition),
+            TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.ResourcesView),
+
+            // The selector evaluates these fields, since they depend on its other ones.
+            TargetField.Replica or TargetField.ElseReplica => true,
             _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 
@@ -70,6 +76,10 @@ internal static class SelectorMatcher
             TargetField.Agent => IsAgentNamed(task, condition, view),
             TargetField.Host or TargetField.Rack or TargetField.Attribute =>
                 view.FindAgent(task.AgentId) is { } agent && Matches(agent, condition, view),
+            TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.Resources),
+
+            // A snapshot does not know the order of replicas, so only a name can match.
+            TargetField.ElseReplica => true,
             _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 
@@ -199,6 +209,13 @@ internal static class SelectorMatcher
         }
 
         return false;
+    }
+
+    private static bool HasAmount(FieldCondition condition, ResourcesView resources)
+    {
+        var amount = condition.Field == TargetField.Cpus ? resources.Cpus : resources.Mem;
+        return condition.Globs.Any(
+            glob => double.Parse(glob.Text, CultureInfo.InvariantCulture) == amount);
     }
 
     private static bool IsInRack(FieldCondition condition, AgentInfo agent) =>

@@ -124,9 +124,9 @@ internal static class SelectorParser
                 return unknown;
             }
 
-            if (field == TargetField.State && TargetStates.Check(kind, value) is { } invalidState)
+            if (TargetFields.Check(kind, field, value) is { } invalid)
             {
-                return invalidState;
+                return invalid;
             }
 
             fields.Add((field, key, new Glob(value)));

@@ -32,7 +32,7 @@ internal sealed class TargetFinder(Simulator simulator)
     {
         var found = simulator.FrameworkTable.Known
             .SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks))
-            .Where(selector.Matches)
+            .Where(IsSelected)
             .ToArray();
 
         // An ended task stays in the active list until its terminal update is acknowledged, so a
@@ -42,12 +42,27 @@ internal sealed class TargetFinder(Simulator simulator)
         {
             var completed = simulator.FrameworkTable.Known
                 .SelectMany(framework => framework.CompletedTasks)
-                .Where(selector.Matches);
+                .Where(IsSelected);
             return [.. found, .. completed];
         }
 
         return found;
+
+        // A replica is its newest task, also while a replaced one is still listed.
+        bool IsSelected(ClusterTask task) =>
+            selector.Matches(task) && !(selector.HasOrder && task.IsReplaced);
     }
+
+    /// <summary>Whether an agent has a live task that a selector matches.</summary>
+    public static bool RunsAny(Agent agent, Selector selector) => agent.Tasks.Any(
+        task => !task.IsReplaced && !task.State.IsTerminal() && selector.Matches(task));
+
+    /// <summary>The tasks that a selector takes by their order alone, since no task has its name.
+    /// </summary>
+    public IEnumerable<ClusterTask> Substitutes(Selector selector) =>
+        selector is { HasOrder: true, Names: not [] }
+            ? Tasks(selector).Where(task => task.Framework.Replicas.IsByOrderAlone(selector))
+            : [];
 
     /// <summary>Counts the tasks of removed frameworks, if the selector asks for a state. No action
     /// can hit them, but they are the result of a job that has ended with TEARDOWN.</summary>

@@ -66,6 +66,23 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// story's own action.</summary>
     public long LastAction => Repair?.Sequence ?? Sequence;
 
+    public StorySource Source { get; init; }
+
+    /// <summary>The journal's next entry when the story's ratio, rule or fault first failed
+    /// something; 0 before, and for other stories.</summary>
+    public long FirstHit { get; init; }
+
+    /// <summary>The single failures that a test of this story repeats: those that the framework has
+    /// not mended, or else the last one. Empty if the story is about one action.</summary>
+    public IReadOnlyList<StoryHit> Hits { get; init; } = [];
+
+    /// <summary>The ids of the story's tasks that may still lack a replacement.</summary>
+    public IReadOnlyList<string> OpenTasks { get; init; } = [];
+
+    /// <summary>Orders the stories for the user: by their last action, and those of the
+    /// configuration by their first failure.</summary>
+    public long Rank => Source == StorySource.Action ? LastAction : Math.Max(Sequence, FirstHit);
+
     /// <summary>The part of the story from its <c>undo</c> or <c>heal</c> on, as a story of its
     /// own; null without such a repair.</summary>
     public ActionStory? SinceRepair()
@@ -83,6 +100,15 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
             Unmended = repair.Unmended,
         };
     }
+}
+
+/// <summary>Where the failure of a story comes from. Snapshots store these values by number.
+/// </summary>
+internal enum StorySource
+{
+    Action,
+    Configuration,
+    Operator,
 }
 
 /// <summary>An action that ends a story, and is shown as one of its steps.</summary>

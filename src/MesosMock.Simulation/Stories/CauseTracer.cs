@@ -18,6 +18,10 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     // Maps the id of each launched task that a fault is going to fail to that fault's story.
     private readonly Dictionary<string, StoryDraft> _storiesByFailingTask = [];
 
+    /// <summary>The story of the failure that the next journal entries are about; null for none.
+    /// </summary>
+    public StoryDraft? Due { get; set; }
+
     public void Add(StoryDraft story)
     {
         foreach (var rule in story.Cause.Rules)
@@ -63,7 +67,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     /// <returns>The story of the entry's cause; null for none.</returns>
     public StoryDraft? Trace(in JournalEntry entry)
     {
-        var cause = TakeStoryOfFailedLaunch(entry) ?? FindCause(entry);
+        var cause = TakeDue(entry) ?? TakeStoryOfFailedLaunch(entry) ?? FindCause(entry);
         if (cause is not null && StoryEntries.PassesCauseOn(entry))
         {
             Remember(entry.Sequence, cause);
@@ -72,12 +76,32 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         return cause;
     }
 
+    /// <summary>The story that a failure belongs to; null for none.</summary>
+    public StoryDraft? Find(FailureHit hit) => hit switch
+    {
+        { Fault: { } rule } => FindByRule(rule.Number),
+        { Ratio: { } ratio } => FindByRatio(key => key == ratio),
+        _ => stories.FindLast(story => story.Cause.HasTaskRules),
+    };
+
     public StoryDraft? FindByRule(int number) => _storiesByRule.GetValueOrDefault(number);
 
     /// <summary>The story of the action that caused a journal entry, or else the newest story that
     /// was being recorded at that time.</summary>
     public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
         ?? stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
+
+    private StoryDraft? TakeDue(in JournalEntry entry)
+    {
+        // The entry of a timer comes only with the timer's first effect.
+        var due = Due;
+        if (entry.Kind != JournalKind.Timer)
+        {
+            Due = null;
+        }
+
+        return due;
+    }
 
     /// <summary>If a task that a fault was going to fail has failed, forgets the task and returns
     /// the fault's story.</summary>
@@ -103,15 +127,6 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         if (entry.RuleNumber is { } ruleNumber && !_actionsByEntry.ContainsKey(entry.Cause))
         {
             return _storiesByRule.GetValueOrDefault(ruleNumber);
-        }
-
-        if (entry is { Kind: JournalKind.Draw, State: { } state }
-            && entry.TaskState != TaskState.Finished)
-        {
-            // Find the action that set the ratio for this task state; the ratio is named after the
-            // state, such as task_failed.
-            return FindByRatio(key => key.Name.Equals(state, StringComparison.OrdinalIgnoreCase))
-                ?? FindRememberedCause(entry.Cause);
         }
 
         if (entry is { Kind: JournalKind.Timer, Type: nameof(AgentEmulation) })

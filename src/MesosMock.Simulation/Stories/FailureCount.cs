@@ -79,25 +79,15 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Counts a relaunch as the recovery from its task's failure. A service whose id does
-    /// not show which task it replaces counts for its framework's oldest task failure.</summary>
+    /// <summary>Counts a relaunch as the recovery from its task's failure. A job of the same size
+    /// alone is no relaunch.</summary>
     public void OnLaunch(ClusterTask task, bool isService)
     {
-        if (_open.Count == 0)
+        if (task.Replaces is { } old && (old.IsSameWork || isService))
         {
-            return;
+            var failure = new Failure(task.Framework.Info.Name, old.Id.Value, task.LaunchedAt);
+            MarkRecovered(_open.FindIndex(failure.IsSame), task.LaunchedAt);
         }
-
-        var name = task.Framework.Info.Name;
-        var stem = WorkKey.StemOf(task.Id.Value).ToString();
-        var index = _open.FindIndex(open => open.Framework == name && open.Stem == stem);
-        var hasIdOfUnknownForm = stem == task.Id.Value;
-        if (index < 0 && isService && hasIdOfUnknownForm)
-        {
-            index = _open.FindIndex(open => open.Framework == name && open.Task is not null);
-        }
-
-        MarkRecovered(index, task.LaunchedAt);
     }
 
     private static string Seconds(TimeSpan span) =>
@@ -129,8 +119,6 @@ internal sealed class FailureCount
     /// <param name="Time">When the failure happened.</param>
     private sealed record Failure(string? Framework, string? Task, Instant Time)
     {
-        public string? Stem { get; } = Task is null ? null : WorkKey.StemOf(Task).ToString();
-
         public bool IsSame(Failure other) => other.Framework == Framework && other.Task == Task;
     }
 }

@@ -15,15 +15,41 @@ internal static class Lapses
     // Later, missed heartbeats may be the reason.
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(5);
 
+    /// <summary>Adds a lapse to a fault's story if the entry shows one.</summary>
+    public static void Watch(in JournalEntry entry, CauseTracer causes, Simulator simulator)
+    {
+        if (entry.StreamChange != StreamChange.ClosedByClient || entry.Framework is not { } name)
+        {
+            return;
+        }
+
+        var frameworks = simulator.FrameworkTable.Known;
+        var framework = frameworks.FirstOrDefault(known => known.Info.Name == name);
+        if (framework is null)
+        {
+            return;
+        }
+
+        var now = simulator.Now;
+        foreach (var rule in simulator.Faults.Rules)
+        {
+            if (ForbidsClosing(rule, framework, now)
+                && causes.FindByRule(rule.Number) is { } story)
+            {
+                story.Add(OfClosing(now - story.Head.Time));
+            }
+        }
+    }
+
     /// <summary>Whether a fault rule has just sent a framework something unusual but valid, so that
     /// closing the stream is a mistake.</summary>
-    public static bool ForbidsClosing(FaultRule rule, Framework framework, Instant now) =>
+    private static bool ForbidsClosing(FaultRule rule, Framework framework, Instant now) =>
         rule.Definition.Id is "wire.unknown" or "wire.fragment"
         && rule.LastFiredAt is { } firedAt
         && now - firedAt <= ReactionTime
         && rule.Concerns(FaultSubject.Of(framework));
 
-    public static Lapse OfClosing(TimeSpan after) => new(
+    private static Lapse OfClosing(TimeSpan after) => new(
         after,
         "the framework gave up a valid stream",
         "call(SUBSCRIBE, framework={framework})");

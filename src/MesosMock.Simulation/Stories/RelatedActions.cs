@@ -57,6 +57,15 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
         }
     }
 
+    /// <summary>Relates the actions that are in force now to a story.</summary>
+    public void RelateLastingTo(StoryDraft story)
+    {
+        foreach (var past in _lasting.Where(past => !IsSpentFault(past)))
+        {
+            story.Relate(past.Result.Sequence);
+        }
+    }
+
     private void RelateToEarlierStories(PastAction done)
     {
         var ended = FindEnded();
@@ -89,14 +98,6 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     private List<long> FindEnded() =>
         [.. _lasting.Where(past => !IsInForce(past)).Select(past => past.Result.Sequence)];
-
-    private void RelateLastingTo(StoryDraft story)
-    {
-        foreach (var past in _lasting.Where(past => !IsSpentFault(past)))
-        {
-            story.Relate(past.Result.Sequence);
-        }
-    }
 
     /// <summary>Whether a past action's fault rule can fire no more. An exported test would arm the
     /// rule again, and so hit targets that it had spared.</summary>

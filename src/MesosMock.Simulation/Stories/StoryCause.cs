@@ -9,6 +9,10 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>The ratios that the action has set, with their values.</summary>
     public required IReadOnlyList<SettingValue> Ratios { get; init; }
 
+    /// <summary>Whether the cause includes the configuration's rules for tasks and executors.
+    /// </summary>
+    public bool HasTaskRules { get; init; }
+
     /// <summary>The outages that the action has begun.</summary>
     public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
 
@@ -63,7 +67,7 @@ internal sealed class StoryCause(Simulator simulator)
     public Doubt Miss => IsIdleShortage ? Doubt.NoDemand : Doubt.NotInjected;
 
     /// <summary>Whether the action can cause more than one failure.</summary>
-    public bool MayRepeat => Ratios.Count > 0 || Rules.Any(MayHitAgain);
+    public bool MayRepeat => Ratios.Count > 0 || HasTaskRules || Rules.Any(MayHitAgain);
 
     /// <summary>Whether a firing of the action's fault may be its last, after which the framework
     /// must recover.</summary>
@@ -121,7 +125,14 @@ internal sealed class StoryCause(Simulator simulator)
         }
 
         var name = Ratios.Where(IsInEffect).Select(ratio => ratio.Key.Name).FirstOrDefault();
-        return name is null ? null : Doubt.OfRatio(name);
+        if (name is not null)
+        {
+            return Doubt.OfRatio(name);
+        }
+
+        var hasRules = HasTaskRules
+            && ConfiguredFailures.DescribeRules(LiveOptions.Of(simulator.Options)).Count > 0;
+        return hasRules ? new(DoubtKind.FaultActive, "a rule of the configuration") : null;
     }
 
     /// <summary>What has yet to happen before the action affects a target; null if nothing has

@@ -19,7 +19,10 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var failed = view.StoriesByLastAction.LastOrDefault(HasGoneWrong);
         if (view.Scheduler?.Played is { } played)
         {
-            var newer = view.StoriesByLastAction.Where(story => story.Sequence > played.LastEntry);
+            // The configuration's story begins with the cluster, so before any scenario.
+            var newer = view.StoriesByLastAction.Where(story => story.Rank > played.LastEntry
+                || (story.Source == StorySource.Configuration
+                    && story.Hits.Any(hit => hit is { IsOverdue: true, Line: not null })));
             failed = newer.LastOrDefault(story => HasGoneWrong(story) || MayYetFail(story));
             if (failed is null)
             {
@@ -34,10 +37,10 @@ internal sealed record StoryChoice(long Sequence, string Title)
 
         // An action that ran when the framework already had a lasting problem is not the cause of
         // that problem.
-        var failedSince = FindActionBeforeLastingProblem(failed) ?? failed.LastAction;
+        var failedSince = FindStartOfLastingProblem(failed) ?? failed.Rank;
         var cause = view.Stories.FirstOrDefault(story =>
             failed.Overlaps.Contains(story.Sequence)
-            && FindActionBeforeLastingProblem(story) < failedSince);
+            && FindStartOfLastingProblem(story) < failedSince);
         return Of(cause ?? failed);
     }
 
@@ -47,14 +50,18 @@ internal sealed record StoryChoice(long Sequence, string Title)
     /// </summary>
     public static IReadOnlyList<ActionStory> WithOverlapping(ActionStory story, ClusterView view)
     {
-        IEnumerable<long> overlaps = story.Overlaps;
-        if (FindActionBeforeLastingProblem(story) is { } action)
-        {
-            overlaps = overlaps.Where(other => other < action);
-        }
+        var start = FindStartOfLastingProblem(story) ?? long.MaxValue;
+        return [.. view.Stories.Where(other => other == story || HasPart(other))];
 
-        var chosen = overlaps.Append(story.Sequence).ToHashSet();
-        return [.. view.Stories.Where(other => chosen.Contains(other.Sequence))];
+        // A story of the configuration goes on for the whole run, and so overlaps with any other.
+        bool HasPart(ActionStory other) => story.Overlaps.Contains(other.Sequence) && other switch
+        {
+            { Source: StorySource.Configuration } =>
+                other.Hits.Any(hit => hit.IsOpen || hit.Line is null),
+            _ when story.Source == StorySource.Configuration =>
+                other.Sequence < start && HasGoneWrong(other),
+            _ => other.Sequence < start,
+        };
     }
 
     /// <summary>Whether the framework's process has died while nothing was being judged.</summary>
@@ -83,15 +90,24 @@ internal sealed record StoryChoice(long Sequence, string Title)
         // exported on their own.
         var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
-        return !isOfOlderMock && (endsBadly || FindActionBeforeLastingProblem(story) is not null);
+        var hasLastingProblem = story.Unmended?.Length >= LastingProblem.LengthMin
+            || FindStartOfLastingProblem(story) is not null;
+        return !isOfOlderMock && (endsBadly || hasLastingProblem);
     }
 
-    /// <returns>The number of the story's action or repair; null if no problem lasted.</returns>
-    private static long? FindActionBeforeLastingProblem(ActionStory story)
+    /// <returns>The journal number of the story's action, repair or unmended failure; null if no
+    /// problem of its own has lasted.</returns>
+    private static long? FindStartOfLastingProblem(ActionStory story)
     {
+        if (story.Source != StorySource.Operator
+            && story.Hits.FirstOrDefault(hit => hit.IsOverdue) is { } overdue)
+        {
+            return overdue.Sequence;
+        }
+
         if (story.Unmended?.Length >= LastingProblem.LengthMin)
         {
-            return story.Sequence;
+            return story.Source == StorySource.Configuration ? null : story.Sequence;
         }
 
         return story.Repair?.Unmended?.Length >= LastingProblem.LengthMin ? story.LastAction : null;

@@ -7,9 +7,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // update twice.
     private const int TasksMax = 20_000;
 
-    // The most tasks of a story that are compared with a new task to see whether it replaces one.
-    private const int ReplacedMax = 20;
-
     // A snapshot has at most this many names of a problem's tasks.
     private const int NamesMax = 20;
 
@@ -28,6 +25,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private readonly List<StoryFinding> _findings = [];
     private readonly List<StoryStep> _output = [];
 
+    private IReadOnlyList<string> _openTasks = [];
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
@@ -40,6 +38,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public StorySteps Steps { get; } = new(head.Time);
 
     public StoryEnd End { get; } = new(head.Time, cause, simulator);
+
+    public StoryHits Hits { get; } = new(simulator);
+
+    /// <summary>Whether an action has asked for the failure. Only those matter to waits and tests.
+    /// </summary>
+    public bool IsOfAction => head.Source == StorySource.Action;
 
     /// <summary>Whether this story is being recorded, so that the frameworks' current calls and
     /// events become its steps.</summary>
@@ -72,6 +76,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// current problem.</summary>
     public void OnNextAction()
     {
+        // The configuration keeps injecting failures, whatever the user does.
+        if (head.Source == StorySource.Configuration)
+        {
+            return;
+        }
+
         End.OnNextAction();
         _suggestion = null;
         _view = null;
@@ -138,18 +148,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// its launch as a service or a replacement.</summary>
     public bool Knows(string task) => _states.ContainsKey(task);
 
-    /// <summary>Whether a newly launched task may be the replacement of a task that this action's
-    /// story tracks.</summary>
-    public bool MayBeReplacedBy(ClusterTask task)
-    {
-        if (_states.Count == 0)
-        {
-            return false;
-        }
-
-        var knownStems = _states.Keys.Take(ReplacedMax).Select(WorkCensus.WithoutCounter);
-        return knownStems.Contains(WorkCensus.WithoutCounter(task.Id.Value));
-    }
+    /// <summary>Whether a newly launched task does the work of a task that this story tracks.
+    /// </summary>
+    public bool IsContinuedBy(ClusterTask task) =>
+        task.Replaces is { IsSameWork: true } old && Knows(old.Id.Value);
 
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
@@ -191,6 +193,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(judgement, changedAt, running);
+        Hits.Choose(End.Problem);
+        _openTasks = End.Problem is null ? [] : FindOpenTasks();
         if (recoveryBefore is { } time && End.FirmRecovery is null)
         {
             // The framework has a new problem, so its earlier recovery moves from the story's last
@@ -235,6 +239,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Related = [.. _related],
             Findings = [.. _findings],
             Repair = End.Repair,
+            FirstHit = Hits.First,
+            Hits = Hits.Views,
+            OpenTasks = _openTasks,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;
@@ -260,6 +267,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false);
         }
+    }
+
+    private string[] FindOpenTasks()
+    {
+        var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
+        return [.. open.Select(task => task.Id.Value).Where(Knows).Take(NamesMax)];
     }
 
     private void KeepLastOutput()

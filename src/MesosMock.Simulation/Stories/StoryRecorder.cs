@@ -1,24 +1,24 @@
-using MesosMock.Protocol.V1.Scheduler;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>
-/// Works out the story of each action from the journal's entries and the frameworks' tasks. Like
+/// Works out the story of each failure from the journal's entries and the frameworks' tasks. Like
 /// the linter it only observes: it sets no timer and writes no entry, so a run is the same without
-/// it. It does nothing before the first action.
+/// it. Waits and tests hear only of the failures that actions have asked for.
 /// </summary>
 internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjectedFailures
 {
     /// <summary>The most stories that are kept; older ones are dropped.</summary>
     public const int StoriesMax = 200;
 
-    // The most stories that record steps at the same time. Older ones only get their verdicts.
-    private const int FollowedMax = 8;
+    /// <summary>The most stories that record steps at the same time. Older ones only get their
+    /// verdicts.</summary>
+    public const int FollowedMax = 8;
 
     // The interval between two polls of the frameworks' health while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
     private readonly List<StoryDraft> _stories = [];
+    private readonly List<StoryDraft> _ofActions = [];
     private readonly List<StoryDraft> _followed = [];
     private readonly List<StoryDraft> _undecided = [];
 
@@ -28,6 +28,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private List<JournalEntry>? _entriesOfRunningAction;
     private int _lastOldRule;
 
+    // What the operator's call that runs now is about to hit; null for other commands.
+    private FailureHit? _operatorHit;
+
+    private bool _hasHadFailure;
     private bool _hasChanged;
     private Instant _changedAt;
     private TimeSpan _lookedAt;
@@ -38,13 +42,15 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public IReadOnlyList<StoryDraft> Drafts => _stories;
 
-    public bool IsEmpty => _stories.Count == 0;
+    public bool IsEmpty => _ofActions.Count == 0;
+
+    public bool IsFollowing => _undecided.Exists(story => story.IsOfAction);
 
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
-    public bool IsFollowing => _undecided.Count > 0;
+    public bool NeedsTurns => _undecided.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
-    public bool IsOn => _stories.Count > 0 || _entriesOfRunningAction is not null;
+    public bool IsOn => _hasHadFailure || _entriesOfRunningAction is not null;
 
     /// <summary>Snapshots of the actions' stories, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Views
@@ -58,7 +64,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
             // Polls the frameworks' health at once while the clock is paused, since the poll
             // interval would never elapse.
-            if (IsFollowing && _hasChanged && simulator.Clock.IsPaused)
+            if (NeedsTurns && _hasChanged && simulator.Clock.IsPaused)
             {
                 Look();
             }
@@ -78,7 +84,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private CauseTracer Causes => field ??= new(_stories);
 
-    private FailureProgress Progress => field ??= new(_stories, simulator);
+    private UncausedSteps Uncaused => field ??= new(_stories, _followed);
+
+    private FailureProgress Progress => field ??= new(_ofActions, simulator);
 
     private FrameworkDesign Design => simulator.Options.Design;
 
@@ -94,22 +102,85 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
-        if (IsFollowing)
+        if (NeedsTurns)
         {
             Look();
         }
 
-        _undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
-            .ForEach(StopFollowing);
-        if (_followed.TrueForAll(story => story.End.Problem is null))
-        {
-            judges.AssumeBaselines(learnsWork: true);
-            judges.All.FirstOrDefault()?.CheckPrecondition();
-            simulator.Observers.Scheduler.NoteBaseline();
-        }
-
+        TakeBaselines(isForAction: true);
         _entriesOfRunningAction = [];
         _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
+    }
+
+    /// <summary>Adds the story of a part of the configuration. It waits for its first failure.
+    /// </summary>
+    public void Begin(ConfiguredSource source, long entry) =>
+        Keep(new SourceStories(simulator).Begin(source, entry));
+
+    /// <summary>Notes the frameworks' state before a ratio, a rule or a fault changes it.</summary>
+    /// <returns>The story, if this failure opens it; else null.</returns>
+    public StoryDraft? BeforeHit(FailureHit hit)
+    {
+        if (Causes.Find(hit) is not { } story)
+        {
+            return null;
+        }
+
+        Causes.Due = hit.Fault is null ? story : null;
+        if (story.End.Judgement.Verdict != Verdict.Fail)
+        {
+            story.Hits.Add(hit);
+        }
+
+        story.Cause.HasReachedTask |= !story.IsOfAction && hit.Tasks.Count > 0;
+        if (story.IsOfAction || story.IsFollowed)
+        {
+            return null;
+        }
+
+        if (!NeedsTurns && _entriesOfRunningAction is null)
+        {
+            TakeBaselines(isForAction: false);
+            judges.OnAction();
+        }
+
+        Follow(story);
+        return story;
+    }
+
+    public void BeforeOperatorCall(Protocol.V1.Master.Call call)
+    {
+        _operatorHit = simulator.Journal.IsKept ? new OperatorFailures(simulator).Find(call) : null;
+        if (_operatorHit is not null)
+        {
+            TakeBaselines(isForAction: false);
+            _entriesOfRunningAction = [];
+        }
+    }
+
+    /// <param name="call">The call.</param>
+    /// <param name="entry">The call's journal entry.</param>
+    /// <param name="isDone">Whether the master has carried it out.</param>
+    /// <returns>The call's story; null if it has none.</returns>
+    public StoryDraft? AfterOperatorCall(Protocol.V1.Master.Call call, long entry, bool isDone)
+    {
+        if (_operatorHit is not { } hit || _entriesOfRunningAction is not { } entries)
+        {
+            return null;
+        }
+
+        _entriesOfRunningAction = null;
+        var story = isDone ? new SourceStories(simulator).Begin(call, hit, entry) : null;
+        if (story is not null)
+        {
+            story.Hits.Add(hit);
+            Add(story);
+            Follow(story);
+            judges.OnAction();
+        }
+
+        entries.ForEach(one => Observe(one));
+        return story;
     }
 
     /// <param name="action">The action that has run.</param>
@@ -168,10 +239,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             }
         }
 
-        WatchForLapses(entry);
+        Lapses.Watch(entry, Causes, simulator);
         var cause = Causes.Trace(entry);
         Progress.Observe(entry, cause);
-        var isRelevant = cause is not null || MayBeRelevant(entry);
+        var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
         if (!isRelevant || StepOf(entry) is not { } text)
         {
             return;
@@ -179,7 +250,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         if (cause is null)
         {
-            AddUncausedStep(entry, text);
+            Uncaused.Add(entry, text);
         }
         else
         {
@@ -220,11 +291,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// has passed.</summary>
     public void EndTurn()
     {
-        if (_stories.Count == 0)
+        if (!_hasHadFailure)
         {
             return;
         }
 
+        Causes.Due = null;
         RecordLaunches();
         var isLookDue = _hasChanged || Now - _lookedAt >= IdlePause;
         if (!isLookDue || !judges.MayLook)
@@ -233,13 +305,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         // Reopen the last story if a batch framework gives up soon after it seemed to recover.
-        if (!IsFollowing && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
+        if (!NeedsTurns && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
         {
             judges.OnEffect(wasIdle: true);
             Follow(_lastFollowed);
         }
 
-        if (IsFollowing)
+        if (NeedsTurns)
         {
             Look();
         }
@@ -257,9 +329,33 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public void Poll()
     {
         RecordLaunches();
-        if (IsFollowing && judges.MayLook)
+        if (NeedsTurns && judges.MayLook)
         {
             Look();
+        }
+    }
+
+    /// <summary>Takes the frameworks' state as the reference for judging their recovery, unless
+    /// they are still recovering from an earlier failure.</summary>
+    private void TakeBaselines(bool isForAction)
+    {
+        _undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
+            .ForEach(StopFollowing);
+        var servesWaits = isForAction || IsFollowing;
+        judges.ServesWaits |= servesWaits;
+        if (_followed.Exists(story => story.End.Problem is not null))
+        {
+            return;
+        }
+
+        judges.ServesWaits = servesWaits;
+        judges.AssumeBaselines(learnsWork: true);
+        simulator.Observers.Scheduler.NoteBaseline();
+
+        // A failure that nobody has asked for may come before the framework was ever healthy.
+        if (isForAction)
+        {
+            judges.All.FirstOrDefault()?.CheckPrecondition();
         }
     }
 
@@ -272,7 +368,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
         Add(story);
-        Causes.Add(story);
         Follow(story);
     }
 
@@ -303,23 +398,38 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private void Add(StoryDraft story)
     {
         // Each move of a slider in the console is an action, and only the last one matters.
-        var last = _stories.LastOrDefault();
-        if (last is not null && last.Steps.Count == 0 && story.Cause.OverwritesRatiosOf(last.Cause))
+        if (_stories is [.., { IsOfAction: true, Steps.Count: 0 } last]
+            && story.Cause.OverwritesRatiosOf(last.Cause))
         {
             Drop(last);
         }
 
         AnnounceNextAction();
+        Keep(story);
+    }
+
+    private void Keep(StoryDraft story)
+    {
         _stories.Add(story);
+        Causes.Add(story);
+        if (story.IsOfAction)
+        {
+            _ofActions.Add(story);
+        }
+
         if (_stories.Count > StoriesMax)
         {
-            Drop(_stories[0]);
+            // A part of the configuration has no other story for its next failure.
+            var over = _stories.Find(old => old.Head.Source != StorySource.Configuration
+                || old.Cause.FindLasting() is null);
+            Drop(over is null || over == story ? _stories[0] : over);
         }
     }
 
     private void Drop(StoryDraft story)
     {
         _stories.Remove(story);
+        _ofActions.Remove(story);
         _followed.Remove(story);
         _undecided.Remove(story);
         Causes.Forget(story);
@@ -327,6 +437,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private void Follow(StoryDraft story)
     {
+        _hasHadFailure = true;
+        judges.ServesWaits |= story.IsOfAction;
         if (!story.IsFollowed)
         {
             _undecided.Add(story);
@@ -351,51 +463,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _lastFollowedUntil = Now;
         _followed.Remove(story);
         _undecided.Remove(story);
-    }
-
-    private void WatchForLapses(in JournalEntry entry)
-    {
-        if (entry.StreamChange != StreamChange.ClosedByClient || entry.Framework is not { } name)
-        {
-            return;
-        }
-
-        var frameworks = simulator.FrameworkTable.Known;
-        var framework = frameworks.FirstOrDefault(known => known.Info.Name == name);
-        if (framework is null)
-        {
-            return;
-        }
-
-        var now = simulator.Now;
-        foreach (var rule in simulator.Faults.Rules)
-        {
-            if (Lapses.ForbidsClosing(rule, framework, now)
-                && Causes.FindByRule(rule.Number) is { } story)
-            {
-                story.Add(Lapses.OfClosing(now - story.Head.Time));
-            }
-        }
-    }
-
-    /// <summary>Rules out entries about the normal lifecycle of tasks early, since they are most of
-    /// the journal.</summary>
-    private bool MayBeRelevant(in JournalEntry entry)
-    {
-        if (entry is not { Kind: JournalKind.Event, Task: { } task })
-        {
-            return _followed.Count > 0;
-        }
-
-        foreach (var story in _followed)
-        {
-            if (StoryEntries.IsRelevant(entry, story.Knows(task)))
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 
     private StepText? StepOf(in JournalEntry entry)
@@ -423,59 +490,34 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Cause.HasReachedTask = true;
         }
 
-        judges.OnEffect(wasIdle: !IsFollowing);
+        // Further failures give a framework no more time for one that it has passed over.
+        if (!NeedsTurns || !story.Hits.IsOverdue)
+        {
+            judges.OnEffect(wasIdle: !NeedsTurns);
+        }
+
         Follow(story);
-        Progress.OnEffect(story);
         if (story.Cause.MayRepeat)
         {
             story.End.Failures.OnEffect(entry);
         }
 
-        if (story.Cause.MayRepeat ? story.Cause.MayBeLastHit : text.Kind == StoryStepKind.Told)
+        if (story.IsOfAction)
         {
-            // Restarts the health condition's counts: what the framework did before it learned of
-            // this failure says nothing about its recovery.
-            simulator.Observers.Health?.RestartCounts();
+            TellWaits(story, text);
         }
 
         story.Add(entry.Time, text, isCaused: true);
     }
 
-    private void AddUncausedStep(in JournalEntry entry, StepText text)
+    private void TellWaits(StoryDraft story, StepText text)
     {
-        if (entry is { Kind: JournalKind.Event, Task: { } task })
+        Progress.OnEffect(story);
+        if (story.Cause.MayRepeat ? story.Cause.MayBeLastHit : text.Kind == StoryStepKind.Told)
         {
-            AddUncausedUpdate(entry, text, task);
-            return;
-        }
-
-        if (text.Kind == StoryStepKind.Cluster || entry.EventType == EventType.Rescind)
-        {
-            return;
-        }
-
-        foreach (var story in _followed)
-        {
-            story.Add(entry.Time, text, isCaused: false);
-            if (entry is { Type: "KILL", Task: { } killed })
-            {
-                story.AwaitUpdateOf(killed);
-            }
-        }
-    }
-
-    private void AddUncausedUpdate(in JournalEntry update, StepText text, string task)
-    {
-        // A repeated update belongs to the story that has the first copy.
-        var isKnown = _stories.TakeLast(FollowedMax).Any(recent => recent.Knows(task));
-        var stories = isKnown ? _followed.Where(story => story.Knows(task)) : _followed;
-        foreach (var story in stories)
-        {
-            var isRelevant = StoryEntries.IsRelevant(update, story.Knows(task));
-            if (isRelevant && story.TryChange(task, update.State))
-            {
-                story.Add(update.Time, text, isCaused: false);
-            }
+            // Restarts the health condition's counts: what the framework did before it learned of
+            // this failure says nothing about its recovery.
+            simulator.Observers.Health?.RestartCounts();
         }
     }
 
@@ -489,7 +531,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             foreach (var story in _followed)
             {
                 story.End.Failures.OnLaunch(task, isService);
-                if (isService || story.MayBeReplacedBy(task))
+                if (isService || story.IsContinuedBy(task))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
@@ -521,7 +563,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         var decided = _undecided.FindAll(story => IsDecided(story, judgement));
         decided.ForEach(StopFollowing);
-        if (!IsFollowing)
+        if (!NeedsTurns)
         {
             judges.AssumeBaselines(learnsWork: false);
         }

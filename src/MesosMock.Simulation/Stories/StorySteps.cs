@@ -184,6 +184,8 @@ internal sealed partial record StepText(
                 new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} fired"),
             { FaultMoment: FaultMoment.Expired, Type: not Failover } =>
                 new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} is over"),
+            { Kind: JournalKind.Draw, Agent: { } hit } =>
+                new(StoryStepKind.Cluster, $"the ratio {entry.Type} hits", hit) { Noun = "agent" },
             { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
             { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
                 new(StoryStepKind.Cluster, ShortenMasterIds(text)),

@@ -234,7 +234,7 @@ internal static class RecordCopies
         codec.Flag(source?.IsRefusal),
         codec.Part(source?.Facts, CopyActionFacts));
 
-    private static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()
+    public static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()
     {
         TasksHit = codec.NumberOrNull(source?.TasksHit),
         WaitsForLaunch = codec.Flag(source?.WaitsForLaunch),
@@ -242,6 +242,20 @@ internal static class RecordCopies
         RuleAdded = codec.NumberOrNull(source?.RuleAdded),
         TimeJump = codec.Number(source?.TimeJump),
         Agent = codec.TextOrNull(source?.Agent),
+        Tasks = codec.List(source?.Tasks, CopyTaskIdentity),
+        Agents = codec.List(source?.Agents, (part, item) => part.Text(item, "agent")),
+    };
+
+    private static TaskIdentity CopyTaskIdentity(ViewCodec codec, TaskIdentity? source) => new(
+        codec.Text(source?.Id),
+        codec.Text(source?.Name),
+        codec.Text(source?.Selector))
+    {
+        Agent = codec.Text(source?.Agent),
+        LaunchedAt = codec.Number(source?.LaunchedAt),
+        HasRun = codec.Flag(source?.HasRun),
+        IsService = codec.Flag(source?.IsService),
+        IsReplacement = codec.Flag(source?.IsReplacement),
     };
 
     private static AgentChange CopyAgentChange(ViewCodec codec, AgentChange? source) => new(

@@ -22,6 +22,23 @@ internal static class StoryCopies
         Findings = codec.List(source?.Findings, CopyFinding),
         Title = codec.Text(source?.Title),
         Repair = codec.PartOrNull(source?.Repair, CopyRepair),
+        Source = codec.Number(source?.Source),
+        FirstHit = codec.Number(source?.FirstHit),
+        Hits = codec.List(source?.Hits, CopyHit),
+        OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
+    };
+
+    private static StoryHit CopyHit(ViewCodec codec, StoryHit? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.TextOrNull(source?.Line),
+        codec.Part(source?.Facts, RecordCopies.CopyActionFacts))
+    {
+        IsOpen = codec.Flag(source?.IsOpen),
+        IsOverdue = codec.Flag(source?.IsOverdue),
+        Fault = codec.TextOrNull(source?.Fault),
+        Firings = codec.Number(source?.Firings),
+        Replicas = codec.Number(source?.Replicas),
     };
 
     private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(

@@ -93,7 +93,7 @@ public sealed partial class ClusterView
     /// <summary>The actions' stories, ordered by when the user last began or ended each, the most
     /// recent last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
-        field ??= [.. Stories.OrderBy(story => story.LastAction)];
+        field ??= [.. Stories.OrderBy(story => story.Rank)];
 
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }

@@ -45,8 +45,9 @@ internal sealed class ClusterSeries(
             }
 
             await using var old = Current;
-            await ReplaceClusterAsync(cancellationToken);
-            Begin(await replayAsked);
+            var replay = await replayAsked;
+            await ReplaceClusterAsync(new ReplayCluster(replay), cancellationToken);
+            Begin(replay);
 
             // Waits for the framework's process to start, since the action that follows a story's
             // replay may act on it.
@@ -80,7 +81,8 @@ internal sealed class ClusterSeries(
         }
     }
 
-    private async Task ReplaceClusterAsync(CancellationToken cancellationToken)
+    private async Task ReplaceClusterAsync(
+        ReplayCluster replay, CancellationToken cancellationToken)
     {
         await Current.ReplaceAsync(Detach, StartAsync);
 
@@ -92,8 +94,12 @@ internal sealed class ClusterSeries(
 
         async Task<HostedCluster> StartAsync(MasterServerOptions options)
         {
+            var live = replay.Adapt(Configuration.Configured);
+            var design = replay.Adapt(First.Options.Cluster.Design);
+            var cluster = options.Cluster.With(live) with { Design = design };
+            options = options with { Cluster = cluster };
             Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
-            await Configuration.MoveToAsync(Current.Server);
+            await Configuration.MoveToAsync(Current.Server, live);
             return Current;
         }
     }

@@ -8,24 +8,34 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
     private MasterServer _server = server;
     private LiveOptions _configured = configured;
 
+    /// <summary>The options of the file, as it was last read.</summary>
+    public LiveOptions Configured
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _configured;
+            }
+        }
+    }
+
     public Task ApplyAsync(LiveOptions options)
     {
         lock (_lock)
         {
             _configured = options;
-            return _server.ReconfigureAsync(
-                options with { TaskRules = [.. options.TaskRules, .. _added] });
+            return SendAsync(options);
         }
     }
 
-    /// <summary>Applies the options that were reloaded since the start to a fresh
-    /// cluster.</summary>
-    public Task MoveToAsync(MasterServer fresh)
+    /// <summary>Gives a fresh cluster its own options, which last until the next reload.</summary>
+    public Task MoveToAsync(MasterServer fresh, LiveOptions options)
     {
         lock (_lock)
         {
             _server = fresh;
-            return ApplyAsync(_configured);
+            return SendAsync(options);
         }
     }
 
@@ -37,4 +47,7 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
             return ApplyAsync(_configured);
         }
     }
+
+    private Task SendAsync(LiveOptions options) =>
+        _server.ReconfigureAsync(options with { TaskRules = [.. options.TaskRules, .. _added] });
 }

@@ -373,7 +373,8 @@ internal sealed partial class FlawedFramework(
         ExitIf(_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
         RestartGang(slot);
-        if (Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
+        if ((Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
+            || slot.Name == Traits.ForgottenWork)
         {
             slot.Due = Never;
         }
@@ -401,7 +402,8 @@ internal sealed partial class FlawedFramework(
         while (_slots.Count < SlotsMax && _jobs < jobs)
         {
             var due = Now + (Traits.Ramp * _jobs);
-            var slot = new WorkSlot($"work-{_jobs}") { Due = due };
+            var number = Traits.StartsBackwards ? jobs - 1 - _jobs : _jobs;
+            var slot = new WorkSlot($"work-{number}") { Due = due };
             _jobs++;
             if (Traits.Checkpoint is null || !Traits.Checkpoint.Contains(slot.Name))
             {

@@ -23,6 +23,12 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// apply; null for all.</summary>
     public string? OddWork { get; init; }
 
+    /// <summary>The one work item whose task the framework never replaces; null for none.</summary>
+    public string? ForgottenWork { get; init; }
+
+    /// <summary>Whether the framework launches its last work item first.</summary>
+    public bool StartsBackwards { get; init; }
+
     /// <summary>The one message that the framework does not handle; null for none.</summary>
     public Gap? Gap { get; init; }
 

@@ -23,7 +23,8 @@ public sealed class OlderMockTextTests
 
         var read = OlderMockText.ReadActionSummary(typed.Line, note.Text);
 
-        var exported = typed.Facts with { TasksHit = null, WaitsForLaunch = false };
+        var exported =
+            typed.Facts with { TasksHit = null, WaitsForLaunch = false, Tasks = [], Agents = [] };
         Assert.Equal(typed with { Facts = exported }, read);
     }
 

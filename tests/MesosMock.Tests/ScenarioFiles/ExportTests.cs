@@ -18,7 +18,7 @@ public sealed class ExportTests
 
         Export();
 
-        Assert.Contains("tasks force task(web) FAILED", _text);
+        Assert.Contains("tasks force task(web,else_replica=1) FAILED", _text);
     }
 
     [Fact]
@@ -42,7 +42,7 @@ public sealed class ExportTests
             step = [
               { never = "lint(error)" },
               { wait = "steady", within = "60s" },
-              { do = "tasks force task(web-1) FAILED" },
+              { do = "tasks force task(web-1,else_replica=1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8
@@ -91,13 +91,14 @@ public sealed class ExportTests
     }
 
     [Theory]
-    [InlineData("web-1.7", "web-1", "web-2.7", "web-2", "task(web-1)")]
-    [InlineData("web-1", "web-1", "web-2", "web-2", "task(web-1)")]
-    [InlineData("web-1.7", "web", "web-2.7", "web", "task(web-1.*)")]
-    [InlineData("db.0a1b2c3d", "db.0a1b2c3d", "web", "web", "task(db.*)")]
-    [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web", "task(web.*) --mode 1")]
+    [InlineData("web-1.7", "web-1", "web-2.7", "web-2", "task(web-1,else_replica=1)")]
+    [InlineData("web-1", "web-1", "web-2", "web-2", "task(web-1,else_replica=1)")]
+    [InlineData("web-1.7", "web", "web-2.7", "web", "task(web-1.*,else_replica=1)")]
+    [InlineData("db.0a1b2c3d", "db.0a1b2c3d", "web", "web", "task(db.0a1b2c3d,else_replica=1)")]
+    [InlineData("web.0a1b2c3d", "web", "web.4e5f6a7b", "web",
+        "task(web,replica=1,else_replica=1)")]
     [InlineData("5e5f8285-0a6d-4144-90e7-0123456789ab", "web",
-        "2563fea4-f615-40a6-951c-ba9876543210", "web", "task(*) --mode 1")]
+        "2563fea4-f615-40a6-951c-ba9876543210", "web", "task(web,replica=1,else_replica=1)")]
     public void A_scenario_export_selects_a_task_by_a_name_that_stays_valid_on_a_rerun(
         string id, string name, string otherId, string otherName, string expected)
     {
@@ -126,8 +127,9 @@ public sealed class ExportTests
 
         Assert.Equal(
             [
-                "tasks force task(web-1) FAILED", "fault add update.duplicate --target task:web-1",
-                "tasks force task(web-1) LOST", "master failover --gap 1s",
+                "tasks force task(web-1,else_replica=1) FAILED",
+                "fault add update.duplicate --target task:web-1,else_replica=1",
+                "tasks force task(web-1,else_replica=1) LOST", "master failover --gap 1s",
             ],
             steps.SelectMany(step => step.Lines));
         Assert.Null(steps[0].Expression);
@@ -143,7 +145,7 @@ public sealed class ExportTests
         _world.Act("undo");
         _world.Act("tasks kill task(web-1.2)");
 
-        Assert.StartsWith("tasks kill task(web-1)", LinesOf(Export()).Last());
+        Assert.StartsWith("tasks kill task(web-1,else_replica=1)", LinesOf(Export()).Last());
     }
 
     [Fact]

@@ -86,7 +86,7 @@ internal static class SchedulerKeys
 
     private static bool HasOnlyGoodStories(ClusterView view) =>
         view.Scheduler is { State: not SchedulerState.Exited }
-        && view.Stories.Count > 0
+        && view.Stories.Any(story => story.Source == StorySource.Action || story.FirstHit > 0)
         && StoryChoice.FindFailed(view) is null;
 
     private static void OpenMenu(ConsoleContext context)

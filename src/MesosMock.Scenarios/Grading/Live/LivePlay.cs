@@ -260,7 +260,7 @@ internal sealed class LivePlay(
         return FrameworkFacts.WorstSeverityByRule(usual);
 
         bool IsBeforeAnyAction(Instant time) =>
-            view.Stories.Count == 0 || time < view.Stories[0].Time;
+            view.Stories.All(story => story.Source != StorySource.Action || time < story.Time);
     }
 
     /// <summary>Changes a verdict to "unclear" if something other than the check may have caused

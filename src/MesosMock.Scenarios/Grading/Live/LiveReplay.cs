@@ -1,4 +1,5 @@
 using MesosMock.Server.Control;
+using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -11,6 +12,9 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class LiveReplay(
     PlayedScenario played, LiveChecks live, WatchedRun watched, SeenReplicas? seen)
 {
+    private const string OnlyStarted =
+        "the framework has started, but the configuration had injected no failure to play again";
+
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
@@ -52,6 +56,11 @@ internal sealed class LiveReplay(
             return PlayOutcome.Refuse("it plays again, and learns the steady state first");
         }
 
+        if (result.Verdict == Verdict.Pass && LeavesFailuresToChance(scenario))
+        {
+            return new(played.Title, Verdict.Unclear, OnlyStarted);
+        }
+
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
         var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
             && live.Supervisor?.Flags.Work is null;
@@ -73,6 +82,12 @@ internal sealed class LiveReplay(
         {
             Unverified = result.Unverified,
         };
+
+    /// <summary>Whether the cluster injects failures, and no step causes or awaits one.</summary>
+    private static bool LeavesFailuresToChance(Scenario scenario) =>
+        ConfiguredFailures.HasAny(LiveOptions.Of(scenario.Server.Cluster))
+        && scenario.AllSteps.All(step =>
+            step is { Verb: Verb.Never } or { IsOnlySteady: true } or { Lines: [Step.Work] });
 
     private static string Explain(ScenarioResult result)
     {

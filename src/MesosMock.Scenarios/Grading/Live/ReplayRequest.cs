@@ -46,7 +46,8 @@ internal sealed class ReplayRequest : IReplayHost
             return Replay(new PlayedScenario(scenario.What, scenario.Body));
         }
 
-        var isUntouched = source.Story is null && view.Stories.Count == 0;
+        var isUntouched = source.Story is null
+            && view.Stories.All(known => known.Source == StorySource.Configuration);
         return isUntouched ? Replay(WriteStartOnly(view)) : problem;
     }
 
@@ -69,9 +70,16 @@ internal sealed class ReplayRequest : IReplayHost
         string[] steps =
         [
             """{ never = "lint(error)" },""",
-            .. ScenarioWriter.WorkStepOf(view),
+            .. ScenarioSteps.WorkStepOf(view),
             """{ expect = "steady", within = "60s" },""",
         ];
-        return new("the framework's start", $"step = [\n  {string.Join("\n  ", steps)}\n]\n");
+        string[] lines =
+        [
+            "step = [",
+            .. steps.Select(step => $"  {step}"),
+            "]",
+            .. ClusterTables.LinesOf(view),
+        ];
+        return new("the framework's start", string.Join('\n', lines) + "\n");
     }
 }

@@ -36,6 +36,8 @@ internal sealed class AddFault : ClusterAction
             return ActionRefusal.Bad(problem);
         }
 
+        var facts = DescribeTargets(options, simulator);
+
         // The times of a fault rule that is added at runtime count from now, not from the cluster's
         // start.
         var elapsed = simulator.Now - simulator.Started;
@@ -48,9 +50,21 @@ internal sealed class AddFault : ClusterAction
         var number = rule!.Number; // without a problem, the rule was added
         return ActionOutcome.Done(Describe(rule, context)) with
         {
-            Facts = new ActionFacts { RuleAdded = number },
+            Facts = facts with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
         };
+    }
+
+    private static ActionFacts DescribeTargets(FaultOptions options, Simulator simulator)
+    {
+        // A fault that names agents and hits their tasks or offers is meant for later ones, too.
+        var kind = FaultCatalogue.Find(options.Fault) is { Target: FaultTargetKind.Agent }
+            ? TargetKind.Agent
+            : TargetKind.Task;
+        Selector.TryParse(options.Target ?? "", out var target, out _);
+        return target is { IsExact: true } && target.Kind == kind
+            ? ActionFacts.None.WithTargets(simulator.Targets.Find(kind, target), simulator)
+            : ActionFacts.None;
     }
 
     private static ActionRefusal Refuse(FaultProblem problem) => ActionRefusal.Unknown(

@@ -451,7 +451,7 @@ internal sealed class FaultShortcut(
         var tasks = context.FindTargets<ClusterTask>(TargetKind.Task).Found
             .Where(task => task.Stage != TaskStage.Ended && definition.CanStillAffect(task))
             .ToArray();
-        return tasks.Length < count ? [] : context.Pick(tasks, task => task.Id.Value);
+        return tasks.Length < count ? [] : context.Pick(tasks, task => task.DrawKey);
     }
 
     /// <summary>Agents and frameworks must exist before the action. A fault rule for tasks is

@@ -139,11 +139,11 @@ public static class FaultCatalogue
 
     /// <summary>
     /// Whether a selector can ever match a target of a fault. Calls, events and offers can also be
-    /// selected by what they belong to.
+    /// selected by what they belong to, and agents by their tasks.
     /// </summary>
     private static bool CanConcern(FaultTargetKind about, TargetKind? named) => about switch
     {
-        FaultTargetKind.Agent => named is null or TargetKind.Agent,
+        FaultTargetKind.Agent => named is null or TargetKind.Agent or TargetKind.Task,
         FaultTargetKind.Framework => named is not TargetKind.Task,
         FaultTargetKind.Master or FaultTargetKind.Endpoint => named is null,
         _ => true,

@@ -45,6 +45,9 @@ internal sealed class FaultRule
 
     public int Number { get; }
 
+    /// <summary>Whether the configuration has the rule, and not an action.</summary>
+    public bool IsConfigured { get; init; }
+
     /// <summary>The key that seeds this fault rule's random draws.</summary>
     public string Key { get; }
 
@@ -228,6 +231,11 @@ internal sealed class FaultRule
             return true;
         }
 
+        if (Definition.Target == FaultTargetKind.Agent && Target.Kind == TargetKind.Task)
+        {
+            return subject.Agent is { } agent && TargetFinder.RunsAny(agent, Target);
+        }
+
         if (subject.Task is not { } task)
         {
             return false;
@@ -262,6 +270,7 @@ internal sealed class FaultRule
             }
         }
 
+        Simulator.FailureSources.BeforeFiring(this, [subject]);
         RecordFiring(subject.Text);
         if (Options.DryRun)
         {
@@ -396,6 +405,7 @@ internal sealed class FaultRule
         }
 
         var names = string.Join(", ", targets.Select(target => target.Text));
+        Simulator.FailureSources.BeforeFiring(this, targets);
         RecordFiring(reportPrefix + names);
         foreach (var target in targets)
         {

@@ -69,7 +69,7 @@ internal sealed class FaultRules(Simulator simulator)
 
         foreach (var fault in wanted)
         {
-            var (rule, problem) = Add(fault);
+            var (rule, problem) = Add(fault, isConfigured: true);
             if (rule is not null)
             {
                 _configured.Add(rule);
@@ -84,8 +84,12 @@ internal sealed class FaultRules(Simulator simulator)
     }
 
     /// <summary>Adds a fault rule, and arms it if its options say so.</summary>
+    /// <param name="options">The rule's options.</param>
+    /// <param name="isConfigured">Whether the configuration has the rule, and not an action.
+    /// </param>
     /// <returns>The rule, or the error.</returns>
-    public (FaultRule? Rule, FaultProblem? Problem) Add(FaultOptions options)
+    public (FaultRule? Rule, FaultProblem? Problem) Add(
+        FaultOptions options, bool isConfigured = false)
     {
         if (FaultCatalogue.Check(options) is [var problem, ..])
         {
@@ -100,7 +104,10 @@ internal sealed class FaultRules(Simulator simulator)
 
         _lastNumber++;
         var definition = FaultCatalogue.Find(options.Fault)!; // just checked
-        var rule = new FaultRule(_lastNumber, definition, options, simulator);
+        var rule = new FaultRule(_lastNumber, definition, options, simulator)
+        {
+            IsConfigured = isConfigured,
+        };
         _rules.Add(rule);
         if (_rules.Count > ListedMax)
         {
@@ -117,6 +124,11 @@ internal sealed class FaultRules(Simulator simulator)
         if (canFire && definition.NeedsFiniteCapacity is { } part)
         {
             simulator.WarnOfInfiniteCapacity($"Fault {rule.Number}: {part}");
+        }
+
+        if (isConfigured)
+        {
+            simulator.FailureSources.OnConfigured(rule);
         }
 
         if (options.IsArmed)

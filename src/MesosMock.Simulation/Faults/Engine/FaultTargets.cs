@@ -70,7 +70,9 @@ internal readonly record struct FaultSubject(
 
     /// <summary>The fault target for a task, of which the master may know only the id.</summary>
     public static FaultSubject Of(Framework framework, TaskId taskId, ClusterTask? task) => new(
-        DeterministicRandom.Subject(framework.Info.Name, taskId.Value),
+        task is { HasRandomId: true }
+            ? task.Subject
+            : DeterministicRandom.Subject(framework.Info.Name, taskId.Value),
         $"task {taskId.Value}",
         framework,
         task?.Agent,
@@ -100,7 +102,7 @@ internal readonly record struct FaultSubject(
             $"{EnumNames<EventType>.Name(type)}{task} to {Named(framework)}",
             framework)
         {
-            Part = status is null ? 0 : DeterministicRandom.Subject(task, $"{status.Reason}"),
+            Part = status is null ? 0 : PartOf(status, framework),
         };
     }
 
@@ -115,6 +117,14 @@ internal readonly record struct FaultSubject(
 
         var key = DeterministicRandom.Subject($"read at {agent.Index}", endpoint);
         return new FaultSubject(key, $"{text} to agent {agent.Id.Value}", Agent: agent);
+    }
+
+    private static ulong PartOf(TaskStatusInfo status, Framework framework)
+    {
+        var id = status.TaskId;
+        var task = framework.Tasks.Find(id) ?? framework.UnreachableTasks.Find(id);
+        var key = task?.DrawKey ?? id.Value;
+        return DeterministicRandom.Subject($" of task {key}", $"{status.Reason}");
     }
 
     private static string Named(Framework framework) =>

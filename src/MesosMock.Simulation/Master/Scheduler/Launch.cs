@@ -37,6 +37,7 @@ internal static class LaunchOperation
         if (refusal is null && EmulatedErrors.Draw(task, framework, simulator))
         {
             refusal = "Emulated task error";
+            simulator.FailureSources.BeforeRefusal(task, grant);
         }
 
         if (refusal is not null)
@@ -48,7 +49,7 @@ internal static class LaunchOperation
 
         if (simulator.Faults.Launches is { } faults)
         {
-            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now);
+            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator);
             if (FaultInjector.DropsLaunch(faults, record))
             {
                 return;
@@ -152,6 +153,7 @@ internal static class LaunchGroupOperation
         {
             if (EmulatedErrors.Draw(task, grant.Framework, simulator))
             {
+                simulator.FailureSources.BeforeRefusal(task, grant);
                 return $"Task '{task.TaskId.Value}' is invalid: Emulated task error";
             }
         }
@@ -195,7 +197,7 @@ internal static class LaunchGroupOperation
     {
         foreach (var task in launch.TaskGroup.Tasks)
         {
-            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator.Now);
+            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator);
             if (FaultInjector.DropsLaunch(faults, record))
             {
                 return true;
@@ -269,7 +271,8 @@ internal static class TaskLauncher
     public static ClusterTask Launch(
         TaskInfo info, Executor? executor, OfferedResources grant, Simulator simulator)
     {
-        var task = RecordOf(info, executor, grant, simulator.Now);
+        var task = RecordOf(info, executor, grant, simulator);
+        simulator.TaskIdentities.Add(task);
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         grant.Use(task.Resources);
         grant.Result.Add(task.Id);
@@ -282,10 +285,10 @@ internal static class TaskLauncher
 
     /// <summary>Creates the record of a task without adding it to any list.</summary>
     public static ClusterTask RecordOf(
-        TaskInfo info, Executor? executor, OfferedResources grant, Instant now)
+        TaskInfo info, Executor? executor, OfferedResources grant, Simulator simulator)
     {
         var (sharedInfo, resources) = grant.Framework.LastLaunch.Deduplicate(info, grant.Agent);
-        return new()
+        var task = new ClusterTask
         {
             Info = sharedInfo,
             Framework = grant.Framework,
@@ -293,10 +296,12 @@ internal static class TaskLauncher
             Role = grant.Role,
             ResourcesView = resources,
             Executor = executor,
-            LaunchedAt = now,
+            LaunchedAt = simulator.Now,
             Subject = DeterministicRandom.Subject(grant.Framework.Info.Name, info.TaskId.Value),
             IdUse = 0,
         };
+        simulator.TaskIdentities.Prepare(task);
+        return task;
     }
 
     /// <summary>Finds the executor of a task, or starts it on the agent.</summary>
@@ -411,7 +416,7 @@ internal static class EmulatedErrors
 
         // Tasks are numbered only when they are launched. Refused launches are counted separately,
         // or every retry would get the same random draw.
-        var subject = DeterministicRandom.Subject(framework.Info.Name, task.TaskId.Value);
+        var subject = simulator.TaskIdentities.SubjectOfLaunch(framework, task);
         var attempt = simulator.LaunchErrorCounts.Next(subject);
         return simulator.Random.Uniform("error", subject, attempt) < ratio;
     }

@@ -25,6 +25,7 @@ internal static class TaskCalls
         }
 
         task.IsKillAsked = true;
+        framework.Succession.OnOver(task, needsReplacement: !task.State.IsTerminal());
         if (call.AgentId is { } agentId && agentId != task.Agent.Id)
         {
             simulator.Warn(

@@ -1,0 +1,260 @@
+using MesosMock.Simulation.State;
+using static MesosMock.Scenarios.Export.ScenarioWriter;
+
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>Writes the steps of an exported scenario: its actions, and the assertions around them.
+/// </summary>
+internal sealed class ScenarioSteps(
+    StepList steps, SeenBugs bugs, RepeatedFailures repeated, PastRun run, ClusterView view)
+{
+    private const string Within = "60s";
+    private const string JobWithin = "5m";
+    private const int SeenMax = 8;
+    private const string Connected = "count(framework(state=connected)) > 0";
+    private const string Duel = "framework.duel";
+
+    // A shorter pause would be rounded to 0s.
+    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
+
+    // How much later than in the exported run a fault may fire, and how long its harm may take to
+    // show.
+    private static readonly TimeSpan FaultMargin = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan FaultEffectTime = TimeSpan.FromSeconds(5);
+
+    /// <summary>The scenario expression that holds while the framework is healthy.</summary>
+    private string Healthy =>
+        run.IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : "steady";
+
+    /// <summary>The time limit of a wait; null if the table <c>[framework]</c> has it.</summary>
+    private string? Limit => IsStated(FrameworkDesign.TimeoutKey) ? null : Within;
+
+    /// <summary>The scenario step that submits work as the exported run did; none without
+    /// <c>--work</c>.</summary>
+    public static string[] WorkStepOf(ClusterView view) =>
+        view.FrameworkFlags?.Work is null ? [] : [Table(("after", "1s"), ("do", Step.Work))];
+
+    public IEnumerable<string> Write() => WriteOpening().Concat(WriteActions());
+
+    private bool IsStated(string key) => ChangedKeys.OfRunningCluster(view, view.Options)
+        .Exists(changed => changed.Key == $"{FrameworkDesign.Table}.{key}");
+
+    private IEnumerable<string> WriteOpening()
+    {
+        if (view.Lint.IsEnabled)
+        {
+            foreach (var rule in bugs.Rules.Prepend("error"))
+            {
+                yield return Table(("never", $"lint({rule})"));
+            }
+        }
+
+        foreach (var line in WorkStepOf(view))
+        {
+            yield return line;
+        }
+
+        if (repeated.IsAtStart)
+        {
+            yield break;
+        }
+
+        if (Healthy == Connected)
+        {
+            yield return Comment("The framework ran no task, so it cannot be steady.");
+        }
+
+        // Use "expect" if the framework never became steady: that is its failure, and a "wait" step
+        // would report the test itself as broken.
+        var verb = bugs.IsFoundAtStart ? "expect" : "wait";
+        yield return Table(
+            ("after", PauseOf(bugs.FirstPause)),
+            (verb, Healthy),
+            ("within", bugs.IsFoundAtStart ? Within : Limit));
+    }
+
+    private IEnumerable<string> WriteActions()
+    {
+        var healthy = Healthy;
+        var waited = TimeSpan.Zero;
+        Dictionary<WrittenStep, string> ids = [];
+        foreach (var step in steps.Steps)
+        {
+            if (step is { Line: not null, Story.Lapse: { } lapse })
+            {
+                // Start the "never" step after the pause, since the behaviour that it forbids may
+                // be a valid reaction to an earlier step.
+                if (PauseOf(step.After - waited) is { } pause)
+                {
+                    yield return Table(("after", pause), ("wait", Connected));
+                    waited = step.After;
+                }
+
+                var mistakeAt = step.Action.Entry.Time + lapse.After;
+                var nextId = AssignIdToNextStep(mistakeAt, ids);
+                yield return Table(("never", lapse.Never), ("until", nextId));
+            }
+
+            var lines = LinesOf(step, waited, step.Id ?? ids.GetValueOrDefault(step));
+            foreach (var line in step.Notes.Select(Comment).Concat(lines))
+            {
+                yield return line;
+            }
+
+            if (step.Line is not null)
+            {
+                waited = TimeSpan.Zero;
+            }
+
+            if (step.Action.Parsed.AddsFault(Duel))
+            {
+                healthy = $"fault({Duel})";
+                yield return Comment("The framework may leave now, but must not fight for its id.");
+            }
+
+            if (bugs.FindUnrecovered(step) is { } problem)
+            {
+                // Count the whole timeout of the exported "expect" step as time waited, since the
+                // step times out while the framework has the bug.
+                waited = problem.From + (problem.Length * steps.Speed);
+                yield return Comment($"{problem.Text}; delete the next step if that is meant");
+                yield return Table(
+                    ("after", PauseOf(problem.From)),
+                    ("expect", healthy),
+                    ("within", Seconds(problem.Length)));
+            }
+        }
+
+        if (repeated.AwaitedFault is not null || steps.Steps.Any(step => step.Line is not null))
+        {
+            foreach (var line in AwaitFault().Concat(WriteClosing(healthy, waited)))
+            {
+                yield return line;
+            }
+        }
+    }
+
+    /// <summary>Waits until the seed has repeated a fault. Without that, the scenario would pass if
+    /// the fault never fired.</summary>
+    private string[] AwaitFault()
+    {
+        if (repeated.AwaitedFault is not { } hit || hit.Time < steps.End)
+        {
+            return [];
+        }
+
+        var count = steps.End is null ? hit.Firings : 1;
+        var within = Durations.RoundUpToSeconds(TimeUntil(hit, view)) + FaultMargin;
+        return [Table(("wait", $"fault({hit.Fault}) >= {count}"), ("within", Seconds(within)))];
+    }
+
+    private string[] WriteClosing(string healthy, TimeSpan waited)
+    {
+        var pauseMin = repeated.AwaitedFault is null ? TimeSpan.Zero : FaultEffectTime;
+        var pause = PauseOf(Durations.Max(bugs.LastPause - waited, pauseMin));
+        if (bugs.Obstacle is not { } obstacle)
+        {
+            return [Table(("after", pause), ("expect", healthy), ("within", Limit))];
+        }
+
+        var cures = string.Join(", ", RemediesOf(obstacle).Select(Quote));
+        return
+        [
+            Comment($"unclear without the next step: {obstacle.Text}"),
+            $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
+            Table(("expect", healthy), ("within", Limit)),
+        ];
+    }
+
+    /// <summary>
+    /// The actions that remove what blocks a framework's recovery. They heal all faults, since
+    /// fault numbers may differ in the scenario, and only the first blocker is known.
+    /// </summary>
+    private IEnumerable<string> RemediesOf(Doubt obstacle)
+    {
+        yield return Doubt.HealAll;
+        foreach (var item in view.ActiveChanges)
+        {
+            var isLastingRatio = item is { Kind: ActiveChangeKind.Ratio, Until: null };
+            var isOutOfService = item.Condition
+                is AgentCondition.Deactivated or AgentCondition.Draining or AgentCondition.Drained;
+            if (isLastingRatio || isOutOfService)
+            {
+                yield return item.EndLine;
+            }
+        }
+
+        var gone = view.AllAgents.Count(
+            agent => agent.Status is AgentStatus.Gone or AgentStatus.Removed);
+        if (obstacle.Kind == DoubtKind.NoRoom && gone > 0)
+        {
+            yield return $"{Doubt.AddAgent} {gone}";
+        }
+    }
+
+    /// <summary>Gives an id to the first step after the framework's mistake. The <c>never</c> that
+    /// forbids the mistake ends there, since that step may make the behaviour valid.</summary>
+    /// <returns>The id; null without such a step.</returns>
+    private string? AssignIdToNextStep(Instant mistakeAt, Dictionary<WrittenStep, string> ids)
+    {
+        var next = steps.Steps.FirstOrDefault(
+            step => step.Line is not null && step.Action.Entry.Time > mistakeAt);
+        if (next is null)
+        {
+            return null;
+        }
+
+        ids[next] = next.Id ?? $"action-{next.Action.Entry.Sequence}";
+        return ids[next];
+    }
+
+    /// <param name="step">The step.</param>
+    /// <param name="waited">The part of the step's pause that the previous step has already
+    /// used.</param>
+    /// <param name="id">The step's ID; null for none.</param>
+    private IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited, string? id)
+    {
+        if (step.Line is not { } line)
+        {
+            yield break;
+        }
+
+        // A service that is not launched again is a failure, and no reason for a broken test.
+        var awaitsRelaunch = step.Action is { HitsStart: true, Facts.Tasks: [{ IsService: true }] }
+            && !repeated.IsAtStart;
+        if (awaitsRelaunch)
+        {
+            yield return Table(("expect", step.When), ("within", Within));
+        }
+
+        yield return Table(
+            ("after", PauseOf(step.After - waited)),
+            ("when", awaitsRelaunch ? null : step.When),
+            ("within", step is { AwaitsJob: true, When: not null } ? JobWithin : null),
+            ("do", line),
+            ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
+            ("id", id));
+        if (step.Story is { } story)
+        {
+            // Leave out the framework's output: it may have secrets, and the scenario file is meant
+            // to be committed.
+            var ofCluster = story.Steps.Where(seen => seen.Kind != StoryStepKind.Output);
+            foreach (var seen in ofCluster.Take(SeenMax))
+            {
+                yield return Comment($"  +{Seconds(seen.After)} {seen.Text}");
+            }
+
+            yield return Comment($"  seen: {story.End}");
+        }
+    }
+
+    private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;
+
+    private static string Table(params (string Key, string? Value)[] keys)
+    {
+        var pairs = from key in keys
+                    where key.Value is not null
+                    select $"{key.Key} = {Quote(key.Value)}";
+        return $"{{ {string.Join(", ", pairs)} }},";
+    }
+}

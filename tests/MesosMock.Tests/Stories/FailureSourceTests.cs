@@ -1,0 +1,307 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Emulation;
+using MesosMock.Tests.Grading;
+using OperatorCall = MesosMock.Protocol.V1.Master.Call;
+using OperatorCallType = MesosMock.Protocol.V1.Master.CallType;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A failure has a story, a verdict and a test, whatever its source.</summary>
+public sealed class FailureSourceTests
+{
+    private const string Services = """
+
+        [[task_rule]]
+        match = "task(*)"
+        run_for = "8760h"
+
+        [mesos]
+        agent_count = 8
+        """;
+
+    private const string Quick = """
+        [emulation.agent]
+        interval = "30s"
+        delay_agent_detected = "1s"
+        delay_agent_return = "5s"
+
+        """;
+
+    private const string Ends = """
+        [[task_rule]]
+        match = "task(work-1)"
+        run_for = "30s"
+
+        """;
+
+    private static readonly FrameworkTraits Forgetful = new() { ForgottenWork = "work-1" };
+
+    // The keys are the names of the ratios, or of other sources.
+    private static readonly Dictionary<string, (string File, string Line)> Sources = new()
+    {
+        ["task_failed"] = (OfTasks("failed"), "tasks force task(work-1,else_replica=2) FAILED"),
+        ["task_lost"] = (OfTasks("lost"), ") LOST"),
+        ["task_gone"] = (OfTasks("gone"), ") GONE"),
+        ["task_gone_by_operator"] = (OfTasks("gone_by_operator"), ") GONE_BY_OPERATOR"),
+        ["task_unreachable"] = (OfTasks("unreachable"), ") UNREACHABLE"),
+        ["task_dropped"] = ("[emulation.task_state]\nratio_task_dropped = 0.5", ") DROPPED"),
+        ["task_error"] = ("[emulation.task_state]\nratio_task_error = 0.5", ") ERROR"),
+        ["agent_killed"] = (Quick + "ratio_agent_killed = 0.3", "agents kill task(work-1,"),
+        ["agent_partitioned"] = (Quick + "ratio_agent_partitioned = 0.3", "agents partition task("),
+        ["agent_new_id"] = (Quick + "ratio_agent_new_id = 0.3", "agents new-id task("),
+        ["agent_gone"] = (Quick + "ratio_agent_gone = 0.3", "agents gone task("),
+        ["task_rule"] = (Ends + "end = { TASK_FAILED = 1 }", ") FAILED"),
+        ["executor_rule"] = (
+            "[[executor_rule]]\nmatch = \"task(id=work-1.2)\"\nregister_after = \"61s\"",
+            "FAILED --reason EXECUTOR_REGISTRATION_TIMEOUT"),
+        ["self-acting fault"] = (
+            "[[fault]]\nfault = \"agent.gone-by-operator\"\nat = \"40s\"",
+            "fault add agent.gone-by-operator --target "),
+        ["waiting fault"] = (
+            "[[fault]]\nfault = \"task.crash-loop\"\nprobability = 0.5\nmax = 1",
+            "wait = \"fault(task.crash-loop) >= 1\""),
+    };
+
+    public static TheoryData<string> SourceNames => [.. Sources.Keys];
+
+    public static TheoryData<OperatorCallType, string> OperatorCalls => new()
+    {
+        { OperatorCallType.MarkAgentGone, "agents gone" },
+        { OperatorCallType.DrainAgent, "agents drain" },
+        { OperatorCallType.StartMaintenance, "agents remove" },
+    };
+
+    [Fact]
+    public void Each_ratio_that_can_lose_a_task_is_a_case_of_these_tests()
+    {
+        var ratios = EmulationSettings.All.Where(key => key.Kind == EmulationSettingKind.Share);
+
+        var others = ratios.Select(key => key.Name).Except(Sources.Keys);
+
+        Assert.Equal(["task_lost_recovered", "agent_restarted", "resources_lost"], others);
+    }
+
+    [Theory]
+    [MemberData(nameof(SourceNames))]
+    public async Task A_failure_from_the_file_has_a_failed_story_and_a_test_with_two_sides(
+        string source)
+    {
+        var (file, line) = Sources[source];
+        var run = Enumerable.Range(1, 30)
+            .Select(seed => Start($"seed = {seed}\n{file}", Forgetful, seconds: 300))
+            .First(HasLostForgottenWork);
+
+        var story = Assert.Single(run.Stories);
+        var text = run.ExportFailed();
+
+        Assert.StartsWith("configuration: ", story.Title);
+        Assert.True(story.Outcome == StoryOutcome.Failed, story.End);
+        Assert.Contains(line, text);
+        Assert.DoesNotContain("\nratio_", text);
+        await AssertTwoSidesAsync(text);
+    }
+
+    [Theory]
+    [MemberData(nameof(SourceNames))]
+    public void A_failure_from_the_file_fails_no_correct_framework(string source)
+    {
+        var run = Start($"seed = 3\n{Sources[source].File}", new(), seconds: 200);
+
+        var story = Assert.Single(run.Stories);
+
+        Assert.True(story.FirstHit > 0, story.End);
+        Assert.True(story.Outcome != StoryOutcome.Failed, story.End);
+    }
+
+    [Theory]
+    [InlineData(Quick + "ratio_agent_restarted = 1", "agents restart task(")]
+    [InlineData("[emulation.resources]\nratio_lost = 0.5", "resources shortage 0.5 --for ")]
+    public void A_failure_from_the_file_that_loses_no_task_is_exported_without_any_action(
+        string file, string line)
+    {
+        var run = Start(file, new(), seconds: 80);
+
+        Assert.Contains(line, run.Export());
+    }
+
+    [Fact]
+    public void A_ratio_of_the_file_has_its_story_before_it_fails_anything()
+    {
+        var run = Start("[emulation.agent]\nratio_agent_killed = 0.5", new(), seconds: 20);
+
+        var story = Assert.Single(run.Stories);
+
+        Assert.Equal("configuration: ratio_agent_killed = 0.5", story.Title);
+        Assert.Equal("nothing was hit yet", story.End);
+    }
+
+    [Fact]
+    public void A_reloaded_file_begins_a_story_only_for_what_is_new()
+    {
+        var run = Start("", Forgetful, seconds: 25);
+        var options = LiveOptions.Of(Load(Quick + "ratio_agent_gone = 1"));
+        run.Cluster.Apply(new Command.Reconfigure(options));
+        run.Cluster.Apply(new Command.Reconfigure(options));
+
+        var story = run.Wait(50);
+
+        Assert.Single(run.Stories);
+        Assert.Contains(story.Steps, step => step.Text.Contains("the ratio agent_gone hits"));
+        Assert.Contains("agents gone task(", run.Export(story.Sequence));
+    }
+
+    [Fact]
+    public async Task A_failure_before_the_first_steady_state_is_played_at_the_start_again()
+    {
+        var run = Enumerable.Range(1, 30)
+            .Select(seed => $"seed = {seed}\n{Sources["task_dropped"].File}")
+            .Select(file => Start(file, Forgetful, seconds: 30))
+            .First(HasLostForgottenWork);
+
+        var text = run.ExportFailed();
+
+        Assert.DoesNotContain("wait = \"steady\"", text);
+        Assert.Contains("state=STAGING", text);
+        Assert.Contains("[framework]\nreplicas = 3", text);
+        await AssertTwoSidesAsync(text);
+    }
+
+    [Fact]
+    public void The_story_of_a_key_is_chosen_while_the_framework_copes_with_the_files_ratio()
+    {
+        var file = Ends.Replace("work-1", "work-0").Replace("30s", "10s");
+        var run = Start(file + "end = { TASK_FAILED = 1 }", Forgetful, seconds: 30);
+
+        var story = run.Act("tasks force task:work-1 FAILED", 30);
+
+        Assert.Equal(story.Sequence, StoryChoice.FindFailed(run.Cluster.View)?.Sequence);
+    }
+
+    [Fact]
+    public void A_wait_knows_nothing_of_a_ratio_that_has_hit_nothing()
+    {
+        var run = Start("[emulation.agent]\nratio_agent_killed = 0.000001", new(), seconds: 5);
+
+        var judgement = run.Ask(new() { Timeout = TimeSpan.FromSeconds(60) });
+
+        Assert.Equal(Verdict.Pass, judgement.Verdict);
+        Assert.Empty(judgement.Unverified);
+    }
+
+    [Theory]
+    [MemberData(nameof(OperatorCalls))]
+    public async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
+        OperatorCallType type, string action)
+    {
+        var run = Start("", Forgetful, seconds: 25);
+        var agent = run.Cluster.View.Frameworks[0].Tasks.ElementAt(1).AgentId;
+        if (type == OperatorCallType.StartMaintenance)
+        {
+            Call(run, OperatorCallType.UpdateMaintenanceSchedule, agent);
+        }
+
+        Call(run, type, agent);
+        var story = run.Wait(130);
+        var text = run.ExportFailed();
+
+        var name = EnumNames<OperatorCallType>.Name(type);
+        Assert.StartsWith($"operator API: {name} of S", story.Title);
+        Assert.Equal(StoryOutcome.Failed, story.Outcome);
+        Assert.Contains($"{action} task(work-1,else_replica=2)", text);
+        await AssertTwoSidesAsync(text);
+    }
+
+    [Theory]
+    [InlineData(OperatorCallType.DeactivateAgent, "agents deactivate task(")]
+    [InlineData(OperatorCallType.UpdateMaintenanceSchedule, "agents maintenance task(")]
+    [InlineData(OperatorCallType.Teardown, "frameworks remove framework({framework})")]
+    public void The_export_of_a_whole_run_has_the_operators_call(OperatorCallType type, string line)
+    {
+        var run = Start("", new(), seconds: 25);
+
+        Call(run, type, run.Cluster.View.Frameworks[0].Tasks.First().AgentId);
+        run.Wait(5);
+
+        Assert.Single(run.Stories);
+        Assert.Contains(line, run.Export());
+    }
+
+    [Fact]
+    public void A_refused_call_of_the_operator_API_has_no_story()
+    {
+        var run = Start("", new(), seconds: 25);
+        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+
+        var reply = run.Cluster.Apply(
+            new Command.Operator(CallOf(run, OperatorCallType.StartMaintenance, agent)));
+
+        Assert.False(reply.IsSuccess);
+        Assert.Empty(run.Stories);
+    }
+
+    private static string OfTasks(string state) =>
+        $"[emulation.task_state]\nratio_task_{state} = 1\n\n{Ends}";
+
+    private static ClusterOptions Load(string file)
+    {
+        using var folder = new TemporaryFolder();
+        var path = Path.Combine(folder.Path, "mock.toml");
+        File.WriteAllText(path, $"like_mesos = true\n{file}\n{Services}");
+        var loaded = ConfigurationLoader.Load(path, []);
+        Assert.Empty(loaded.Problems);
+        return loaded.Settings!.Cluster;
+    }
+
+    private static HandRun Start(string file, FrameworkTraits traits, double seconds) =>
+        new(traits, new MasterServerOptions { Cluster = Load(file) }, seconds);
+
+    private static bool HasLostForgottenWork(HandRun run)
+    {
+        var names = run.Cluster.View.Frameworks[0].Tasks.Select(task => task.Info.Name);
+        var story = run.Stories[0];
+        var isEarly = story.Hits.All(hit => hit.Time - story.Time < TimeSpan.FromSeconds(100));
+        var hasRoom = story.Judgement?.Doubt?.Kind is not DoubtKind.NoRoom;
+        return !names.Contains(Forgetful.ForgottenWork) && isEarly && hasRoom;
+    }
+
+    private static async Task AssertTwoSidesAsync(string text)
+    {
+        var withBug = await HandRun.PlayAsync(text, Forgetful);
+        var mended = await HandRun.PlayAsync(text, Bug.None);
+
+        Assert.True(
+            (withBug.Verdict, mended.Verdict) == (Verdict.Fail, Verdict.Pass),
+            $"{withBug.Verdict} with the bug, {mended.Verdict} without\n{text}");
+    }
+
+    private static void Call(HandRun run, OperatorCallType type, AgentId agent)
+    {
+        var reply = run.Cluster.Apply(new Command.Operator(CallOf(run, type, agent)));
+        Assert.True(reply.IsSuccess, reply.Body);
+    }
+
+    private static OperatorCall CallOf(HandRun run, OperatorCallType type, AgentId agent)
+    {
+        run.Cluster.Simulator.AgentTable.TryFind(agent, out var known);
+        var machine = MesosMock.Simulation.Master.MaintenancePlan.MachineOf(known!);
+        var start = (run.Cluster.Now + TimeSpan.FromHours(1)).ToTimeInfo();
+        var schedule = new MesosMock.Protocol.V1.Maintenance.Schedule
+        {
+            Windows = [new() { MachineIds = [machine], Unavailability = new() { Start = start } }],
+        };
+        var call = new OperatorCall { Type = type };
+        return type switch
+        {
+            OperatorCallType.MarkAgentGone =>
+                call with { MarkAgentGone = new() { AgentId = agent } },
+            OperatorCallType.DrainAgent => call with { DrainAgent = new() { AgentId = agent } },
+            OperatorCallType.DeactivateAgent =>
+                call with { DeactivateAgent = new() { AgentId = agent } },
+            OperatorCallType.StartMaintenance =>
+                call with { StartMaintenance = new() { Machines = [machine] } },
+            OperatorCallType.Teardown =>
+                call with { Teardown = new() { FrameworkId = run.Cluster.View.Frameworks[0].Id } },
+            _ => call with { UpdateMaintenanceSchedule = new() { Schedule = schedule } },
+        };
+    }
+}
