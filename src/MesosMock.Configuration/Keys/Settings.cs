@@ -40,10 +40,6 @@ internal sealed record Settings
     /// configuration file cannot set.</summary>
     public FrameworkFlags FrameworkFlags { get; init; } = FrameworkFlags.None;
 
-    /// <summary>The framework's working directory; null for the current directory. Flag
-    /// <c>--cwd</c>.</summary>
-    public string? FrameworkFolder { get; init; }
-
     /// <summary>Additional environment variables for the framework. Flag <c>--env</c>.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> FrameworkVariables { get; init; } = [];
 

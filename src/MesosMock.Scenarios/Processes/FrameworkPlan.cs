@@ -13,11 +13,8 @@ internal sealed record FrameworkPlan
     /// <summary>The command as a line of a shell, or the framework's name.</summary>
     public string CommandLine { get; init; } = "scheduler";
 
-    /// <summary>The command's working directory; null for the mock's.</summary>
-    public string? Folder { get; init; }
-
     /// <summary>Additional environment variables for the command, with their
-    /// placeholders.</summary>
+    /// placeholders. They may be secrets, so only <see cref="Flags"/> is ever shown.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Variables { get; init; } = [];
 
     public FrameworkFlags Flags { get; init; } = FrameworkFlags.None;
@@ -47,7 +44,14 @@ internal sealed record FrameworkPlan
     /// starts fresh with each mock.</summary>
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
 
-    public bool MentionsStateFolder => Flags.ToWords().Concat(Command ?? [])
-        .Concat(Variables.Select(variable => variable.Value))
-        .Any(word => word.Contains("{state_dir}", StringComparison.Ordinal));
+    public bool MentionsStateFolder => Mentions("{state_dir}");
+
+    /// <summary>Whether the framework or one of the shell commands gets a placeholder.</summary>
+    public bool Mentions(string placeholder) =>
+        Passes(placeholder) || Flags.ToWords().Any(word => word.Contains(placeholder));
+
+    /// <summary>Whether the framework's arguments or variables have a placeholder.</summary>
+    public bool Passes(string placeholder) => Variables.Select(variable => variable.Value)
+        .Concat(Command ?? [])
+        .Any(word => word.Contains(placeholder));
 }

@@ -13,8 +13,19 @@ internal static class ProgramCheck
     private const UnixFileMode Executable =
         UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
+    /// <param name="command">The program and its arguments.</param>
+    /// <param name="folder">The working directory; null for the current one.</param>
+    /// <returns>A sentence that names the program; null if no problem was found.</returns>
+    public static string? FindProblem(IReadOnlyList<string> command, string? folder)
+    {
+        var program = ProgramStart.Locate(OwnProgram.Resolve(command)[0], folder);
+        return FindProblem(program) is { } reason
+            ? SafeText.Of($"cannot start {program}: {reason}")
+            : null;
+    }
+
     /// <returns>Null if no problem was found.</returns>
-    public static string? FindProblem(string program)
+    private static string? FindProblem(string program)
     {
         var completed = ProgramFinder.Complete(program);
         var isBareName = Path.GetFileName(completed) == completed;

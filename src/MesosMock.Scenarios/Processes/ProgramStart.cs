@@ -8,10 +8,23 @@ namespace MesosMock.Scenarios.Processes;
 internal static partial class ProgramStart
 {
     /// <summary>The start info that runs a program with its arguments.</summary>
-    public static ProcessStartInfo Of(IReadOnlyList<string> words)
+    /// <param name="words">The program and its arguments.</param>
+    /// <param name="folder">The working directory; null for the current one.</param>
+    public static ProcessStartInfo Of(IReadOnlyList<string> words, string? folder = null)
     {
         var command = OwnProgram.Resolve(words);
-        return SocketThreads.HideFrom(new(ProgramFinder.Complete(command[0]), command.Skip(1)));
+        var program = ProgramFinder.Complete(Locate(command[0], folder));
+        return SocketThreads.HideFrom(new(program, command.Skip(1)) { WorkingDirectory = folder });
+    }
+
+    /// <summary>As in a shell, a relative path of a program starts at the working
+    /// directory.</summary>
+    public static string Locate(string program, string? folder)
+    {
+        var isBareName = Path.GetFileName(program) == program;
+        return isBareName || !Directory.Exists(folder)
+            ? program
+            : Path.GetFullPath(Path.Combine(folder, program));
     }
 
     /// <summary>The start info that runs a command line in the system's shell.</summary>

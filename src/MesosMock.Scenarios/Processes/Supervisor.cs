@@ -95,7 +95,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     /// created.</exception>
     public async Task BeginAsync(CancellationToken cancellationToken)
     {
-        if (_plan.Command is not null || Flags != FrameworkFlags.None)
+        if (_plan.Command is not null || !Flags.IsEmpty)
         {
             // Create the temporary files now, while a failure can still abort the start.
             CreateSettings();
@@ -274,8 +274,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private ChildProcess StartCommand(IReadOnlyList<string> words, Action<string, bool> onOutput)
     {
         var settings = CreateSettings();
-        var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)]);
-        start.WorkingDirectory = _plan.Folder;
+        var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)], Flags.Folder);
         foreach (var (name, value) in _plan.Variables)
         {
             start.Environment[name] = settings.FillWithAddress(value);

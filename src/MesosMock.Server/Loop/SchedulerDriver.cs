@@ -5,7 +5,7 @@ namespace MesosMock.Server.Loop;
 internal sealed class SchedulerDriver(
     ISchedulerHost host, Simulator simulator, IClusterJournal journal, LintDriver? lint)
 {
-    private readonly FrameworkFlags? _flags = host.Flags == FrameworkFlags.None ? null : host.Flags;
+    private readonly FrameworkFlags? _flags = host.Flags.IsEmpty ? null : host.Flags;
 
     /// <summary>The framework's exit code; null unless its process has exited by itself.
     /// Thread-safe.</summary>

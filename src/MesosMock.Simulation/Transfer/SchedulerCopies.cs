@@ -19,7 +19,11 @@ internal static class SchedulerCopies
         codec.TextOrNull(source?.Work),
         codec.TextOrNull(source?.Reset),
         codec.TextOrNull(source?.Probe),
-        codec.Flag(source?.IsSupervised));
+        codec.Flag(source?.IsSupervised))
+    {
+        Folder = codec.TextOrNull(source?.Folder),
+        Variables = codec.List(source?.Variables, (part, word) => part.Text(word, "word")),
+    };
 
     private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
         codec.Number(source?.Number),

@@ -35,16 +35,32 @@ internal sealed record FrameworkFlags(
 {
     public static FrameworkFlags None { get; } = new();
 
+    /// <summary>The framework's working directory; null for the mock's.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>The arguments of <c>--env</c>. One whose value may be a secret is only a
+    /// name.</summary>
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
+    public bool IsEmpty => !ToWords().Any();
+
     /// <summary>The flags as arguments of a command line.</summary>
     public IEnumerable<string> ToWords()
     {
-        (string, string?)[] commands = [("--work", Work), ("--reset", Reset), ("--probe", Probe)];
-        foreach (var (flag, command) in commands)
+        (string, string?)[] options =
+        [
+            ("--cwd", Folder),
+            .. Variables.Select(variable => ("--env", (string?)variable)),
+            ("--work", Work),
+            ("--reset", Reset),
+            ("--probe", Probe),
+        ];
+        foreach (var (flag, value) in options)
         {
-            if (command is not null)
+            if (value is not null)
             {
                 yield return flag;
-                yield return command;
+                yield return value;
             }
         }
 

@@ -172,10 +172,11 @@ internal static class CommandLineProgram
         CancellationToken cancellationToken)
     {
         // A wrapper script may end its options with a -- that nothing follows.
-        var command = options.Process.Resolve(result, framework is [] ? null : framework);
+        var command = framework is [] ? null : framework;
+        var flags = supervisor.Read(result);
         List<string> problems = [.. supervisor.FindProblems(result, command)];
-        problems.AddRange(options.Process.FindProblems(result, command));
-        if (command is not null && FrameworkCommand.FindStartProblem(command) is { } problem)
+        if (command is not null
+            && FrameworkCommand.FindStartProblem(command, flags.Folder) is { } problem)
         {
             problems.Add(problem);
         }
@@ -190,8 +191,11 @@ internal static class CommandLineProgram
 
         Settings Prepare(Settings settings)
         {
-            settings = options.Process.Apply(result, settings);
-            var withFlags = settings with { FrameworkFlags = supervisor.Read(result) };
+            var withFlags = settings with
+            {
+                FrameworkFlags = flags,
+                FrameworkVariables = supervisor.VariablesOf(result),
+            };
             return command is null ? withFlags : FrameworkCommand.Prepare(withFlags, command);
         }
     }

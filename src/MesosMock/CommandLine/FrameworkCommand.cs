@@ -44,17 +44,10 @@ internal static class FrameworkCommand
     }
 
     /// <summary>Why a command cannot be started; null if no problem is found.</summary>
-    public static string? FindStartProblem(string[] framework)
+    public static string? FindStartProblem(string[] framework, string? folder)
     {
-        if (FindProblems(framework).FirstOrDefault() is { } problem)
-        {
-            return problem;
-        }
-
-        var program = OwnProgram.Resolve(framework)[0];
-        return ProgramCheck.FindProblem(program) is { } reason
-            ? SafeText.Of($"cannot start {program}: {reason}")
-            : null;
+        return FindProblems(framework).FirstOrDefault()
+            ?? ProgramCheck.FindProblem(framework, folder);
     }
 
     /// <summary>Adds the framework to the mock's settings. Its tasks keep running, as they do in an

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Processes;
 using MesosMock.Server.ZooKeeper;
 
@@ -61,7 +62,7 @@ internal sealed class FrameworkOptions
 
     public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) => new()
     {
-        Framework = HostedCluster.PlanOf(framework, _supervisor.Read(line)),
+        Framework = PlanOf(line, framework),
         Folder = folder,
         Token = MockAddress.Token,
     };
@@ -105,9 +106,7 @@ internal sealed class FrameworkOptions
             yield return $"{_zk.Name}: {mistake}";
         }
 
-        var allWords = _supervisor.Read(line).ToWords().Concat(framework ?? []);
-        var needsZooKeeper = allWords.Any(word => word.Contains("{zk}", StringComparison.Ordinal));
-        if (needsZooKeeper && ZooKeeperOf(line) is null)
+        if (PlanOf(line, framework).Mentions("{zk}") && ZooKeeperOf(line) is null)
         {
             yield return $"{{zk}} needs {_zk.Name} URL";
         }
@@ -122,4 +121,10 @@ internal sealed class FrameworkOptions
             yield return $"MESOSMOCK_TOKEN: {problem}";
         }
     }
+
+    private FrameworkPlan PlanOf(ParseResult line, string[]? framework) =>
+        HostedCluster.PlanOf(framework, _supervisor.Read(line)) with
+        {
+            Variables = _supervisor.VariablesOf(line),
+        };
 }

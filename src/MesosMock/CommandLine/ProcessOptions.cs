@@ -2,8 +2,7 @@ using System.CommandLine;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The working directory and environment variables of the framework's process, for a
-/// caller without a shell.</summary>
+/// <summary>The working directory and environment variables of the framework's process.</summary>
 internal sealed class ProcessOptions
 {
     private readonly Option<string?> _folder =
@@ -11,56 +10,55 @@ internal sealed class ProcessOptions
 
     private readonly Option<string[]> _variables = new("--env")
     {
-        Description = "Set a variable for the framework's command; may be given several times.",
+        Description = "Set a variable for the framework's command. NAME alone passes yours on. "
+            + "Repeat it for more.",
         HelpName = "NAME=VALUE",
     };
 
     public void AddTo(Command command) => command.AddOptions(_folder, _variables);
 
-    /// <summary>As in a shell, a relative program path is resolved against the working
-    /// directory.</summary>
-    public string[]? Resolve(ParseResult line, string[]? command)
+    /// <summary>Adds the folder and the variables, without the values that may be
+    /// secrets.</summary>
+    public FrameworkFlags Complete(ParseResult line, FrameworkFlags flags) => flags with
     {
-        var folder = line.GetValue(_folder);
-        if (command is null || !Directory.Exists(folder))
-        {
-            return command;
-        }
+        Folder = line.GetValue(_folder),
+        Variables = [.. Parse(line).Select(variable => variable.Shown)],
+    };
 
-        var isBareName = Path.GetFileName(command[0]) == command[0];
-        return isBareName
-            ? command
-            : [Path.GetFullPath(Path.Combine(folder, command[0])), .. command[1..]];
-    }
+    /// <summary>The variables with all their values, which only the process may get.</summary>
+    public KeyValuePair<string, string>[] VariablesOf(ParseResult line) =>
+        [.. Parse(line).Select(one => KeyValuePair.Create(one.Name, one.FindValue() ?? ""))];
 
     public IEnumerable<string> FindProblems(ParseResult line, string[]? command)
     {
         var folder = line.GetValue(_folder);
-        var pairs = line.GetValue(_variables) ?? [];
+        var variables = Parse(line);
         if (folder is not null && !Directory.Exists(folder))
         {
             yield return SafeText.Of($"{_folder.Name}: there is no folder \"{folder}\"");
         }
 
-        foreach (var pair in pairs.Where(pair => pair.Split('=', 2) is not [not "", _]))
+        foreach (var variable in variables)
         {
-            yield return SafeText.Of($"{_variables.Name}: \"{pair}\" is not NAME=VALUE");
+            var name = SafeText.Of(variable.Name);
+            if (name.Length == 0)
+            {
+                yield return $"{_variables.Name}: has no name; allowed: NAME=VALUE, or NAME";
+            }
+            else if (variable.FindValue() is null)
+            {
+                yield return
+                    $"{_variables.Name}: {name} is not set; export it, or give it as {name}=VALUE";
+            }
         }
 
-        if (command is null && (folder is not null || pairs.Length > 0))
+        if (command is null && (folder is not null || variables.Length > 0))
         {
             var name = folder is null ? _variables.Name : _folder.Name;
             yield return $"{name}: needs the framework's command after --";
         }
     }
 
-    public Settings Apply(ParseResult line, Settings settings)
-    {
-        var pairs = (line.GetValue(_variables) ?? []).Select(pair => pair.Split('=', 2));
-        return settings with
-        {
-            FrameworkFolder = line.GetValue(_folder),
-            FrameworkVariables = [.. pairs.Select(pair => KeyValuePair.Create(pair[0], pair[1]))],
-        };
-    }
+    private FrameworkVariable[] Parse(ParseResult line) =>
+        [.. (line.GetValue(_variables) ?? []).Select(FrameworkVariable.Parse)];
 }

@@ -120,15 +120,9 @@ internal sealed class RunOptions(Func<Stream> openInput)
             IsNumber: false),
     ];
 
-    public ProcessOptions Process { get; } = new();
-
     /// <summary>Adds the command-line options that apply only when the mock runs with a user's
     /// framework.</summary>
-    public void AddTestOptionsTo(Command command)
-    {
-        Process.AddTo(command);
-        command.Add(_scenario);
-    }
+    public void AddTestOptionsTo(Command command) => command.Add(_scenario);
 
     public void AddTo(Command command)
     {

@@ -20,13 +20,27 @@ internal sealed class SupervisorOptions
         Description = "Start the framework again 1 s after it has exited, as a supervisor does.",
     };
 
-    public void AddTo(Command command) => command.AddOptions(_work, _reset, _probe, _supervise);
+    private readonly ProcessOptions _process = new();
 
-    public FrameworkFlags Read(ParseResult line) => new(
-        line.GetValue(_work),
-        line.GetValue(_reset),
-        line.GetValue(_probe),
-        line.GetValue(_supervise));
+    public void AddTo(Command command)
+    {
+        command.AddOptions(_work, _reset, _probe, _supervise);
+        _process.AddTo(command);
+    }
+
+    public FrameworkFlags Read(ParseResult line)
+    {
+        var flags = new FrameworkFlags(
+            line.GetValue(_work),
+            line.GetValue(_reset),
+            line.GetValue(_probe),
+            line.GetValue(_supervise));
+        return _process.Complete(line, flags);
+    }
+
+    /// <inheritdoc cref="ProcessOptions.VariablesOf"/>
+    public KeyValuePair<string, string>[] VariablesOf(ParseResult line) =>
+        _process.VariablesOf(line);
 
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
@@ -44,6 +58,11 @@ internal sealed class SupervisorOptions
         if (line.GetValue(_supervise) && framework is null)
         {
             yield return $"{_supervise.Name}: needs the framework's command after --";
+        }
+
+        foreach (var problem in _process.FindProblems(line, framework))
+        {
+            yield return problem;
         }
     }
 }

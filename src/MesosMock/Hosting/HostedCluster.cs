@@ -95,7 +95,6 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         var replays = settings.Framework is null ? null : new ReplayRequest();
         var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
         {
-            Folder = settings.FrameworkFolder,
             Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
             Replays = replays,

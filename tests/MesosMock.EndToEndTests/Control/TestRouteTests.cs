@@ -91,7 +91,7 @@ public sealed class TestRouteTests
     }
 
     [LinuxTheory(Linux.Processes)]
-    [InlineData("--env A -- true", "\"A\" is not NAME=VALUE")]
+    [InlineData("--env NOT_SET -- true", "NOT_SET is not set")]
     [InlineData("--env A=b", "--env: needs the framework's command")]
     [InlineData("--cwd missing -- true", "there is no folder \"missing\"")]
     [InlineData("--scenario missing.toml", "there is no such file")]

@@ -62,14 +62,20 @@ public sealed class StoryExportTests
     {
         var run = Play($"{Fail}@20");
         var simulator = run.Cluster.Simulator;
-        simulator.Observers.Scheduler.Flags = new("submit job", "wipe", "ask", IsSupervised: true);
+        simulator.Observers.Scheduler.Flags = new("submit job", "wipe", "ask", IsSupervised: true)
+        {
+            Folder = "build",
+            Variables = ["MASTER={url}", "TOKEN"],
+        };
 
         var (export, _) = ScenarioWriter.Write(
             new("a.toml", new ClusterView(simulator), run.Journal, new HashSet<long>()));
 
         Assert.Contains("do = \"work\" },\n  { wait = ", export?.Body);
         Assert.Contains(
-            "a.toml --work 'submit job' --reset wipe --probe ask --supervise -- ", export?.Text);
+            "a.toml --cwd build --env 'MASTER={url}' --env TOKEN --work 'submit job' --reset wipe "
+                + "--probe ask --supervise -- ",
+            export?.Text);
     }
 
     [Fact]
