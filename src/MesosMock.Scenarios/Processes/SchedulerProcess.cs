@@ -38,6 +38,9 @@ internal sealed class SchedulerProcess(
 
     public SchedulerView View => _view;
 
+    /// <summary>Follows the command in the output line that reports a start.</summary>
+    public string StartNote { get; init; } = "";
+
     public StarvationMeter Starvation { get; } = new();
 
     /// <summary>The loop that starts and stops the process. It fails if a start or a stop has
@@ -308,7 +311,7 @@ internal sealed class SchedulerProcess(
 
         // Start the framework outside the lock: a test's start code may wait for the cluster's
         // loop, which may need the lock.
-        _startLine = _output.Note($"started: {commandLine}");
+        _startLine = _output.Note($"started: {commandLine}{StartNote}");
         var child = start(_output.Append);
         lock (_lock)
         {

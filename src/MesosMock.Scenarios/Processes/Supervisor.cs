@@ -4,7 +4,8 @@ using MesosMock.Simulation.Journal;
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Owns all that one mock runs for the framework under test: its process, its state
-/// folder, its probe, and the commands of <c>--work</c> and <c>--reset</c>.</summary>
+/// folder, its free port, its probe, and the commands of <c>--work</c> and
+/// <c>--reset</c>.</summary>
 internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 {
     /// <summary>How long <c>--supervise</c> waits before it starts the process again.</summary>
@@ -21,6 +22,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly ShellCommands _shell;
     private readonly ProbeLoop? _probe;
+
+    // Null if the mock runs no command.
+    private readonly int? _freePort;
 
     // The framework process that this supervisor starts; null if a person or a test starts the
     // framework.
@@ -39,6 +43,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         _plan = plan;
         _time = time;
         _shell = new ShellCommands(CreateSettings, time);
+        _freePort = plan.Command is null && plan.Flags.IsEmpty ? null : FreePorts.Take();
 
         var probe = plan.RunProbe;
         if (plan.Flags.Probe is { } line)
@@ -56,7 +61,10 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
         if (start is not null)
         {
-            _own = new SchedulerProcess(plan.CommandLine, start, time);
+            var note = plan.Mentions(FreePorts.Placeholder)
+                ? $" ({FreePorts.Placeholder} is {_freePort})"
+                : "";
+            _own = new SchedulerProcess(plan.CommandLine, start, time) { StartNote = note };
             _processes = [_own];
         }
     }
@@ -268,7 +276,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private FrameworkSettings CreateSettings()
     {
         var settings = _settings();
-        return settings with { More = [("state_dir", FindStateFolder()), .. settings.More] };
+        return settings with
+        {
+            More =
+                [("state_dir", FindStateFolder()), ("free_port", $"{_freePort}"), .. settings.More],
+        };
     }
 
     private ChildProcess StartCommand(IReadOnlyList<string> words, Action<string, bool> onOutput)

@@ -95,8 +95,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         var note = GradeText.Observing;
         if (plan.Jobs <= 1)
         {
-            note += ". --jobs 16 searches 16 times as fast, if the framework has no fixed port and "
-                + "keeps its state in {state_dir}";
+            note += $". --jobs 16 searches 16 times as fast, {GradeText.IfCopiesAreApart}";
         }
 
         progress.OnNote(note);

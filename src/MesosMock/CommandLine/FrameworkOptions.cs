@@ -10,7 +10,7 @@ internal sealed class FrameworkOptions
 {
     // The placeholders whose values differ from mock to mock.
     private static readonly string[] PerMockPlaceholders =
-        ["{port}", "{url}", "{address}", "{state_dir}", "{zk}"];
+        ["{port}", "{url}", "{address}", "{state_dir}", "{zk}", "{free_port}"];
 
     private readonly SupervisorOptions _supervisor = new();
 

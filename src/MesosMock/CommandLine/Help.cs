@@ -15,8 +15,8 @@ internal static class HelpPages
     private const string Scenarios = "mesosmock help scenarios";
     private const string Configuration = "mesosmock help configuration";
 
-    private const string Places = "starts the framework; {url}, {address}, {port}, {masters} and "
-        + "{ca_file} are filled in";
+    private const string Places = "starts the framework; {url}, {address}, {port}, {free_port}, "
+        + "{masters} and {ca_file} are filled in";
 
     private static readonly Dictionary<string, HelpPage> ByCommand = new(StringComparer.Ordinal)
     {

@@ -184,7 +184,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         var both = $"about {time}, or {shortest} with --jobs {jobsMax}";
         return _jobs > 1
             ? both
-            : both + " if the framework has no fixed port and keeps its state in {state_dir}";
+            : $"{both} {GradeText.IfCopiesAreApart}";
     }
 
     private TimeSpan Estimate(int jobs)

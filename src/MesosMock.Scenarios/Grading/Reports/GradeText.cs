@@ -8,6 +8,9 @@ internal static partial class GradeText
 {
     public const string Observing = "observing the framework; that takes 30 s or more";
 
+    public const string IfCopiesAreApart =
+        "if the framework keeps its state in {state_dir} and listens on no port but {free_port}";
+
     private const int EvidenceShown = 12;
     private const int ErrorRowsMax = 3;
 

@@ -143,7 +143,8 @@ internal sealed class FreshPlayer(
             var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
             await StopIfAsync(
                 result.HasFailedToStart,
-                $"a copy of it does not start beside the others{guess}: {reason}");
+                $"a copy of it does not start beside the others{guess}: {reason}. If it listens "
+                    + $"on a port, give it {FreePorts.Placeholder}");
         }
 
         return result;
