@@ -19,6 +19,12 @@ internal sealed class SidePanels(
             return [];
         }
 
+        // A story explains an exit that followed an action.
+        if (!IsExitInStory(view) && StartPanel.Write(Context, size, wrap) is { } ofStart)
+        {
+            return ofStart;
+        }
+
         if (new TestPanel(Context, size, wrap).Write(view) is { } ofTest)
         {
             return ofTest;

@@ -40,6 +40,16 @@ internal sealed record FrameworkPlan
     /// <summary>Receives the command's output in chunks; null for no callback.</summary>
     public Action<string>? OnOutput { get; init; }
 
+    /// <summary>The file to which <see cref="OnOutput"/> writes; null for none.</summary>
+    public string? LogFile { get; init; }
+
+    /// <summary>Receives the first trouble of each kind, on any thread; null for no
+    /// callback.</summary>
+    public Action<StartTrouble>? OnStartTrouble { get; init; }
+
+    /// <summary>Is shared by the copies of this plan, and so by all mocks of a run.</summary>
+    public StartHistory History { get; init; } = new();
+
     /// <summary>Whether the commands use <c>--reset</c> or the state folder, so that the framework
     /// starts fresh with each mock.</summary>
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;

@@ -32,6 +32,7 @@ internal sealed class SchedulerProcess(
     private IFrameworkProcess? _child;
     private int? _lastExitCode;
     private TimeSpan _startAt;
+    private TimeSpan _startedAt;
 
     // The number of the output line that reports the latest start.
     private long _startLine;
@@ -74,6 +75,17 @@ internal sealed class SchedulerProcess(
             lock (_lock)
             {
                 return _child?.Id;
+            }
+        }
+    }
+
+    public TimeSpan TimeSinceStart
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return Now - _startedAt;
             }
         }
     }
@@ -182,6 +194,18 @@ internal sealed class SchedulerProcess(
             var hasExited = _view.State == SchedulerState.Exited;
             var kept = played is null ? null : played with { HasSeenExit = hasExited };
             _view = _view with { Played = kept };
+        }
+    }
+
+    /// <inheritdoc cref="SchedulerView.LikelyCause"/>
+    public void ShowCause(string? cause)
+    {
+        lock (_lock)
+        {
+            if (_view.LikelyCause != cause)
+            {
+                _view = _view with { LikelyCause = cause };
+            }
         }
     }
 
@@ -307,6 +331,7 @@ internal sealed class SchedulerProcess(
 
             _view = _view with { State = SchedulerState.Running };
             _lastExitCode = null;
+            _startedAt = Now;
         }
 
         // Start the framework outside the lock: a test's start code may wait for the cluster's

@@ -15,6 +15,9 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
     // Commands that still run, or have left something running, such as a database.
     private readonly ConcurrentDictionary<ChildProcess, bool> _running = [];
 
+    /// <summary>Whether an exit code says that a program could not be started.</summary>
+    public static bool IsNotStarted(int exitCode) => NotStartedCodes.Contains(exitCode);
+
     /// <summary>Runs a command. Its children may run on until this object is disposed.</summary>
     /// <returns>Why the command failed; null if it exited with 0.</returns>
     public async Task<string?> RunAsync(
@@ -59,7 +62,7 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
         {
             null => (ProbeState.TimedOut, 0),
             0 => (ProbeState.Healthy, 0),
-            { } code when NotStartedCodes.Contains(code) => (ProbeState.NotStarted, code),
+            { } code when IsNotStarted(code) => (ProbeState.NotStarted, code),
             { } code => (ProbeState.Unhealthy, code),
         };
     }

@@ -66,10 +66,14 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
                 : "";
             _own = new SchedulerProcess(plan.CommandLine, start, time) { StartNote = note };
             _processes = [_own];
+            StartWatch = plan.Command is null ? null : new StartWatch(plan, _own, time);
         }
     }
 
     public FrameworkFlags Flags => _plan.Flags;
+
+    /// <summary>Null unless the framework is started by a command.</summary>
+    public StartWatch? StartWatch { get; }
 
     public ProbeResult? NewestProbe => _probe?.Newest;
 
@@ -117,6 +121,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         }
 
         _own?.Begin(OnChange);
+        if (StartWatch is not null)
+        {
+            RunInBackground(StartWatch.RunAsync);
+        }
+
         if (_probe is not null)
         {
             RunInBackground(token => _probe.RunAsync(_tick, token));
@@ -142,6 +151,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public SchedulerView? BeginTurn(SchedulerWatch watch)
     {
+        if (watch.Name is not null)
+        {
+            StartWatch?.NoteSubscription();
+        }
+
         // Read the process's state before deciding on a restart, so that observers never see an
         // exit that is about to be followed by one.
         var current = Process;
@@ -158,7 +172,12 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         return _own is null && !IsOfFramework(current, view, watch) ? null : view;
     }
 
-    public TimeSpan TakeStarvedTime() => Process?.Starvation.Take() ?? TimeSpan.Zero;
+    public TimeSpan TakeStarvedTime()
+    {
+        var starved = Process?.Starvation.Take() ?? TimeSpan.Zero;
+        StartWatch?.NoteStarvation(starved);
+        return starved;
+    }
 
     public string? Change(SchedulerChange change) =>
         Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;

@@ -111,11 +111,13 @@ internal sealed class ScenarioReports(
         var hasErrorCase = result.Steps.Any(step => step.Verdict == Verdict.Unclear);
         if (!hasErrorCase && result.AbortReason is { } reason)
         {
+            var output = TerminalLines.OutputOf(result.Framework.ExitCode, result.Output);
+            var ofStart = result.HasNoFramework ? output.Concat(CauseOf(result)) : [];
             yield return new(className, "run", result.Duration, JUnitOutcome.Error)
             {
                 Type = ScenarioResult.WordOf(Verdict.Unclear),
                 Message = reason,
-                Lines = commands,
+                Lines = [.. ofStart, .. commands],
             };
         }
         else if (!steps.Any())
@@ -124,6 +126,9 @@ internal sealed class ScenarioReports(
             yield return new(className, "run", result.Duration, JUnitOutcome.Passed);
         }
     }
+
+    private static string[] CauseOf(ScenarioResult result) =>
+        result.LikelyCause is { } cause ? [$"likely cause: {cause}"] : [];
 
     private static string Why(StepResult step)
     {
@@ -155,7 +160,7 @@ internal sealed class ScenarioReports(
         {
             Description = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
             Duration = result.Duration,
-            Notes = [.. result.Steps.Select(NoteOf)],
+            Notes = [.. result.Steps.Select(NoteOf), .. CauseOf(result)],
             Timeline = result.Timeline,
             Evidence = worst?.Evidence ?? result.Evidence,
             Findings = result.Findings,

@@ -93,9 +93,11 @@ internal static partial class TerminalLines
         var heading = exitCode is null
             ? "The framework wrote last:"
             : $"The framework exited with code {exitCode}. It wrote last:";
-        var rows = output.SelectMany(line => Wrap("  | ", line).Take(RowsPerOutputLineMax));
-        return ["", heading, .. rows];
+        return ["", heading, .. QuoteOutput(output)];
     }
+
+    public static IEnumerable<string> QuoteOutput(IEnumerable<string> output) =>
+        output.SelectMany(line => Wrap("  | ", line).Take(RowsPerOutputLineMax));
 
     /// <summary>Quotes and joins arguments into a command line for a POSIX shell, or on Windows for
     /// PowerShell.</summary>

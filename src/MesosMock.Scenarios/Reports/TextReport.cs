@@ -42,7 +42,8 @@ internal static class TextReport
         var output = OutputOf(result.Framework.ExitCode, result.Output);
         if (result.Verdict != Verdict.Pass)
         {
-            lines.AddRange([.. output, ""]);
+            var advice = StartText.Advise("", result.LikelyCause, result.LogFile);
+            lines.AddRange([.. output, .. advice, ""]);
             if (again.Count > 0)
             {
                 lines.AddRange(Again("", again));

@@ -42,6 +42,12 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The last lines that the framework's process wrote.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
+    /// <inheritdoc cref="SchedulerView.LikelyCause"/>
+    public string? LikelyCause { get; init; }
+
+    /// <summary>The file with the framework's whole output; null for none.</summary>
+    public string? LogFile { get; init; }
+
     /// <summary>The worst verdict of the scenario's steps. An abort makes the verdict at least
     /// unclear.</summary>
     public Verdict Verdict

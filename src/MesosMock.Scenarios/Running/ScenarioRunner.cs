@@ -108,6 +108,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         var refusals = new RefusalLog();
         var mock = await SupervisedMock.StartAsync(
             plan.Complete(options), plan.Framework, refusals, time, cancellationToken);
+        mock.Supervisor.StartWatch?.Refusals = refusals;
         return new ScenarioRunner(mock.Server, mock.Supervisor, plan, time)
         {
             Refusals = refusals,
@@ -150,7 +151,13 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             result = result with { AbortReason = $"{result.AbortReason}; {refusal}" };
         }
 
-        return result with { Output = Process?.LastLines ?? [] };
+        var output = Process?.LastLines ?? [];
+        return result with
+        {
+            Output = output,
+            LikelyCause = _supervisor?.StartWatch?.Look()?.LikelyCause,
+            LogFile = output.Count == 0 ? null : _plan.Framework.LogFile,
+        };
     }
 
     public async ValueTask DisposeAsync()
@@ -183,6 +190,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         if (line == Step.Work)
         {
             return WorkAsync();
+        }
+
+        if (!IsStarted)
+        {
+            _supervisor?.StartWatch?.NoteEarlyAction();
         }
 
         var done = new TaskCompletionSource<LineOutcome>();

@@ -13,6 +13,7 @@ internal static class SchedulerCopies
             LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
             Played = codec.PartOrNull(source?.Played, CopyPlayed),
             Prompt = codec.TextOrNull(source?.Prompt),
+            LikelyCause = codec.TextOrNull(source?.LikelyCause),
         };
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(

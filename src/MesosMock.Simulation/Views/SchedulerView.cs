@@ -24,6 +24,10 @@ internal sealed record SchedulerView(string Command)
     /// <summary>The debugger prompt at which the process waits for input; null for none.</summary>
     public string? Prompt { get; init; }
 
+    /// <summary>Why the framework has probably died at its start, or has not subscribed in time;
+    /// null for no guess.</summary>
+    public string? LikelyCause { get; init; }
+
     /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }

@@ -83,6 +83,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
             new GradeProgress(plan, context.Output, context.IsOutputTerminal(), time);
         var run = _options.Framework.Read(line, framework, folder);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
+        launcher.OnStartTrouble = progress.OnStartTrouble;
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var explorer = new Explorer(plan, launcher.StartAsync, progress, cancellationToken)
         {

@@ -202,12 +202,22 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         progress.OnStart();
         progress.OnNote(GradeText.Observing);
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
+        launcher.OnStartTrouble = OnStartTrouble;
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var grader = new Grader(plan, launcher.StartAsync, progress, cancellationToken)
         {
             OnFinding = soFar => _reports.WriteInterim(line, new GradeReports(Complete(soFar))),
         };
         return Complete(await grader.RunAsync());
+
+        void OnStartTrouble(StartTrouble trouble, string logFile)
+        {
+            // A crash at the very first start ends the run, whose summary says the same.
+            if (!trouble.HasCrashed || run.Framework.History.HasSubscribed)
+            {
+                progress.OnStartTrouble(trouble, logFile);
+            }
+        }
 
         GradeResult Complete(GradeResult grade) => grade with
         {

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using MesosMock.Scenarios.Processes;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
@@ -96,8 +97,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
-        var plan = _frameworkOptions.Read(line, framework, folder) with
+        var run = _frameworkOptions.Read(line, framework, folder);
+        var plan = run with
         {
+            Framework = run.Framework with { OnStartTrouble = OnStartTrouble },
             OnStep = step => Print(context.Output, TextReport.Progress(step)),
             OnListening = OnListening,
         };
@@ -136,6 +139,15 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         if (framework is null)
         {
             Print(context.Output, [$"listening on {url}; start the framework now"]);
+        }
+    }
+
+    private void OnStartTrouble(StartTrouble trouble)
+    {
+        // A crash ends the scenario, whose report says the same.
+        if (!trouble.HasCrashed)
+        {
+            Print(context.Output, StartText.Notice(trouble, logFile: null));
         }
     }
 

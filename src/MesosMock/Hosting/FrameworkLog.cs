@@ -1,8 +1,10 @@
+using MesosMock.Scenarios.Processes;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Logs the framework's output in a run without a console.</summary>
+/// <summary>Logs trouble at the framework's start, and its output in a run without a
+/// console.</summary>
 internal sealed partial class FrameworkLog(ILogger logger)
 {
     // If more lines arrive at once, only the newest are logged, so that they displace none of the
@@ -45,6 +47,15 @@ internal sealed partial class FrameworkLog(ILogger logger)
         var verdict = CheckText.WordOf(replay.State);
         ReplayEnded(verdict, replay.Sentence);
     }
+
+    public void Write(StartTrouble trouble)
+    {
+        var cause = trouble.LikelyCause is null ? "" : $"; likely cause: {trouble.LikelyCause}";
+        StartIsInTrouble(trouble.Text + cause);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "scheduler {Trouble:l}")]
+    private partial void StartIsInTrouble(string trouble);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "scheduler: {Text:l}")]
     private partial void ProcessWrote(string text);

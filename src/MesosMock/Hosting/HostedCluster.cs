@@ -98,6 +98,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
             Replays = replays,
+            OnStartTrouble = new FrameworkLog(loggers.CreateLogger("MesosMock")).Write,
         };
         var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
         cluster._tests.Scenario = (Scenario?)settings.Scenario;

@@ -37,6 +37,19 @@ public sealed class SchedulerConsoleTests
         Assert.Contains(". plays this again", _console.Screen);
     }
 
+    [Theory]
+    [InlineData(false, "│ hello", "has not subscribed yet")]
+    [InlineData(true, "│ KeyError", "has exited with code 1")]
+    public void The_console_shows_the_last_output_and_the_likely_cause_of_a_failed_start(
+        bool hasCrashed, string output, string symptom)
+    {
+        Show((hasCrashed ? Crashed : Running) with { LikelyCause = "its port is in use" });
+
+        Assert.Contains(output, _console.Screen);
+        Assert.Contains(symptom, _console.Screen);
+        Assert.Contains("likely cause: its port is in use", _console.Screen);
+    }
+
     [Fact]
     public void The_console_shows_a_scheduler_crash_even_if_no_action_preceded_it()
     {

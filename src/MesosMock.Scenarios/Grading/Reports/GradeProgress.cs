@@ -64,6 +64,9 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// <summary>Prints a line without wrapping it, because scripts read it.</summary>
     public void OnLine(string line) => Show([line]);
 
+    public void OnStartTrouble(StartTrouble trouble, string logFile) =>
+        Show(StartText.Notice(trouble, logFile));
+
     /// <summary>Prints an estimate of how long <c>grade</c> will take, before anything is known
     /// about the framework.</summary>
     public void OnStart()

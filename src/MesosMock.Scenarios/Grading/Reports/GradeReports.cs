@@ -209,6 +209,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         string?[] notes =
         [
             known?.Text,
+            result.Played?.LikelyCause is { } likely ? $"likely cause: {likely}" : null,
             .. result.Notes,
             result.Repetition,
         ];

@@ -119,6 +119,11 @@ internal static partial class GradeText
             lines.AddRange(ListOthers(cause));
         }
 
+        foreach (var result in FindFailedStarts(grade))
+        {
+            lines.AddRange(["", .. Explain(grade, result, cause: null)]);
+        }
+
         foreach (var paragraph in Rest(grade))
         {
             lines.Add("");
@@ -168,6 +173,12 @@ internal static partial class GradeText
         var lines = cause is { IsBlamed: true } && cause.Find(result) is { } blame
             ? Describe(new CauseText(cause), blame)
             : [.. head, .. Evidence(result)];
+        var isOfStart = result.Check == CheckCatalogue.Baseline || HasNotStarted(result);
+        if (isOfStart && result.Played is { } played)
+        {
+            lines.AddRange(StartText.Advise(Indent, played.LikelyCause, played.LogFile));
+        }
+
         lines.AddRange(result.Notes.SelectMany(note => Wrap(Indent, note)));
         if (result is { Damage: Damage.Dead, ExitCode: not null } && !grade.Plan.IsSupervised)
         {
@@ -256,6 +267,15 @@ internal static partial class GradeText
                 + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
     }
+
+    /// <summary>The first check for each way in which the framework did not start. The causes
+    /// cover the check <c>baseline</c>.</summary>
+    private static IEnumerable<CheckResult> FindFailedStarts(GradeResult grade) => grade.Checks
+        .Where(result => result.Check != CheckCatalogue.Baseline && HasNotStarted(result))
+        .DistinctBy(result => (result.ExitCode, result.Played?.LikelyCause));
+
+    private static bool HasNotStarted(CheckResult result) =>
+        result is { HasFailedToStart: true, ExitCode: not null } or { Played.HasNoFramework: true };
 
     private static string AdviseOn(string[] unverified, bool hasStatedHealth)
     {

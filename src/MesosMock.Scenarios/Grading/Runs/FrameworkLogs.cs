@@ -14,11 +14,13 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
     private readonly Dictionary<string, long> _lengths = [];
     private bool _isBroken;
 
+    public string PathOf(string name) => Path.Combine(folder, $"{name}.log");
+
     /// <summary>Deletes the log that an earlier run left under a name.</summary>
     /// <returns>A callback that appends to the named log file, on any thread.</returns>
     public Action<string> Open(string name)
     {
-        var path = Path.Combine(folder, $"{name}.log");
+        var path = PathOf(name);
         ChangeFiles(() =>
         {
             if (_lengths.ContainsKey(path))

@@ -24,6 +24,10 @@ internal sealed class MockLauncher(
     private int[] _followerPorts = [];
     private ScenarioRunner? _newestRunner;
 
+    /// <summary>Receives the first trouble of each kind, and the path of its log; null for no
+    /// callback.</summary>
+    public Action<StartTrouble, string>? OnStartTrouble { get; set; }
+
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
     public bool HasStatePerMock() => _newestRunner?.OwnMock?.Supervisor.HasStatePerMock()
         ?? run.Framework.NamesStatePerMock;
@@ -40,6 +44,8 @@ internal sealed class MockLauncher(
             {
                 CommandTimeMax = FrameworkPlan.CommandTimeUsual,
                 OnOutput = logs.Open(name),
+                LogFile = logs.PathOf(name),
+                OnStartTrouble = trouble => OnStartTrouble?.Invoke(trouble, logs.PathOf(name)),
             };
             var own = run with { Framework = framework };
             runner = plan.Jobs == 1

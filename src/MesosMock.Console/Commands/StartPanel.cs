@@ -1,0 +1,53 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>The panel below the board while the framework's start is in trouble: its last output,
+/// and the likely cause.</summary>
+internal static class StartPanel
+{
+    /// <returns>Null unless the mock has found a likely cause.</returns>
+    public static List<ToneText>? Write(
+        ConsoleContext context, Size size, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        if (context.View?.Scheduler is not { LikelyCause: { } cause } scheduler)
+        {
+            return null;
+        }
+
+        var head = context.Checks.Current is { IsOver: true } run
+            ? CheckText.LineOf(run)
+            : DescribeProcess(scheduler, context);
+        var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
+        List<ToneText> lines =
+            [.. StepLines.Cut(head.Wrap(size.Width, wrap), 1), .. advice.Wrap(size.Width, wrap)];
+        if (scheduler.ExitCode is not null && context.Checks.Suggest() is { } hint)
+        {
+            lines.Add(hint);
+        }
+
+        // The output may show that the guess is wrong, so it keeps a third of the rows.
+        var output = scheduler.ExitCode is null ? FindLatestOutput(scheduler) : scheduler.LastLines;
+        var room = Math.Max(size.Height - lines.Count, size.Height / 3);
+        var rows = output.TakeLast(room).Select(StoryText.OutputLineOf);
+        return [.. rows.Concat(lines).Take(size.Height)];
+    }
+
+    private static ToneText DescribeProcess(SchedulerView scheduler, ConsoleContext context)
+    {
+        var symptom = scheduler.ExitCode is { } code
+            ? ToneText.Of(Tone.Failed, $"  ✖ the process has exited with code {code}; ")
+            : ToneText.Of(Tone.Changing, "  ◐ the framework has not subscribed yet; ");
+        return new TextLine().Add(symptom)
+            .Add(Tone.Key, context.KeyOf(SchedulerKeys.Output, context.Everywhere))
+            .Add(Tone.Dim, " shows its output")
+            .Finish();
+    }
+
+    /// <summary>The lines after the mock's note of the latest start.</summary>
+    private static IEnumerable<string> FindLatestOutput(SchedulerView scheduler) => scheduler.Output
+        .Reverse()
+        .TakeWhile(line => line.Source != OutputSource.Mock)
+        .Reverse()
+        .Select(line => line.Text);
+}
