@@ -47,12 +47,14 @@ internal static class PairCommands
     /// <summary>Compares the load-test results of two builds of the mock.</summary>
     public static Task<int> RunCompareAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
-        var arguments = new Arguments(words, [.. Names, "--other"]);
+        var arguments = new Arguments(words, [.. Names, "--other", "--failing"]);
+        var share = arguments.Text("--failing", "0");
         var (server, other) = (arguments.Server, arguments.Program("--other"));
         return RunAsync(
             arguments,
             "server / other",
-            (target, isFirst) => TargetProcess.StartMockAsync(isFirst ? server : other, target),
+            (target, isFirst) => TargetProcess.StartMockAsync(
+                isFirst ? server : other, target with { FailingShare = share }),
             ending);
     }
 

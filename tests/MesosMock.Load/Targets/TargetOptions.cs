@@ -29,7 +29,10 @@ internal sealed record TargetOptions
     /// <summary>Whether a mock may use only the first core. Needs taskset.</summary>
     public bool HasOneCore { get; init; }
 
-    /// <summary>The configuration file of a mock: no delays, no randomness.</summary>
+    /// <summary>The share of tasks that fail, as the file has it. Default 0.</summary>
+    public string FailingShare { get; init; } = "0";
+
+    /// <summary>The configuration file of a mock: no delays, and a fixed seed.</summary>
     public override string ToString() =>
         $$"""
         seed = 1
@@ -52,6 +55,7 @@ internal sealed record TargetOptions
         delay_task_staging = 0.0
         delay_task_starting = 0.0
         delay_task_next_state = 0.0
+        ratio_task_failed = {{FailingShare}}
         [[task_rule]]
         match = "task({{LoadOptions.RunningName}}-*)"
         run_for = "30d"
