@@ -49,16 +49,16 @@ internal static class FindingFile
             steps.Add(CheckStep.Never($"lint({result.Rule})"));
         }
 
-        steps.AddRange(PinnedTargets.Pin(
-            [.. file.OwnSteps.Skip(file.Opening.Count)],
-            [.. result.Played?.Steps.Skip(file.Opening.Count) ?? []],
-            result.Played?.Framework.Problem));
+        var played = result.Played;
+        CheckStep[] pinned =
+            [.. PinnedTargets.Pin(file.Steps, played?.Steps ?? [], played?.Framework.Problem)];
+        steps.AddRange(pinned[file.Opening.Count..file.OwnSteps.Count]);
         if (result.HasRecovered || result.HasFailedLiveness)
         {
             // Fail a task and expect recovery. Leave out the opening check for steady, which only
             // ends a hopeless run early.
-            var probeWithoutPrecondition = file.Liveness.Skip(1);
-            steps.AddRange(probeWithoutPrecondition);
+            var probe = pinned.Skip(file.OwnSteps.Count).Take(file.Liveness.Count);
+            steps.AddRange(probe.Skip(1));
         }
 
         if (result.Rule is not null)

@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
 
@@ -7,7 +8,7 @@ namespace MesosMock.Scenarios.Exploring;
 /// hits the same ones, whatever their ids and agents are in the next run.</summary>
 internal static class PinnedTargets
 {
-    /// <param name="steps">The steps of the faults.</param>
+    /// <param name="steps">The steps of the sequence.</param>
     /// <param name="results">Their results, in the same order.</param>
     /// <param name="problem">What was wrong at the end; null if that is not known.</param>
     public static IEnumerable<CheckStep> Pin(

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Journal;
+
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>Plays the scenario steps that run action lines: <c>do</c> and <c>crash</c>. Each

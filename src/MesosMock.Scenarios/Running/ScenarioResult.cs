@@ -1,5 +1,6 @@
 using System.Globalization;
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Journal;
 using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Running;

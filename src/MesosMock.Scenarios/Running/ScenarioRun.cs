@@ -1,4 +1,5 @@
 using MesosMock.Simulation;
+using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;
 

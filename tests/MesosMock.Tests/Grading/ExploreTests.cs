@@ -40,6 +40,24 @@ public sealed class ExploreTests
         Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public async Task The_file_of_a_finding_hits_the_same_replica_if_ids_and_their_order_change()
+    {
+        var traits = new FrameworkTraits
+        {
+            ForgottenWork = "work-1",
+            IdOf = (work, launch) => $"4711-{work}.{launch}",
+        };
+        var nextRun = new FrameworkTraits { ForgottenWork = "work-1", StartsBackwards = true };
+
+        var finding = (await ExploreAsync(traits, minutes: 1, Plan)).Findings[0];
+
+        Assert.Contains("task(work-1,else_replica=2,state=RUNNING)", finding.File);
+        Assert.Equal(Verdict.Fail, await PlayAsync(finding, nextRun));
+        Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
+    }
+
     [Theory]
     [InlineData(Mishap.Redirect, "master-redirects")]
     [InlineData(Mishap.RefusedSubscribe, "master-down|conn.refused")]
