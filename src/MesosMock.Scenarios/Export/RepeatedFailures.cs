@@ -13,7 +13,7 @@ namespace MesosMock.Scenarios.Export;
 internal sealed class RepeatedFailures
 {
     // The time for a step to hit a task before it runs, also on a busy machine.
-    private static readonly TimeSpan StagingMin = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StagingMin = TimeSpan.FromSeconds(3);
 
     private readonly ClusterView _view;
     private readonly List<DoneAction> _actions = [];

@@ -68,7 +68,9 @@ internal sealed class SeenBugs
             FirstPause = Pad(lastEarlyBugAt - subscribed);
         }
 
-        Obstacle = _written.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(IsObstacle);
+        // A repeated failure comes without the many others that may have left no room.
+        var ofUser = _written.Where(step => !step.Action.IsRepeated);
+        Obstacle = ofUser.Select(step => step.Story?.Judgement?.Doubt).LastOrDefault(IsObstacle);
         Obstacle ??= FindServiceRatio();
         if (steps.End is not { } lastStepAt)
         {

@@ -29,7 +29,7 @@ internal sealed class StoryHits(Simulator simulator)
 {
     private const int RecentMax = 16;
 
-    // The most failures that a test repeats.
+    // The most open failures that are kept, and that a test repeats.
     private const int OpenMax = 8;
 
     private readonly Queue<Hit> _recent = new();
@@ -78,7 +78,11 @@ internal sealed class StoryHits(Simulator simulator)
     /// <param name="problem">The framework's problem; null for none.</param>
     public void Choose(Problem? problem)
     {
-        Hit[] chosen = [.. All.Where(hit => hit.IsOpen).Take(OpenMax)];
+        // One task without a replacement shows the bug. The open failures before it are those of
+        // which it is not known whether their tasks were replaced.
+        var open = All.Where(hit => hit.IsOpen).Take(OpenMax).ToList();
+        var certain = open.FindIndex(hit => hit.LacksReplacement);
+        Hit[] chosen = [.. certain < 0 ? open : open[..(certain + 1)]];
         if (chosen is [])
         {
             var named = All.LastOrDefault(hit => hit.Concerns(problem?.Tasks ?? []));
@@ -121,6 +125,9 @@ internal sealed class StoryHits(Simulator simulator)
         public long Firings { get; } = Failure.Fault?.Fired + 1 ?? 0;
 
         public bool IsOpen => Failure.Tasks.Any(task => task.Framework.Succession.IsOpen(task));
+
+        public bool LacksReplacement => Failure.Tasks.Any(
+            task => !task.IsReplaced && task.Framework.Succession.IsOpen(task));
 
         public bool Concerns(IReadOnlyList<string> tasks) => Failure.Tasks.Any(
             task => tasks.Contains(task.Id.Value) || tasks.Contains(task.Info.Name));

@@ -28,6 +28,18 @@ public sealed class ReleasedRecordTests
         Assert.Equal(commands, result.Commands);
     }
 
+    /// <summary>The tasks of this recording have UUIDs, by which that release drew their failures.
+    /// Its <c>undo</c> has a journal number from before ratios had an entry.</summary>
+    [Fact]
+    public void A_recording_with_random_task_ids_replays_with_the_draws_of_its_release()
+    {
+        var result = Run(ReleasedFiles.Fifth, "record-of-random-ids.jsonl");
+
+        Assert.Null(result.Difference);
+        Assert.False(result.IsOfOtherVersion);
+        Assert.False(result.IsCutShort);
+    }
+
     /// <summary>
     /// Behaviour has been corrected since the release, so the records' own digests cannot match.
     /// These are the digests of a replay by 8c392f7. Change one only together with

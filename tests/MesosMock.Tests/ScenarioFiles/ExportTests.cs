@@ -133,7 +133,7 @@ public sealed class ExportTests
             ],
             steps.SelectMany(step => step.Lines));
         Assert.Null(steps[0].Expression);
-        Assert.Equal("count(task(web-1,state=RUNNING)) > 0", steps[2].Expression);
+        Assert.Equal("count(task(web-1,else_replica=1,state=RUNNING)) > 0", steps[2].Expression);
     }
 
     [Fact]
