@@ -10,6 +10,10 @@ internal sealed class Judges(Simulator simulator)
     // do.
     private const int CensusFrameworksMax = 8;
 
+    // How much more a poll costs if it compares the work of jobs. Without this factor, a load in
+    // which a tenth of the tasks fails had 0.78 of its rate.
+    private const int CensusCost = 20;
+
     // The pause between the judges' polls, per task. A poll costs about two microseconds per task,
     // or 1 % of the pause.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
@@ -142,8 +146,11 @@ internal sealed class Judges(Simulator simulator)
         return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
-    private void PlanNextLook() =>
-        _nextLookAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : FullPause);
+    private void PlanNextLook()
+    {
+        var unhurried = IsSmallEnoughForCensus ? CensusCost * FullPause : FullPause;
+        _nextLookAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : unhurried);
+    }
 
     /// <summary>The judge of the waits, if its baseline also serves the stories; else null. A new
     /// story must not be blamed for the framework's earlier problem.</summary>

@@ -11,7 +11,7 @@ internal sealed class FailureCount
     // Beyond this number of open failures, the oldest counts as never repaired.
     private const int OpenMax = 1000;
 
-    private readonly List<Failure> _open = [];
+    private readonly LinkedDictionary<Victim, Failure> _open = new();
     private int _mended;
     private TimeSpan _shortest = TimeSpan.MaxValue;
     private TimeSpan _longest;
@@ -52,17 +52,16 @@ internal sealed class FailureCount
         }
 
         var task = isOfTask ? entry.Task : null;
-        var failure = new Failure(entry.Framework, task, entry.Time);
-        if (_open.Exists(failure.IsSame))
+        var victim = new Victim(entry.Framework, task);
+        if (!_open.TryAdd(victim, new(victim, entry.Time)))
         {
             return;
         }
 
         Count++;
-        _open.Add(failure);
-        if (_open.Count > OpenMax)
+        if (_open.Count > OpenMax && _open.First is { } oldest)
         {
-            _open.RemoveAt(0);
+            _open.Remove(oldest.Victim);
         }
     }
 
@@ -70,12 +69,14 @@ internal sealed class FailureCount
     /// task is back.</summary>
     public void Observe(in JournalEntry entry)
     {
-        var isBack =
-            entry.EventType == EventType.Subscribed || entry.TaskState == TaskState.Running;
-        if (_open.Count > 0 && entry.Kind == JournalKind.Event && isBack)
+        if (_open.Count == 0 || entry.Kind != JournalKind.Event)
         {
-            var back = new Failure(entry.Framework, entry.Task, entry.Time);
-            MarkRecovered(_open.FindIndex(back.IsSame), entry.Time);
+            return;
+        }
+
+        if (entry.TaskState == TaskState.Running || entry.EventType == EventType.Subscribed)
+        {
+            MarkRecovered(new(entry.Framework, entry.Task), entry.Time);
         }
     }
 
@@ -85,23 +86,22 @@ internal sealed class FailureCount
     {
         if (task.Replaces is { } old && (old.IsSameWork || isService))
         {
-            var failure = new Failure(task.Framework.Info.Name, old.Id.Value, task.LaunchedAt);
-            MarkRecovered(_open.FindIndex(failure.IsSame), task.LaunchedAt);
+            MarkRecovered(new(task.Framework.Info.Name, old.Id.Value), task.LaunchedAt);
         }
     }
 
     private static string Seconds(TimeSpan span) =>
         span.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
 
-    private void MarkRecovered(int index, Instant time)
+    private void MarkRecovered(Victim victim, Instant time)
     {
-        if (index < 0)
+        if (_open.Find(victim) is not { } failure)
         {
             return;
         }
 
-        var delay = time - _open[index].Time;
-        _open.RemoveAt(index);
+        var delay = time - failure.Time;
+        _open.Remove(victim);
         _mended++;
         if (delay < _shortest)
         {
@@ -116,9 +116,7 @@ internal sealed class FailureCount
 
     /// <param name="Framework">The name of the affected framework.</param>
     /// <param name="Task">The id of the task; null for the end of a stream.</param>
-    /// <param name="Time">When the failure happened.</param>
-    private sealed record Failure(string? Framework, string? Task, Instant Time)
-    {
-        public bool IsSame(Failure other) => other.Framework == Framework && other.Task == Task;
-    }
+    private readonly record struct Victim(string? Framework, string? Task);
+
+    private sealed record Failure(Victim Victim, Instant Time);
 }
