@@ -56,7 +56,9 @@ internal sealed partial class LastingNames
     {
         var parsed = step.Action.Parsed;
         var found = new Targets(step);
-        var pinned = SelectTasks(tasks, found);
+        var hasOneSelector = parsed.Action is FaultShortcut or AddFault;
+        var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
+        var pinned = mayPin ? SelectTasks(tasks, found) : [];
         var selectors = pinned is [] || parsed.Selectors is []
             ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
             : pinned;
@@ -77,8 +79,7 @@ internal sealed partial class LastingNames
         var options = bareLine[step.Action.Name.Length..];
         var head = string.Join(' ', [step.Action.Name, .. selectors.Select(TextOf).Distinct()]);
         step.Line = Escape(head + options);
-        var conditions = found.Awaited.Select(awaited => $"count({awaited}) > 0");
-        var condition = string.Join(" and ", conditions.Distinct());
+        var condition = string.Join(" and ", found.Conditions.Distinct());
         if (WaitExpression.TryParse(condition, out _, out _))
         {
             step.When = Escape(condition);
@@ -100,6 +101,24 @@ internal sealed partial class LastingNames
         selector.Find(field.Field) is null
             ? new(selector.Kind, selector.Names, selector.Fields.Add(field))
             : selector;
+
+    /// <summary>Whether <see cref="Merge"/> selects exactly these tasks, and they stand for all of
+    /// the action's agents.</summary>
+    private static bool FitOneSelector(IReadOnlyList<TaskIdentity> tasks, DoneAction action)
+    {
+        var selectors = tasks.Select(task => Selector.Of(task.Selector));
+        var hasEmptyAgent = action.Facts.Agents.Except(tasks.Select(task => task.Agent)).Any();
+        return !hasEmptyAgent && selectors.DistinctBy(GroupOf).Count() <= 1;
+
+        // What a selector counts its places among.
+        static string GroupOf(Selector selector)
+        {
+            var names = selector.Find(TargetField.Replica) is null ? [] : selector.Names;
+            var fields = selector.Fields.Select(field =>
+                TargetFields.IsOrder(field.Field) ? Field(field.Field, "1") : field);
+            return $"{new Selector(selector.Kind, names, [.. fields])}";
+        }
+    }
 
     /// <summary>One selector for the tasks of several, since a fault rule has only one.</summary>
     private static Selector Merge(List<Selector> selectors)
@@ -126,10 +145,14 @@ internal sealed partial class LastingNames
             }
 
             var value = parsed.Arguments.Required(name);
-            if (name == Target && Selector.TryParse(value, out var target, out _))
+            if (name == Target && pinned is not [])
+            {
+                value = $"{Merge(pinned)}";
+            }
+            else if (name == Target && Selector.TryParse(value, out var target, out _))
             {
                 var uncounted = new Targets(step);
-                value = $"{(pinned is [] ? Rename(target!, uncounted) : Merge(pinned))}"; // parsed
+                value = $"{Rename(target!, uncounted)}"; // valid, so parsed
             }
 
             arguments.Given.Add(name);
@@ -149,8 +172,7 @@ internal sealed partial class LastingNames
 
         var empty = found.Step.Action.Facts.Agents.Except(tasks.Select(task => task.Agent));
         Glob[] names = [.. empty.Select(agent => new Glob(AgentOf(agent)))];
-        var hasSelectors = found.Step.Action.Parsed.Action is not (FaultShortcut or AddFault);
-        if (names is not [] && hasSelectors)
+        if (names is not [])
         {
             found.Count += names.Length;
             selectors.Add(new(TargetKind.Agent, [.. names], []));
@@ -176,15 +198,26 @@ internal sealed partial class LastingNames
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
         if (action.HitsStart)
         {
-            var starting = Field(TargetField.State, "STAGING", "STARTING");
-            found.Awaited.Add(TextOf(With(selector, starting)));
+            AwaitStart(With(selector, Field(TargetField.State, "STAGING", "STARTING")), found);
         }
         else if (wasLaunchedLater && (task.HasRun || action.IsRepeated))
         {
-            found.Awaited.Add(TextOf(With(selector, Field(TargetField.State, "RUNNING"))));
+            found.Await(TextOf(With(selector, Field(TargetField.State, "RUNNING"))));
         }
 
         return selector;
+    }
+
+    private static void AwaitStart(Selector starting, Targets found)
+    {
+        found.Await(TextOf(starting));
+        var replicas = found.Step.Action.Replicas;
+        if (starting.Names is not [] && replicas > 1)
+        {
+            // Until all tasks are launched, the one with the name may yet come.
+            var named = TextOf(new(TargetKind.Task, starting.Names, []));
+            found.Conditions.Add($"(count({named}) > 0 or count(task(replica={replicas})) > 0)");
+        }
     }
 
     /// <summary>Selects a task that ends by itself. Only a periodic job comes again under its name;
@@ -215,7 +248,7 @@ internal sealed partial class LastingNames
     /// <summary>Batch tasks are short-lived, so the exported step first waits for one.</summary>
     private static Selector AwaitJob(Selector selector, Targets found)
     {
-        found.Awaited.Add(TextOf(selector));
+        found.Await(TextOf(selector));
         found.Step.AwaitsJob = true;
         return selector;
     }
@@ -240,7 +273,7 @@ internal sealed partial class LastingNames
         if (kind == TargetKind.Offer && !selector.Names.Any())
         {
             // Offers are short-lived, so the exported step first waits for one.
-            found.Awaited.Add(TextOf(selector));
+            found.Await(TextOf(selector));
         }
 
         var names = RenameGlobs(selector.Names, name => RenameTarget(kind, name, found));
@@ -281,7 +314,7 @@ internal sealed partial class LastingNames
                 return FindOwnName(name) ?? name;
             case TargetKind.Offer:
                 found.Count++;
-                found.Awaited.Add("offer(*)");
+                found.Await("offer(*)");
                 found.MarkVague(
                     $"offer {ShortId.Of(name)} has another id next time, so any is taken");
                 return "*";
@@ -363,8 +396,10 @@ internal sealed partial class LastingNames
         /// targets.</summary>
         public bool AreVague { get; private set; }
 
-        /// <summary>The selectors that must match before the step runs.</summary>
-        public List<string> Awaited { get; } = [];
+        /// <summary>What must hold before the step runs.</summary>
+        public List<string> Conditions { get; } = [];
+
+        public void Await(string selector) => Conditions.Add($"count({selector}) > 0");
 
         public void MarkVague(string why)
         {

@@ -116,6 +116,10 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
     /// <summary>Whether that failure hit a task before it ran.</summary>
     public bool HitsStart { get; init; }
 
+    /// <summary>How many replicas the framework launches at its start, if that failure hit one of
+    /// them there; else 0.</summary>
+    public int Replicas { get; init; }
+
     /// <summary>The story of that failure's source; null for other actions.</summary>
     public ActionStory? Origin { get; init; }
 

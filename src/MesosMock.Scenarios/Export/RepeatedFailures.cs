@@ -126,6 +126,7 @@ internal sealed class RepeatedFailures
             HitsStart = HitsStart(hit),
             Story = isLast ? Since(hit, story) : null,
             Origin = story,
+            Replicas = IsAtStart ? _replicas : 0,
             Note = $"from {story.Title}",
         });
     }
@@ -144,12 +145,16 @@ internal sealed class RepeatedFailures
     {
         var options = _view.Options;
         var live = LiveOptions.Of(options);
-        if (_actions is not [])
+
+        // An operator's call is like an action of the user, beside which the configuration stays.
+        var hasLeftSources = _actions.Exists(
+            action => action.Origin is { Source: not StorySource.Operator });
+        if (hasLeftSources)
         {
             live = ConfiguredFailures.WithoutRatiosAndRules(live);
         }
 
-        if (_actions is not [] || AwaitedFault is not null)
+        if (hasLeftSources || AwaitedFault is not null)
         {
             // A fault keeps its number, from which its draws follow.
             var kept = AwaitedFault is null ? [] : live.Faults.Select(Limit);

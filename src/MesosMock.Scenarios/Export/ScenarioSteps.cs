@@ -22,6 +22,8 @@ internal sealed class ScenarioSteps(
     private static readonly TimeSpan FaultMargin = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan FaultEffectTime = TimeSpan.FromSeconds(5);
 
+    private bool _hasAwaitedFault;
+
     /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private string Healthy =>
         run.IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : "steady";
@@ -80,6 +82,14 @@ internal sealed class ScenarioSteps(
         Dictionary<WrittenStep, string> ids = [];
         foreach (var step in steps.Steps)
         {
+            if (step.Line is not null && repeated.AwaitedFault?.Time < step.Action.Entry.Time)
+            {
+                foreach (var line in AwaitFault())
+                {
+                    yield return line;
+                }
+            }
+
             if (step is { Line: not null, Story.Lapse: { } lapse })
             {
                 // Start the "never" step after the pause, since the behaviour that it forbids may
@@ -138,11 +148,13 @@ internal sealed class ScenarioSteps(
     /// the fault never fired.</summary>
     private string[] AwaitFault()
     {
-        if (repeated.AwaitedFault is not { } hit || hit.Time < steps.End)
+        if (repeated.AwaitedFault is not { } hit || _hasAwaitedFault)
         {
             return [];
         }
 
+        // A condition counts only the firings since the last action.
+        _hasAwaitedFault = true;
         var count = steps.End is null ? hit.Firings : 1;
         var within = Durations.RoundUpToSeconds(TimeUntil(hit, view)) + FaultMargin;
         return [Table(("wait", $"fault({hit.Fault}) >= {count}"), ("within", Seconds(within)))];
@@ -211,7 +223,7 @@ internal sealed class ScenarioSteps(
     /// <param name="step">The step.</param>
     /// <param name="waited">The part of the step's pause that the previous step has already
     /// used.</param>
-    /// <param name="id">The step's ID; null for none.</param>
+    /// <param name="id">The step's id; null for none.</param>
     private IEnumerable<string> LinesOf(WrittenStep step, TimeSpan waited, string? id)
     {
         if (step.Line is not { } line)

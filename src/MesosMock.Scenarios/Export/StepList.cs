@@ -24,6 +24,7 @@ internal sealed class StepList
 
     // Maps the number of a fault's rule in the past run to its number in the scenario.
     private readonly Dictionary<int, int> _newRuleNumbers = [];
+    private int _newRules;
     private int _lastRule;
     private double _lowestSpeed;
 
@@ -66,7 +67,8 @@ internal sealed class StepList
             .ToList();
         _names = new LastingNames(run, view, actions.Find(IsExported)?.Entry.Time ?? default);
         _agents = new AgentsByTasks(actions.Where(IsExported));
-        foreach (var number in Enumerable.Range(1, repeated.Options.Faults.Count))
+        _newRules = repeated.Options.Faults.Count;
+        foreach (var number in Enumerable.Range(1, _newRules))
         {
             _newRuleNumbers[number] = number;
         }
@@ -165,7 +167,8 @@ internal sealed class StepList
 
         if (rule is { } number)
         {
-            _newRuleNumbers[number] = _newRuleNumbers.Count + 1;
+            _newRules++;
+            _newRuleNumbers[number] = _newRules;
         }
 
         AdvanceTime(step);
@@ -175,12 +178,15 @@ internal sealed class StepList
     {
         var step = new WrittenStep(action) { Story = action.Story };
         _steps.Add(step);
-        step.Notes.AddRange(action.Note is { } note ? [note] : []);
+        if (action.Note is { } note)
+        {
+            step.Notes.Add(note);
+        }
+
         _names.Write(step, _agents.Choose(action, action.Origin));
         if (action.Parsed.Action is AddFault)
         {
-            // The rule takes a number in the scenario, but no exported step refers to it.
-            _newRuleNumbers[-_steps.Count] = _newRuleNumbers.Count + 1;
+            _newRules++;
         }
 
         AdvanceTime(step);

@@ -167,8 +167,11 @@ internal sealed class FailureSources(Simulator simulator)
         };
         var isNamed = rule.Definition.Target is FaultTargetKind.Agent or FaultTargetKind.Task;
         List<string> words = ["fault add", rule.Definition.Id];
-        words.AddRange(rule.Options.Parameters.Select(
-            pair => $"parameters.{pair.Key}={ActionLexer.Quote(pair.Value)}"));
+        var parameters = rule.Fault is AgentsMassLoss
+            ? AgentsMassLoss.ForAllTargets(rule.Options.Parameters)
+            : rule.Options.Parameters;
+        words.AddRange(
+            parameters.Select(pair => $"parameters.{pair.Key}={ActionLexer.Quote(pair.Value)}"));
         if (target is not null)
         {
             words.Add($"--target {ActionLexer.Quote(target)}");

@@ -86,7 +86,7 @@ internal sealed record ActionFacts
         var tasks = targets.OfType<ClusterTask>().Concat(TaskForecast.Living(agents));
         return this with
         {
-            Tasks = simulator.TaskIdentities.Describe(tasks),
+            Tasks = simulator.TaskIdentities.Describe(tasks, isAction: true),
             Agents = [.. agents.Select(SelectorMatcher.ShortIdOf)],
         };
     }

@@ -124,7 +124,7 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public TaskCounts TaskCounts { get; } = new();
 
-    public TaskSuccession Succession { get; } = new();
+    public TaskSuccession Succession => field ??= new(this);
 
     public ReplicaChoice Replicas => field ??= new(this);
 

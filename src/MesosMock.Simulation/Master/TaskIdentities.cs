@@ -51,10 +51,10 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         task.Subject = simulator.Random.Bits("replica", like, _firstLaunches.Peek(like));
     }
 
-    /// <summary>Records the launch of a prepared task.</summary>
+    /// <summary>Records the launch of the task that was prepared last.</summary>
     public void Add(ClusterTask task)
     {
-        task.Framework.Succession.Add(task);
+        task.Framework.Succession.Add();
         if (task is { HasRandomId: true, Replaces: not { IsSameWork: true } })
         {
             _firstLaunches.Next(SubjectOfLikeTasks(task.Framework, task.Info));
@@ -67,8 +67,10 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         : DeterministicRandom.Subject(framework.Info.Name, task.TaskId.Value);
 
     /// <summary>Describes tasks so that another run can find them.</summary>
+    /// <param name="tasks">The tasks.</param>
+    /// <param name="isAction">Whether an action is about to hit these very tasks.</param>
     /// <returns>Nothing for more than <see cref="TasksMax"/> tasks.</returns>
-    public IReadOnlyList<TaskIdentity> Describe(IEnumerable<ClusterTask> tasks)
+    public IReadOnlyList<TaskIdentity> Describe(IEnumerable<ClusterTask> tasks, bool isAction)
     {
         var wanted = tasks.Where(task => !task.Framework.IsPhantom).Take(TasksMax + 1).ToList();
         if (wanted.Count > TasksMax)
@@ -76,11 +78,14 @@ internal sealed partial class TaskIdentities(Simulator simulator)
             return [];
         }
 
-        return [.. wanted.GroupBy(task => task.Framework).SelectMany(DescribeTasksOfFramework)];
+        var byFramework = wanted.GroupBy(task => task.Framework);
+        return [.. byFramework.SelectMany(own => DescribeTasksOfFramework(own, isAction))];
     }
 
     private static ulong SubjectOfLikeTasks(Framework framework, TaskInfo task) =>
         DeterministicRandom.Subject(framework.Info.Name, LongNumber().Replace(task.Name, ""));
+
+    private static bool MaySelect(string text) => text.Length > 0 && Glob.FindProblem(text) is null;
 
     private static FieldCondition Field(TargetField field, string value) =>
         new(field, Key: null, [new Glob(value)]);
@@ -130,7 +135,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     }
 
     private IEnumerable<TaskIdentity> DescribeTasksOfFramework(
-        IGrouping<Framework, ClusterTask> tasks)
+        IGrouping<Framework, ClusterTask> tasks, bool isAction)
     {
         var replicas = ReplicaChoice.ReplicasOf(tasks.Key);
         var names = tasks.Select(task => task.Info.Name).ToHashSet();
@@ -151,13 +156,20 @@ internal sealed partial class TaskIdentities(Simulator simulator)
                 fields.Add(Field(TargetField.Mem, SelectorMatcher.TextOf(task.Size.Mem)));
             }
 
-            if (hasOtherFrameworks)
+            if (hasOtherFrameworks && MaySelect(tasks.Key.Info.Name))
             {
                 fields.Add(Field(TargetField.Framework, tasks.Key.Info.Name));
             }
 
             Glob[] globs = name is null ? [] : [new(name)];
             var selector = new Selector(TargetKind.Task, [.. globs], [.. fields]);
+            var isOldCopy = isAction && task is { IsReplaced: true, State: TaskState.Running };
+            if (isOldCopy && MaySelect(task.Id.Value))
+            {
+                // A replica means its newest task. An id finds the old copy, or else nothing.
+                selector = new(TargetKind.Task, [new(task.Id.Value)], []);
+            }
+
             yield return new(task.Id.Value, task.Info.Name, $"{selector}")
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
@@ -176,7 +188,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         ClusterTask task, List<ClusterTask> sameName, List<FieldCondition> fields)
     {
         var name = task.Info.Name;
-        var mayLast = name.Length > 0 && !IsRandom(name);
+        var mayLast = MaySelect(name) && !IsRandom(name);
         var others = sameName.FindAll(other => other.Replica != task.Replica);
         if (mayLast && others is [])
         {
@@ -189,7 +201,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         var stem = stemLength > 0 && stemLength < id.Length ? id[..(stemLength + 1)] : "";
         var isOwnStem = others is not []
             && !others.Exists(other => other.Id.Value.StartsWith(stem, StringComparison.Ordinal));
-        if (isOwnStem && !IsRandom(stem))
+        if (isOwnStem && MaySelect($"{stem}*") && !IsRandom(stem))
         {
             return $"{stem}*";
         }

@@ -8,29 +8,31 @@ namespace MesosMock.Simulation.Master;
 /// it replaces. The wire does not say which task that is, so it is the most similar of the tasks
 /// that await one, and the oldest of those.
 /// </summary>
-internal sealed class TaskSuccession
+internal sealed class TaskSuccession(Framework framework)
 {
     // The most tasks that await a replacement; beyond this the oldest is forgotten.
     private const int WaitingMax = 1_000;
 
-    // The most waiting tasks that are compared with a launch.
+    // The most lost tasks, and the most killed ones, that are compared with a launch.
     private const int CandidatesMax = 64;
 
     private const int DoubtedMax = 8;
 
-    private readonly LinkedDictionary<ClusterTask, ClusterTask> _waiting = new();
-    private readonly Dictionary<string, List<ClusterTask>> _waitingByName = [];
+    private readonly LinkedDictionary<ClusterTask, Waiting> _waiting = new();
+    private readonly Dictionary<string, List<Waiting>> _byName = [];
+    private readonly Dictionary<(double Cpus, double Mem), List<Waiting>> _bySize = [];
 
     // Tasks that count as replaced, although the launch would have suited another task as well.
     private readonly List<ClusterTask> _doubted = [];
-    private int _replicas;
 
-    /// <summary>Changes whenever a task begins, ends or returns.</summary>
-    public long Version { get; private set; }
+    // What the newest prepared task replaces; null for nothing.
+    private Match? _prepared;
+    private int _replicas;
 
     /// <summary>The tasks that ended against the framework's will and have no replacement, the
     /// oldest first.</summary>
-    public IEnumerable<ClusterTask> Unreplaced => _waiting.Where(task => !task.IsKillAsked);
+    public IEnumerable<ClusterTask> Unreplaced =>
+        _waiting.Select(waiting => waiting.Task).Where(task => !task.IsKillAsked);
 
     /// <summary>The unreplaced tasks, and those that may be unreplaced in their place.</summary>
     public IEnumerable<ClusterTask> Open => Unreplaced.Any() ? _doubted.Concat(Unreplaced) : [];
@@ -42,28 +44,31 @@ internal sealed class TaskSuccession
         ? _doubted.Contains(task) && Unreplaced.Any()
         : !task.IsKillAsked && _waiting.Contains(task);
 
-    /// <summary>Tells a task which replica it will be, and changes nothing else: a fault may yet
-    /// drop the launch.</summary>
+    /// <summary>Tells a task which replica it will be. It does not count as launched yet, since a
+    /// fault may still drop it.</summary>
     public void Prepare(ClusterTask task)
     {
-        var old = FindReplaced(task, out _);
-        task.Replica = old?.Replica ?? (_replicas + 1);
-        task.Replaces = old is null ? null : new(old.Id, old.Subject, IsSameWork(old, task));
+        _prepared = _waiting.Count == 0 ? null : FindReplaced(task);
+        task.Replica = _prepared?.Task.Replica ?? (_replicas + 1);
+        if (_prepared is { Task: var old } match)
+        {
+            task.Replaces = new(old.Id, old.Subject, match.IsSameWork);
+        }
     }
 
-    /// <summary>Records the launch of a prepared task.</summary>
-    public void Add(ClusterTask task)
+    /// <summary>Records the launch of the task that was prepared last.</summary>
+    public void Add()
     {
-        Version++;
-        if (FindReplaced(task, out var isAmbiguous) is not { } old)
+        if (_prepared is not { Task: var old } match)
         {
             _replicas++;
             return;
         }
 
+        _prepared = null;
         old.IsReplaced = true;
         StopWaiting(old);
-        if (isAmbiguous && !old.IsKillAsked && _doubted.Count < DoubtedMax
+        if (match.IsAmbiguous && !old.IsKillAsked && _doubted.Count < DoubtedMax
             && !_doubted.Exists(doubted => doubted.Replica == old.Replica))
         {
             _doubted.Add(old);
@@ -75,9 +80,17 @@ internal sealed class TaskSuccession
     /// <param name="needsReplacement">False for a job that has finished.</param>
     public void OnOver(ClusterTask task, bool needsReplacement = true)
     {
-        Version++;
+        framework.Replicas.OnChange(task);
         if (!needsReplacement || task.IsReplaced || _waiting.Contains(task))
         {
+            return;
+        }
+
+        if (FindReturnedCopy(task) is { } returned)
+        {
+            // The framework keeps the old task, and gives up its replacement.
+            returned.IsReplaced = false;
+            task.IsReplaced = true;
             return;
         }
 
@@ -86,98 +99,141 @@ internal sealed class TaskSuccession
             _doubted.Clear();
         }
 
-        _waiting.Add(task, task);
-        _waitingByName.TryAdd(task.Info.Name, []);
-        _waitingByName[task.Info.Name].Add(task);
-        RefusedCount += task.IsRefused ? 1 : 0;
-        if (_waiting.Count > WaitingMax)
-        {
-            StopWaiting(_waiting.First!); // there is more than one
-        }
+        Wait(task);
     }
 
     /// <summary>The master lists a task, perhaps one that it had lost.</summary>
     public void OnListed(ClusterTask task)
     {
-        Version++;
-        if (!task.State.IsTerminal() && !task.IsKillAsked && _waiting.Contains(task))
+        framework.Replicas.OnChange(task);
+        if (_waiting.Count > 0 && !task.State.IsTerminal() && !task.IsKillAsked)
         {
             StopWaiting(task);
         }
     }
 
-    /// <summary>Whether two tasks have the same CPUs and memory. Ports and volumes may differ
-    /// between the launches of one replica.</summary>
-    private static bool HaveSameSize(ClusterTask one, ClusterTask other) =>
-        ReferenceEquals(one.ResourcesView, other.ResourcesView) || one.Size == other.Size;
-
-    private static bool IsSameWork(ClusterTask old, ClusterTask task) =>
-        old.Info.Name == task.Info.Name || HaveSameStem(old, task);
-
-    private static bool HaveSameStem(ClusterTask old, ClusterTask task)
+    private static void Index<TKey>(
+        Dictionary<TKey, List<Waiting>> index, TKey key, Waiting waiting)
+        where TKey : notnull
     {
-        var stem = WorkKey.StemOf(task.Id.Value);
-        return !stem.IsEmpty && stem.SequenceEqual(WorkKey.StemOf(old.Id.Value));
+        index.TryAdd(key, []);
+        index[key].Add(waiting);
     }
 
-    /// <summary>How much two tasks have in common; more is more.</summary>
-    private static int LikenessOf(ClusterTask old, ClusterTask task)
+    private static void Remove<TKey>(
+        Dictionary<TKey, List<Waiting>> index, TKey key, Waiting waiting)
+        where TKey : notnull
     {
-        bool[] signs =
+        index[key].Remove(waiting);
+        if (index[key].Count == 0)
+        {
+            index.Remove(key);
+        }
+    }
+
+    /// <summary>Ranks a candidate for being replaced by a task; each sign outweighs all later ones.
+    /// A task that its framework has killed may need no replacement.</summary>
+    private static int RankOf(Waiting candidate, ClusterTask task, ReadOnlySpan<char> stem)
+    {
+        var old = candidate.Task;
+        ReadOnlySpan<bool> signs =
         [
             old.Id == task.Id,
-            HaveSameStem(old, task),
+            candidate.HasStem(stem),
             old.Info.Command == task.Info.Command,
             old.Info.Labels == task.Info.Labels,
+            !old.IsKillAsked,
         ];
-        return signs.Aggregate(0, (likeness, sign) => (2 * likeness) + (sign ? 1 : 0));
+        var rank = 0;
+        foreach (var sign in signs)
+        {
+            rank = (2 * rank) + (sign ? 1 : 0);
+        }
+
+        return rank;
     }
 
-    private ClusterTask? FindReplaced(ClusterTask task, out bool isAmbiguous)
+    private ClusterTask? FindReturnedCopy(ClusterTask task) =>
+        task.Replaces is { } old
+        && framework.Tasks.Find(old.Id) is { IsReplaced: true, IsKillAsked: false } copy
+        && copy.Replica == task.Replica
+        && copy.State == TaskState.Running
+            ? copy
+            : null;
+
+    private Match? FindReplaced(ClusterTask task)
     {
-        isAmbiguous = false;
-        if (_waiting.Count == 0)
+        // Some frameworks give each launch a new name.
+        var hasName = _byName.TryGetValue(task.Info.Name, out var like);
+        if (like is null && !_bySize.TryGetValue(task.Size, out like))
         {
             return null;
         }
 
-        var candidates = FindCandidates(task);
-        if (candidates.Count <= 1)
+        // The tasks of one ACCEPT are no answer to the refusal of an earlier one among them.
+        var known = like.Where(one => !one.Task.IsRefused || one.Task.LaunchedAt < task.LaunchedAt);
+        var lost = known.Where(one => !one.Task.IsKillAsked).Take(CandidatesMax);
+        var killed = known.Where(one => one.Task.IsKillAsked).Take(CandidatesMax);
+        var stem = WorkKey.StemOf(task.Id.Value);
+        Waiting? best = null;
+        var bestRank = -1;
+        var isAmbiguous = false;
+        foreach (var candidate in lost.Concat(killed))
         {
-            return candidates.FirstOrDefault();
+            var rank = RankOf(candidate, task, stem);
+            isAmbiguous |= rank == bestRank;
+            if (rank > bestRank)
+            {
+                best = candidate;
+                bestRank = rank;
+                isAmbiguous = false;
+            }
         }
 
-        // A task that its framework has killed may need no replacement, so others come first.
-        var ranks = candidates.ConvertAll(old => (LikenessOf(old, task), !old.IsKillAsked));
-        var best = ranks.Max();
-        isAmbiguous = ranks.Count(rank => rank == best) > 1;
-        return candidates[ranks.IndexOf(best)];
+        return best is null ? null : new(best.Task, hasName || best.HasStem(stem), isAmbiguous);
     }
 
-    private List<ClusterTask> FindCandidates(ClusterTask task)
+    private void Wait(ClusterTask task)
     {
-        if (_waitingByName.TryGetValue(task.Info.Name, out var sameName))
+        var waiting = new Waiting(task);
+        _waiting.Add(task, waiting);
+        Index(_byName, task.Info.Name, waiting);
+        Index(_bySize, task.Size, waiting);
+        RefusedCount += task.IsRefused ? 1 : 0;
+        if (_waiting.Count > WaitingMax && _waiting.First is { } oldest)
         {
-            return sameName.GetRange(0, Math.Min(sameName.Count, CandidatesMax));
+            StopWaiting(oldest.Task);
+            framework.Replicas.OnChange(oldest.Task);
         }
-
-        // Some frameworks give each launch a new name. The tasks of one ACCEPT are no answer to the
-        // refusal of an earlier one among them.
-        var sameSize = _waiting.Take(CandidatesMax).Where(old => HaveSameSize(old, task));
-        return [.. sameSize.Where(old => !old.IsRefused || old.LaunchedAt < task.LaunchedAt)];
     }
 
     private void StopWaiting(ClusterTask task)
     {
-        _waiting.Remove(task);
-        RefusedCount -= task.IsRefused ? 1 : 0;
-        var sameName = _waitingByName[task.Info.Name];
-        sameName.Remove(task);
-        if (sameName.Count == 0)
+        if (_waiting.Find(task) is not { } waiting)
         {
-            _waitingByName.Remove(task.Info.Name);
+            return;
         }
+
+        _waiting.Remove(task);
+        Remove(_byName, task.Info.Name, waiting);
+        Remove(_bySize, task.Size, waiting);
+        RefusedCount -= task.IsRefused ? 1 : 0;
     }
+
+    /// <summary>A task that awaits a replacement.</summary>
+    private sealed class Waiting(ClusterTask task)
+    {
+        private readonly string _stem = WorkKey.StemOf(task.Id.Value).ToString();
+
+        public ClusterTask Task { get; } = task;
+
+        public bool HasStem(ReadOnlySpan<char> stem) => !stem.IsEmpty && stem.SequenceEqual(_stem);
+    }
+
+    /// <param name="Task">The task that a launch replaces.</param>
+    /// <param name="IsSameWork">Whether a name or an id shows that.</param>
+    /// <param name="IsAmbiguous">Whether the launch suits another task as well.</param>
+    private sealed record Match(ClusterTask Task, bool IsSameWork, bool IsAmbiguous);
 }
 
 /// <summary>The task that another one replaces. It refers to no task, since a chain of all

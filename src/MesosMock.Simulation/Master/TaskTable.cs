@@ -35,7 +35,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Statuses = [status];
         HoldResources(task);
         task.Framework.Succession.Prepare(task);
-        task.Framework.Succession.Add(task);
+        task.Framework.Succession.Add();
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }

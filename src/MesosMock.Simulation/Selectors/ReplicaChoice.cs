@@ -1,13 +1,16 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Selectors;
 
 /// <summary>Evaluates the selector fields <c>replica</c> and <c>else_replica</c> for one framework.
 /// They count the replicas that the rest of a selector matches, whatever their state.</summary>
 internal sealed class ReplicaChoice(Framework framework)
 {
+    // Each action and wait brings a new selector.
+    private const int ChoicesMax = 16;
+
+    private const string Any = "*";
+
+    // A fault asks at each launch and update, so a choice is kept until a task can change it.
     private readonly Dictionary<Selector, Choice> _choices = [];
-    private long _version;
 
     /// <summary>The newest task of each replica, in the order of their first launches. A replica
     /// keeps its place while it awaits a replacement.</summary>
@@ -24,38 +27,48 @@ internal sealed class ReplicaChoice(Framework framework)
     public bool Contains(Selector selector, ClusterTask task)
     {
         var isBeingLaunched = task is { Stage: TaskStage.Launched, PageSlot.IsTaken: false };
-        var choice = isBeingLaunched ? Choose(selector, launch: task) : Find(selector);
-        return choice.Replicas.Contains(task.Replica);
+        var choice = Find(selector);
+        if (isBeingLaunched && choice.DependsOn(task))
+        {
+            choice = Choose(selector, launch: task);
+        }
+
+        return choice.Contains(task);
     }
 
     /// <summary>Whether no replica has one of the selector's names, so that <c>else_replica</c>
     /// has decided.</summary>
     public bool IsByOrderAlone(Selector selector) => Find(selector).IsByOrderAlone;
 
-    private static HashSet<int> Take(List<ClusterTask> replicas, FieldCondition? places)
+    /// <summary>A task begins, ends or returns.</summary>
+    public void OnChange(ClusterTask task)
     {
-        var chosen = replicas.Where((_, index) => IsWanted($"{index + 1}"));
-        return [.. chosen.Select(task => task.Replica)];
-
-        bool IsWanted(string place) => places?.Globs.Any(glob => glob.Matches(place)) ?? true;
+        foreach (var (selector, choice) in _choices)
+        {
+            if (choice.DependsOn(task))
+            {
+                _choices.Remove(selector);
+            }
+        }
     }
+
+    private static bool HasFields(ClusterTask task, Selector selector) => selector.Fields.All(
+        field => field.Field == TargetField.State || SelectorMatcher.Matches(task, field));
 
     private Choice Find(Selector selector)
     {
-        // Each poll of a wait may bring a new selector, also while no task changes.
-        const int ChoicesMax = 64;
-        if (_version != framework.Succession.Version || _choices.Count > ChoicesMax)
+        if (_choices.TryGetValue(selector, out var choice))
         {
-            _version = framework.Succession.Version;
+            return choice;
+        }
+
+        if (_choices.Count == ChoicesMax)
+        {
             _choices.Clear();
         }
 
-        if (!_choices.TryGetValue(selector, out var choice))
-        {
-            choice = Choose(selector, launch: null);
-            _choices[selector] = choice;
-        }
-
+        choice = Choose(selector, launch: null);
+        _choices[selector] = choice;
         return choice;
     }
 
@@ -68,17 +81,43 @@ internal sealed class ReplicaChoice(Framework framework)
             replicas = [.. others.Append(launch).OrderBy(task => task.Replica)];
         }
 
-        var fields = selector.Fields.Where(field => field.Field != TargetField.State).ToList();
-        var like = replicas.FindAll(
-            task => fields.TrueForAll(field => SelectorMatcher.Matches(task, field)));
+        var like = replicas.FindAll(task => HasFields(task, selector));
         var named = like.FindAll(selector.IsNamed);
 
         // A simulated competitor never has the name, and is not the framework that is meant.
         var fallback = framework.IsPhantom ? null : selector.Find(TargetField.ElseReplica);
-        return named is [] && fallback is not null
-            ? new(Take(like, fallback), IsByOrderAlone: true)
-            : new(Take(named, selector.Find(TargetField.Replica)), IsByOrderAlone: false);
+        var isByOrderAlone = named is [] && fallback is not null;
+        var field = isByOrderAlone ? fallback : selector.Find(TargetField.Replica);
+        var places = field?.Globs.Select(glob => glob.Text).ToHashSet() ?? [Any];
+        if (places.Contains(Any))
+        {
+            var first = named.FirstOrDefault()?.Replica ?? int.MaxValue;
+            return new(selector, isByOrderAlone, Replicas: null, Last: first);
+        }
+
+        var counted = isByOrderAlone ? like : named;
+        var chosen = counted.Where((_, index) => places.Contains($"{index + 1}")).ToList();
+        var last = chosen.Count == places.Count ? chosen[^1].Replica : int.MaxValue;
+        return new(selector, isByOrderAlone, [.. chosen.Select(task => task.Replica)], last);
     }
 
-    private sealed record Choice(HashSet<int> Replicas, bool IsByOrderAlone);
+    /// <param name="Selector">The selector.</param>
+    /// <param name="IsByOrderAlone">Whether <c>else_replica</c> has decided.</param>
+    /// <param name="Replicas">The numbers of the chosen replicas; null for all that count.</param>
+    /// <param name="Last">No replica after this one has a part in the choice.</param>
+    private sealed record Choice(
+        Selector Selector, bool IsByOrderAlone, HashSet<int>? Replicas, int Last)
+    {
+        public bool Contains(ClusterTask task) =>
+            Replicas?.Contains(task.Replica) ?? (IsByOrderAlone || Selector.IsNamed(task));
+
+        /// <summary>Whether the choice may change when the task begins or ends.</summary>
+        public bool DependsOn(ClusterTask task)
+        {
+            var isNamed = Selector.IsNamed(task);
+            var isCounted = IsByOrderAlone ? Replicas is not null : isNamed;
+            var matters = (IsByOrderAlone && isNamed) || (isCounted && task.Replica <= Last);
+            return matters && HasFields(task, Selector);
+        }
+    }
 }

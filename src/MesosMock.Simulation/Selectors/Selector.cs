@@ -84,7 +84,9 @@ public sealed class Selector
         && MatchesName(agent.Hostname, SelectorMatcher.Suffix(agent.Id.Value), agent.Id.Value)
         && Fields.All(field => SelectorMatcher.Matches(agent, field, view));
 
-    /// <summary>Whether the selector is for tasks and matches this one.</summary>
+    /// <summary>Whether the selector is for tasks and matches this one. A snapshot lacks the order
+    /// of replicas, so <c>replica</c> matches nothing, and <c>else_replica</c> is ignored.
+    /// </summary>
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains the task.</param>
     public bool IsFor(TaskView task, ClusterView view) => Kind == TargetKind.Task

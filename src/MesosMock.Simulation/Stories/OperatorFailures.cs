@@ -26,8 +26,8 @@ internal sealed class OperatorFailures(Simulator simulator)
 
     private static string OptionsOf(DrainAgentCall drain)
     {
-        var grace = drain.MaxGracePeriod is { } period
-            ? $" --grace {DurationText.Format(TimeSpan.FromSeconds(period.Seconds ?? 0))}"
+        var grace = AgentCalls.GraceOf(drain.MaxGracePeriod) is { } period
+            ? $" --grace {DurationText.Format(period)}"
             : "";
         return drain.MarkGone is true ? $"{grace} --mark-gone" : grace;
     }

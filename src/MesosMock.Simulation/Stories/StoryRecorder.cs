@@ -52,7 +52,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => _hasHadFailure || _entriesOfRunningAction is not null;
 
-    /// <summary>Snapshots of the actions' stories, the oldest first.</summary>
+    /// <summary>Snapshots of the stories, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Views
     {
         get

@@ -90,8 +90,7 @@ public sealed partial class ClusterView
     internal IReadOnlyList<AgentView> ListedAgents =>
         field ??= [.. AllAgents.Where(agent => agent.Status != AgentStatus.Removed)];
 
-    /// <summary>The actions' stories, ordered by when the user last began or ended each, the most
-    /// recent last.</summary>
+    /// <summary>The stories by <see cref="ActionStory.Rank"/>, the most recent last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
         field ??= [.. Stories.OrderBy(story => story.Rank)];
 

@@ -115,8 +115,9 @@ public sealed class FailureSourceTests
 
     [Theory]
     [InlineData(Quick + "ratio_agent_restarted = 1", "agents restart task(")]
+    [InlineData("[[fault]]\nfault = 'agents.mass-loss'\nat = '30s'", "parameters.percent=1 ")]
     [InlineData("[emulation.resources]\nratio_lost = 0.5", "resources shortage 0.5 --for ")]
-    public void A_failure_from_the_file_that_loses_no_task_is_exported_without_any_action(
+    public void The_last_failure_from_the_file_is_exported_if_there_was_no_action(
         string file, string line)
     {
         var run = Start(file, new(), seconds: 80);
@@ -224,6 +225,42 @@ public sealed class FailureSourceTests
 
         Assert.Single(run.Stories);
         Assert.Contains(line, run.Export());
+    }
+
+    [Fact]
+    public void A_drain_with_the_longest_grace_period_is_carried_out()
+    {
+        var run = Start("", new(), seconds: 25);
+        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+        var call = CallOf(run, OperatorCallType.DrainAgent, agent);
+        var drain = call.DrainAgent! with { MaxGracePeriod = new() { Seconds = long.MaxValue } };
+
+        var reply = run.Cluster.Apply(new Command.Operator(call with { DrainAgent = drain }));
+
+        Assert.True(reply.IsSuccess, reply.Body);
+    }
+
+    [Fact]
+    public void The_export_of_an_operators_call_keeps_the_ratios_of_the_file()
+    {
+        var run = Start("[emulation.agent]\nratio_agent_killed = 0.01", new(), seconds: 25);
+        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+
+        Call(run, OperatorCallType.DeactivateAgent, agent);
+
+        Assert.Contains("\nratio_agent_killed = 0.01", run.Export());
+    }
+
+    [Fact]
+    public void A_refused_launch_is_missing_although_its_name_runs_in_other_tasks()
+    {
+        var traits = Forgetful with { TaskName = "web" };
+        var runs = Enumerable.Range(1, 30)
+            .Select(seed => Start($"seed = {seed}\n{Sources["task_error"].File}", traits, 200));
+
+        var run = runs.First(one => one.Cluster.View.Frameworks[0].Tasks.Count == 2);
+
+        Assert.Equal(StoryOutcome.Failed, run.Stories[0].Outcome);
     }
 
     [Fact]

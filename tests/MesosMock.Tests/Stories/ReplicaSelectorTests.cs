@@ -56,6 +56,29 @@ public sealed class ReplicaSelectorTests
     }
 
     [Fact]
+    public void An_old_copy_is_its_replica_again_when_its_replacement_ends()
+    {
+        var run = new HandRun(Alike with { Bug = Bug.KeepsReplacedTasks });
+        run.Act("agents partition task:replica=2 --detect 1s --return-after 15s", 30);
+
+        run.Act("tasks force task:4 KILLED", 0);
+
+        Assert.Equal("2", Find(run, "task(replica=2)"));
+    }
+
+    [Fact]
+    public void A_repeating_fault_stays_with_the_agent_on_which_it_has_found_its_task()
+    {
+        var run = new HandRun(Alike);
+
+        run.Act("fault add agent.partition-return --target task:replica=2 --every 20s", 200);
+
+        var fired = run.Journal.Entries.Where(entry => entry.FaultMoment == FaultMoment.Fired);
+        Assert.True(fired.Count() > 1);
+        Assert.Single(fired.Select(entry => entry.Detail).Distinct());
+    }
+
+    [Fact]
     public void A_fault_follows_a_replica_to_its_next_launch()
     {
         var run = new HandRun(Alike);

@@ -29,6 +29,12 @@ internal sealed class AgentsMassLoss : AgentFault
         Parameters = [LostShare, LossInterval, Return],
     };
 
+    /// <summary>The parameters of a rule that loses all its targets, and not a share.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> ForAllTargets(
+        IEnumerable<KeyValuePair<string, string>> parameters) => parameters
+            .Where(pair => pair.Key != LostShare.Name)
+            .Append(KeyValuePair.Create(LostShare.Name, "1"));
+
     public override int? Wanted(int candidates) =>
         (int)Math.Ceiling(candidates * Value(LostShare));
 

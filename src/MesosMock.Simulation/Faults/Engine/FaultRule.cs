@@ -21,6 +21,7 @@ internal sealed class FaultRule
     private readonly Dictionary<string, Instant> _hits = [];
     private readonly FaultSchedule _schedule;
     private readonly TargetMode _mode;
+    private HashSet<Agent>? _agentsOfTarget;
     private int _forcedFirings;
 
     public FaultRule(
@@ -233,7 +234,7 @@ internal sealed class FaultRule
 
         if (Definition.Target == FaultTargetKind.Agent && Target.Kind == TargetKind.Task)
         {
-            return subject.Agent is { } agent && TargetFinder.RunsAny(agent, Target);
+            return subject.Agent is { } agent && IsAgentOfTarget(agent, Target);
         }
 
         if (subject.Task is not { } task)
@@ -342,6 +343,18 @@ internal sealed class FaultRule
     /// has.</summary>
     public Instant? LastHitOf(Framework framework) =>
         _hits.TryGetValue(framework.Info.Name, out var time) ? time : null;
+
+    /// <summary>The rule stays with the agents on which it first finds its tasks.</summary>
+    private bool IsAgentOfTarget(Agent agent, Selector tasks)
+    {
+        if (_agentsOfTarget is null && TargetFinder.RunsAny(agent, tasks))
+        {
+            var all = Simulator.AgentTable.All;
+            _agentsOfTarget = [.. all.Where(one => TargetFinder.RunsAny(one, tasks))];
+        }
+
+        return _agentsOfTarget?.Contains(agent) ?? false;
+    }
 
     private void End(FaultState state)
     {

@@ -74,7 +74,7 @@ internal static class AgentCalls
             : CallReply.Conflict("Agent removed while processing the call");
     }
 
-    private static TimeSpan? GraceOf(ProtobufDuration? period)
+    public static TimeSpan? GraceOf(ProtobufDuration? period)
     {
         if (period is null)
         {
