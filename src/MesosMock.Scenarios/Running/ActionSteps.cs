@@ -218,7 +218,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
 
         var target = parsed.Action is AddFault ? parsed.Arguments.Text("target") : null;
-        Selector.TryParse(target ?? "", out var ofFault, out _);
+        var ofFault = Selector.TryParse(target ?? "", out var valid, out _) ? valid : null;
         foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
         {
             var tasks = run.Cluster.Simulator.Targets.Substitutes(selector).ToList();

@@ -26,6 +26,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     // A time in an id may be in another zone, or from shortly before the mock's start.
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromDays(1);
 
+    private static readonly DateOnly FirstUnixDay = new(1970, 1, 1);
     private static readonly string[] DateFormats = ["yyyyMMdd", "yyyy-MM-dd"];
 
     private readonly OccurrenceCounter _firstLaunches = new();
@@ -121,10 +122,9 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         var earliest = simulator.Started.UnixSeconds - ClockTolerance.TotalSeconds;
         var latest = (simulator.Now + ClockTolerance).UnixSeconds;
         var culture = CultureInfo.InvariantCulture;
-        if (DateTimeOffset.TryParseExact(
-            digits, DateFormats, culture, DateTimeStyles.AssumeUniversal, out var day))
+        if (DateOnly.TryParseExact(digits, DateFormats, culture, DateTimeStyles.None, out var day))
         {
-            var midnight = day.ToUnixTimeSeconds();
+            var midnight = (day.DayNumber - FirstUnixDay.DayNumber) * TimeSpan.SecondsPerDay;
             return midnight + TimeSpan.SecondsPerDay >= earliest && midnight <= latest;
         }
 

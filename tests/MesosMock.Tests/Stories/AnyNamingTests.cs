@@ -67,6 +67,27 @@ public sealed class AnyNamingTests
     }
 
     [Theory]
+    [InlineData("web.3f2a9c01-7b1e-4c55-9d10-5e5f8285a0d6", true)]
+    [InlineData("3f2a9c017b1e4c559d105e5f8285a0d6", true)]
+    [InlineData("web-1700000000123-1", true)]
+    [InlineData("web-20231114T221320", true)]
+    [InlineData("web-2023-11-14", true)]
+    [InlineData("web.3f2a9c01-7b1e-5c55-9d10-5e5f8285a0d6", false)]
+    [InlineData("web.00000000-0000-0000-0000-000000000007", false)]
+    [InlineData("web-1500000000123-1", false)]
+    [InlineData("web-20190101", false)]
+    [InlineData("web.17", false)]
+    public void Only_a_random_UUID_or_the_current_time_changes_the_draws_of_an_id(
+        string id, bool isRandom)
+    {
+        var run = new HandRun(new FrameworkTraits { IdOf = (work, _) => $"{id}.{work}" });
+
+        var tasks = run.Cluster.Simulator.Targets.Tasks(Selector.All);
+
+        Assert.Equal([isRandom, isRandom, isRandom], tasks.Select(task => task.HasRandomId));
+    }
+
+    [Theory]
     [InlineData(null, "task(work-0,else_replica=1)")]
     [InlineData("web", "task(work-0.*,else_replica=1)")]
     public async Task A_name_that_lasts_is_shown_and_found_in_another_order(

@@ -61,8 +61,8 @@ internal sealed class AddFault : ClusterAction
         var kind = FaultCatalogue.Find(options.Fault) is { Target: FaultTargetKind.Agent }
             ? TargetKind.Agent
             : TargetKind.Task;
-        Selector.TryParse(options.Target ?? "", out var target, out _);
-        return target is { IsExact: true } && target.Kind == kind
+        var hasTarget = Selector.TryParse(options.Target ?? "", out var target, out _);
+        return hasTarget && target is { IsExact: true } && target.Kind == kind
             ? ActionFacts.None.WithTargets(simulator.Targets.Find(kind, target), simulator)
             : ActionFacts.None;
     }
