@@ -173,7 +173,7 @@ public sealed class AnyNamingTests
     public async Task A_repair_of_an_agent_follows_the_failure_to_the_agent_of_its_task()
     {
         var run = new HandRun();
-        var agent = ShortId.Shorten(run.Cluster.View.Frameworks[0].Tasks.First().AgentId.Value);
+        var agent = ShortId.Shorten(run.Cluster.View.Frameworks[0].Tasks[0].AgentId.Value);
         run.Act($"agents kill agent:{agent} --detect 1s", 20);
         run.Act($"agents heal agent:{agent}", 20);
 
@@ -225,7 +225,7 @@ public sealed class AnyNamingTests
         }
 
         var run = new HandRun(traits, Options(seed));
-        var second = run.Cluster.View.Frameworks[0].Tasks.ElementAt(1);
+        var second = run.Cluster.View.Frameworks[0].Tasks[1];
         var line = failure switch
         {
             Failure.Key => $"tasks force task:{second.Id.Value} FAILED",

@@ -195,7 +195,7 @@ public sealed class FailureSourceTests
         OperatorCallType type, string action)
     {
         var run = Start("", Forgetful, seconds: 25);
-        var agent = run.Cluster.View.Frameworks[0].Tasks.ElementAt(1).AgentId;
+        var agent = run.Cluster.View.Frameworks[0].Tasks[1].AgentId;
         if (type == OperatorCallType.StartMaintenance)
         {
             Call(run, OperatorCallType.UpdateMaintenanceSchedule, agent);
@@ -220,7 +220,7 @@ public sealed class FailureSourceTests
     {
         var run = Start("", new(), seconds: 25);
 
-        Call(run, type, run.Cluster.View.Frameworks[0].Tasks.First().AgentId);
+        Call(run, type, run.Cluster.View.Frameworks[0].Tasks[0].AgentId);
         run.Wait(5);
 
         Assert.Single(run.Stories);
@@ -231,7 +231,7 @@ public sealed class FailureSourceTests
     public void A_drain_with_the_longest_grace_period_is_carried_out()
     {
         var run = Start("", new(), seconds: 25);
-        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+        var agent = run.Cluster.View.Frameworks[0].Tasks[0].AgentId;
         var call = CallOf(run, OperatorCallType.DrainAgent, agent);
         var drain = call.DrainAgent! with { MaxGracePeriod = new() { Seconds = long.MaxValue } };
 
@@ -244,7 +244,7 @@ public sealed class FailureSourceTests
     public void The_export_of_an_operators_call_keeps_the_ratios_of_the_file()
     {
         var run = Start("[emulation.agent]\nratio_agent_killed = 0.01", new(), seconds: 25);
-        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+        var agent = run.Cluster.View.Frameworks[0].Tasks[0].AgentId;
 
         Call(run, OperatorCallType.DeactivateAgent, agent);
 
@@ -267,7 +267,7 @@ public sealed class FailureSourceTests
     public void A_refused_call_of_the_operator_API_has_no_story()
     {
         var run = Start("", new(), seconds: 25);
-        var agent = run.Cluster.View.Frameworks[0].Tasks.First().AgentId;
+        var agent = run.Cluster.View.Frameworks[0].Tasks[0].AgentId;
 
         var reply = run.Cluster.Apply(
             new Command.Operator(CallOf(run, OperatorCallType.StartMaintenance, agent)));
