@@ -6,7 +6,8 @@ namespace MesosMock.Scenarios.Export;
 /// may place them on other agents next time.</summary>
 internal sealed class AgentsByTasks
 {
-    // More tasks might be spread over so many agents that no room is left.
+    // Several tasks stand for one agent only if it is not known which of them was not replaced.
+    // More of them might be spread over so many agents that no room is left.
     private const int SuspectsMax = 3;
 
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
@@ -65,23 +66,14 @@ internal sealed class AgentsByTasks
     private static IEnumerable<TaskIdentity> ChooseOfAgent(
         List<TaskIdentity> tasks, ActionStory? story)
     {
-        var services = tasks.FindAll(task => task.IsService);
-        var candidates = services is [] ? tasks : services;
-        var named = story?.Judgement?.Problem?.Tasks ?? [];
         var open = story?.OpenTasks ?? [];
-        var suspects = tasks.FindAll(task => open.Contains(task.Id));
-        if (suspects is [])
-        {
-            suspects = tasks.FindAll(task => named.Contains(task.Id) || named.Contains(task.Name));
-        }
-
-        if (suspects is not [])
+        if (tasks.FindAll(task => open.Contains(task.Id)) is [_, ..] suspects)
         {
             return suspects.Take(SuspectsMax);
         }
 
-        // If the story has failed for a reason that names no task, any of them may be the cause.
-        var hasFailed = story is { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed };
-        return candidates.Take(hasFailed && services is not [] ? SuspectsMax : 1);
+        var named = story?.Judgement?.Problem?.Tasks ?? [];
+        var ofProblem = tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name));
+        return [ofProblem ?? tasks.Find(task => task.IsService) ?? tasks[0]];
     }
 }

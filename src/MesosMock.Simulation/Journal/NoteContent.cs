@@ -1,3 +1,5 @@
+using MesosMock.Protocol;
+
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>The content of a log entry in the journal as typed values, so that no code has to parse
@@ -68,10 +70,10 @@ internal sealed record ActionFacts
 
     /// <summary>The tasks that the action has named or drawn, or those on such agents; empty if its
     /// selectors stand for whatever they match, and for very many targets.</summary>
-    public IReadOnlyList<TaskIdentity> Tasks { get; init; } = [];
+    public Repeated<TaskIdentity> Tasks { get; init; }
 
     /// <summary>The short ids of those agents.</summary>
-    public IReadOnlyList<string> Agents { get; init; } = [];
+    public Repeated<string> Agents { get; init; }
 
     /// <summary>Adds how another run finds the targets. Call it before the action changes them.
     /// </summary>
@@ -86,7 +88,7 @@ internal sealed record ActionFacts
         var tasks = targets.OfType<ClusterTask>().Concat(TaskForecast.Living(agents));
         return this with
         {
-            Tasks = simulator.TaskIdentities.Describe(tasks, isAction: true),
+            Tasks = [.. simulator.TaskIdentities.Describe(tasks, isAction: true)],
             Agents = [.. agents.Select(SelectorMatcher.ShortIdOf)],
         };
     }

@@ -76,7 +76,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// not mended, or else the last one. Empty if the story is about one action.</summary>
     public IReadOnlyList<StoryHit> Hits { get; init; } = [];
 
-    /// <summary>The ids of the story's tasks that may still lack a replacement.</summary>
+    /// <summary>The id of the story's first task without a replacement, after those of the tasks
+    /// that may lack one in its place.</summary>
     public IReadOnlyList<string> OpenTasks { get; init; } = [];
 
     /// <summary>Orders the stories for the user: by their last action, and those of the

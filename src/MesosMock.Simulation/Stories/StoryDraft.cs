@@ -269,10 +269,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
+    /// <inheritdoc cref="ActionStory.OpenTasks"/>
     private string[] FindOpenTasks()
     {
-        var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
-        return [.. open.Select(task => task.Id.Value).Where(Knows).Take(NamesMax)];
+        var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open)
+            .Where(task => Knows(task.Id.Value))
+            .Take(NamesMax)
+            .ToList();
+        var certain = open.FindIndex(task => !task.IsReplaced);
+        return [.. open.Take(certain + 1).Select(task => task.Id.Value)];
     }
 
     private void KeepLastOutput()

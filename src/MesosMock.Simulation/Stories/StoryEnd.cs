@@ -39,6 +39,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public FailureCount Failures { get; } = new();
 
+    /// <summary>When the failure happened that the last line is about; null for the story's start.
+    /// </summary>
+    public Instant? FailedAt { get; private set; }
+
     /// <summary>The framework's problem at the judge's last poll; null if there was none, or if it
     /// only had yet to stay healthy for <c>calm_time</c>.</summary>
     public Problem? Problem =>
@@ -91,6 +95,18 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _hasNextAction = true;
         _repair = Repair;
         _isRepairNewest = false;
+    }
+
+    /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
+    /// story's start.</summary>
+    public void OnNewFailure()
+    {
+        if (Judgement.Verdict != Verdict.Fail)
+        {
+            FailedAt = simulator.Now;
+            _firstRecovery = null;
+            _recovery = null;
+        }
     }
 
     /// <summary>Restarts the framework's time limit for recovery, because an action has ended the
@@ -294,7 +310,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         var hasFailed = Judgement.Verdict == Verdict.Fail;
         var end = hasFailed ? ProblemSeenAt : simulator.Now;
-        var time = $" after {SpanText.Rough(end - start)}";
+        var time = $" after {SpanText.Rough(end - (FailedAt ?? start))}";
         var text = JudgementText.Still(problem, time);
         if (hasFailed)
         {
@@ -343,5 +359,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     }
 
     private string After(Instant time) => string.Create(
-        CultureInfo.InvariantCulture, $"after {(time - start).TotalSeconds:0.0} s");
+        CultureInfo.InvariantCulture,
+        $"after {(time - (FailedAt ?? start)).TotalSeconds:0.0} s");
 }

@@ -103,7 +103,7 @@ internal sealed class StoryHits(Simulator simulator)
         var failure = hit.Failure;
         var facts = new ActionFacts
         {
-            Tasks = simulator.TaskIdentities.Describe(failure.Tasks, isAction: false),
+            Tasks = [.. simulator.TaskIdentities.Describe(failure.Tasks, isAction: false)],
             Agents = [.. failure.Agents.Select(SelectorMatcher.ShortIdOf)],
         };
         var framework = failure.Tasks is [var task, ..]

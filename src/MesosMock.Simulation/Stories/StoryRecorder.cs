@@ -144,6 +144,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             judges.OnAction();
         }
 
+        story.End.OnNewFailure();
         Follow(story);
         return story;
     }

@@ -242,8 +242,8 @@ internal static class RecordCopies
         RuleAdded = codec.NumberOrNull(source?.RuleAdded),
         TimeJump = codec.Number(source?.TimeJump),
         Agent = codec.TextOrNull(source?.Agent),
-        Tasks = codec.List(source?.Tasks, CopyTaskIdentity),
-        Agents = codec.List(source?.Agents, (part, item) => part.Text(item, "agent")),
+        Tasks = [.. codec.List<TaskIdentity>(source?.Tasks, CopyTaskIdentity)],
+        Agents = [.. codec.List<string>(source?.Agents, (part, item) => part.Text(item, "agent"))],
     };
 
     private static TaskIdentity CopyTaskIdentity(ViewCodec codec, TaskIdentity? source) => new(

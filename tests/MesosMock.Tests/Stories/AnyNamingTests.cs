@@ -120,6 +120,16 @@ public sealed class AnyNamingTests
     }
 
     [Fact]
+    public void An_agent_with_several_unreplaced_tasks_is_found_by_one_of_them()
+    {
+        var run = new HandRun(new FrameworkTraits(Bug.IgnoresGoneByOperator), agents: 1);
+        run.Act("agents add 1", 1);
+        run.Act("agents gone agent:S0", 20);
+
+        Assert.Contains("agents gone task(work-0,else_replica=1)\"", run.ExportFailed());
+    }
+
+    [Fact]
     public async Task A_pass_says_that_it_took_a_task_by_its_order_alone()
     {
         var run = new HandRun(new FrameworkTraits { NameOf = work => $"{work}-4711" });

@@ -137,6 +137,15 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
+    public void The_verdict_counts_from_the_failure_and_not_from_the_start_of_the_mock()
+    {
+        var run = Start("[[fault]]\nfault = 'agent.gone-by-operator'\ntarget = 'task(work-0)'\n"
+            + "at = '90s'", new(), seconds: 120);
+
+        Assert.Matches(@"^recovered after \d\.\d s", run.Stories[0].End);
+    }
+
+    [Fact]
     public void A_reloaded_file_begins_a_story_only_for_what_is_new()
     {
         var run = Start("", Forgetful, seconds: 25);

@@ -63,7 +63,8 @@ internal sealed class LiveReplay(
 
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
         var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
-            && live.Supervisor?.Flags.Work is null;
+            && live.Supervisor?.Flags.Work is null
+            && !result.Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
         var advice = lacksWork ? "; if it needs work, give --work CMD" : "";
         return outcome with { Sentence = outcome.Sentence + advice };
 
@@ -108,6 +109,11 @@ internal sealed class LiveReplay(
         if (step is { Step.Verb: Verb.Never, Because: null } && newest is not null)
         {
             return $"{step.Text}; the linter's last finding: {newest.Message}";
+        }
+
+        if (step is { Verdict: Verdict.Unclear, Doubt: { } doubt })
+        {
+            return step.Problem is { } problem ? $"{doubt.Text}; {problem.Text}" : doubt.Text;
         }
 
         var details = string.Join("; ", step.Details.Prepend(step.Text));
