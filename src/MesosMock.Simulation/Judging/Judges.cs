@@ -10,8 +10,8 @@ internal sealed class Judges(Simulator simulator)
     // do.
     private const int CensusFrameworksMax = 8;
 
-    // How much more a poll costs if it compares the work of jobs. Without this factor, a load in
-    // which a tenth of the tasks fails had 0.78 of its rate.
+    // How much more a poll costs if it compares the work of jobs. Without this factor, polls took
+    // 3 % of the processor time of a load in which a tenth of the tasks fails.
     private const int CensusCost = 20;
 
     // The pause between the judges' polls, per task. A poll costs about two microseconds per task,

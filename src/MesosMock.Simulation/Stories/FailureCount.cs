@@ -51,9 +51,14 @@ internal sealed class FailureCount
             return;
         }
 
-        var task = isOfTask ? entry.Task : null;
-        var victim = new Victim(entry.Framework, task);
-        if (!_open.TryAdd(victim, new(victim, entry.Time)))
+        Add(entry.Framework, isOfTask ? entry.Task : null, entry.Time);
+    }
+
+    /// <summary>Counts the failure of a task, or without a task that of a stream, once.</summary>
+    public void Add(string? framework, string? task, Instant time)
+    {
+        var victim = new Victim(framework, task);
+        if (!_open.TryAdd(victim, new(victim, time)))
         {
             return;
         }

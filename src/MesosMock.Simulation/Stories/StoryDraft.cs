@@ -26,6 +26,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private readonly List<StoryStep> _output = [];
 
     private IReadOnlyList<string> _openTasks = [];
+    private bool _hasUnlistedFailures;
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
@@ -108,6 +109,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         Steps.Add(time, text, isCaused);
         _view = null;
+    }
+
+    /// <summary>Says once that failures have come too fast to be listed.</summary>
+    public void OnUnlistedFailure()
+    {
+        if (!_hasUnlistedFailures)
+        {
+            _hasUnlistedFailures = true;
+            const string Text = "too many failures to list; the journal has them";
+            Add(simulator.Now, new(StoryStepKind.Cluster, Text), isCaused: true);
+        }
     }
 
     public void Add(Finding finding, Instant now)

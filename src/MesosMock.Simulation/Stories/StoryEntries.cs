@@ -33,4 +33,19 @@ internal static class StoryEntries
         TaskState.Running or TaskState.Killed or TaskState.Finished => isKnown,
         _ => true,
     };
+
+    /// <summary>The step that an entry stands for; null if it is no step.</summary>
+    public static StepText? StepOf(in JournalEntry entry, Simulator simulator)
+    {
+        var isSilent =
+            entry.Kind == JournalKind.Event && HasSilentStream(entry.Framework, simulator);
+        return StepText.Of(entry, arrives: !isSilent);
+    }
+
+    private static bool HasSilentStream(string? frameworkName, Simulator simulator)
+    {
+        var shapes = simulator.Faults.Shapes;
+        return !shapes.IsEmpty && simulator.FrameworkTable.Known.Any(
+            known => known.Info.Name == frameworkName && shapes.IsSilent(known.StreamId));
+    }
 }

@@ -23,6 +23,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private readonly List<StoryDraft> _undecided = [];
 
     private readonly List<ClusterTask> _launches = [];
+    private readonly FailureRate _rate = new();
 
     // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
@@ -50,7 +51,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public bool NeedsTurns => _undecided.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
-    public bool IsOn => _hasHadFailure || _entriesOfRunningAction is not null;
+    public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
 
     /// <summary>Snapshots of the stories, the oldest first.</summary>
     public IReadOnlyList<ActionStory> Views
@@ -79,6 +80,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public FailureState State => Progress.State;
 
     public long Steps => Progress.Steps;
+
+    /// <summary>Whether the configuration's failures are counted and judged, but get no steps.
+    /// Reading each journal entry took a sixth of the simulator's time in a load test.</summary>
+    private bool OnlyCounts => IsEmpty && _rate.IsHigh(Now);
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
@@ -126,6 +131,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return null;
         }
 
+        _rate.Add(Now);
         Causes.Due = hit.Fault is null ? story : null;
         if (story.End.Judgement.Verdict != Verdict.Fail)
         {
@@ -133,6 +139,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         story.Cause.HasReachedTask |= !story.IsOfAction && hit.Tasks.Count > 0;
+        if (OnlyCounts && story.IsFollowed)
+        {
+            Count(hit, story);
+        }
+
         if (story.IsOfAction || story.IsFollowed)
         {
             return null;
@@ -244,7 +255,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var cause = Causes.Trace(entry);
         Progress.Observe(entry, cause);
         var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
-        if (!isRelevant || StepOf(entry) is not { } text)
+        if (!isRelevant || StoryEntries.StepOf(entry, simulator) is not { } text)
         {
             return;
         }
@@ -360,6 +371,30 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
+    private void Count(FailureHit hit, StoryDraft story)
+    {
+        foreach (var task in hit.Tasks)
+        {
+            story.End.Failures.Add(task.Framework.Info.Name, task.Id.Value, simulator.Now);
+        }
+
+        story.OnUnlistedFailure();
+        GiveMoreTime(story);
+        NoteChange(simulator.Now);
+    }
+
+    /// <summary>Further failures give a framework no more time for one that it has passed over.
+    /// </summary>
+    private void GiveMoreTime(StoryDraft story)
+    {
+        if (!NeedsTurns || !story.Hits.IsOverdue)
+        {
+            judges.OnEffect(wasIdle: !NeedsTurns);
+        }
+
+        Follow(story);
+    }
+
     private bool HasJobGivenUp() =>
         Now - _lastFollowedUntil < Steadiness.RecoveryTimeout
         && judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone);
@@ -466,19 +501,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _undecided.Remove(story);
     }
 
-    private StepText? StepOf(in JournalEntry entry)
-    {
-        var isSilent = entry.Kind == JournalKind.Event && HasSilentStream(entry.Framework);
-        return StepText.Of(entry, arrives: !isSilent);
-    }
-
-    private bool HasSilentStream(string? frameworkName)
-    {
-        var shapes = simulator.Faults.Shapes;
-        return !shapes.IsEmpty && simulator.FrameworkTable.Known.Any(
-            known => known.Info.Name == frameworkName && shapes.IsSilent(known.StreamId));
-    }
-
     private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
     {
         if (entry is { Kind: JournalKind.Event, Task: { } task })
@@ -491,13 +513,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Cause.HasReachedTask = true;
         }
 
-        // Further failures give a framework no more time for one that it has passed over.
-        if (!NeedsTurns || !story.Hits.IsOverdue)
-        {
-            judges.OnEffect(wasIdle: !NeedsTurns);
-        }
-
-        Follow(story);
+        GiveMoreTime(story);
         if (story.Cause.MayRepeat)
         {
             story.End.Failures.OnEffect(entry);
@@ -532,7 +548,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             foreach (var story in _followed)
             {
                 story.End.Failures.OnLaunch(task, isService);
-                if (isService || story.IsContinuedBy(task))
+                if (!OnlyCounts && (isService || story.IsContinuedBy(task)))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);

@@ -146,6 +146,26 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
+    public void Failures_that_come_too_fast_to_be_listed_are_still_counted_and_judged()
+    {
+        var options = Load("[emulation.task_state]\nratio_task_dropped = 1");
+        var unlimited = options with { Capacity = CapacityMode.Infinite };
+        var world = new TestCluster(unlimited, new KeptJournal());
+        var framework = world.Subscribe();
+        world.Advance(1);
+        var offer = framework.Offers.First();
+        var tasks = Enumerable.Range(0, 80).Select(
+            index => TestFramework.TaskOf(offer, $"web-{index}", "cpus:0.01;mem:1"));
+
+        framework.Accept(offer, TestFramework.LaunchOf([.. tasks]));
+        world.Advance(20);
+
+        var story = Assert.Single(world.Cluster.View.Stories);
+        Assert.StartsWith("80 failures, 0 mended", story.End);
+        Assert.Contains(story.Steps, step => step.Text.StartsWith("too many failures to list"));
+    }
+
+    [Fact]
     public void A_reloaded_file_begins_a_story_only_for_what_is_new()
     {
         var run = Start("", Forgetful, seconds: 25);
