@@ -160,8 +160,14 @@ internal sealed class TableFilter<TRow>
             return false;
         }
 
-        var shortened = ShortNames.Of(_line.ToString());
-        _line.Clear().Add(shortened);
+        var whole = _line.ToString();
+        _line.Clear().Add(ShortNames.Of(whole));
+        if (LineMatches(word))
+        {
+            return true;
+        }
+
+        _line.Clear().Add(ShortNames.Released(whole));
         return LineMatches(word);
     }
 

@@ -352,7 +352,8 @@ internal sealed partial class LastingNames
 
     private string RenameFramework(string name, WrittenStep step)
     {
-        bool IsCalled(string id) => RefersTo(name, id) || ShortNames.Of(id) == name;
+        bool IsCalled(string id) =>
+            RefersTo(name, id) || ShortNames.Of(id) == name || ShortNames.Released(id) == name;
 
         var framework = Array.Find(
             _frameworks, known => IsCalled(known.Id.Value) || known.StreamId == name);

@@ -2,7 +2,7 @@
 
 const UUID = "(?<uuid>[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})";
 const ID_START = "(?<![\\w.-])";
-const UUID_WITH_OWN_START = /^.{14}[1345].{4}[89abAB].{4}(?!00000)/;
+const BEGINS_ALIKE = /^(.{14}[678].{4}[89abAB]|.{24}00000|00000)/;
 
 const AGENT_PREFIX = new RegExp(`${UUID}-(?=S\\d+\\b)`, "g");
 const OFFER_PREFIX = new RegExp(`${UUID}(?=-O\\d+\\b)`, "g");
@@ -11,8 +11,9 @@ const MARATHON_ID = new RegExp(
 const AURORA_PREFIX = new RegExp(
   `${ID_START}[\\w.-]{1,64}?-(prod|devel|test|staging\\d*)-(?=[\\w.-]{1,255}-\\d+-${UUID})`, "g");
 const ANY_UUID = new RegExp(UUID, "g");
-const CHRONOS_ID = /ct:\d{13}:\d+:([\w.-]+):[\w-]*/g;
+const CHRONOS_ID = /ct:\d{4}(\d{9}):(\d+):([\w.-]+):[\w-]*/g;
 const LONG_ID = /(?<![\w./-])[\w.-]{31,}[A-Za-z0-9]/g;
+const LONG_NUMBER = /(?=[a-fA-F]*\d)[0-9a-fA-F]{8,}([-_.]\d{1,4}(?![0-9A-Za-z]))*/g;
 
 /** Shortens an id, or all ids in a text. */
 function shorten(text) {
@@ -21,21 +22,29 @@ function shorten(text) {
     .replace(OFFER_PREFIX, uuid => uuid.slice(0, 4))
     .replace(MARATHON_ID, "$<app>.$<uuid>")
     .replace(AURORA_PREFIX, "")
-    .replace(ANY_UUID, uuid => UUID_WITH_OWN_START.test(uuid) ? uuid.slice(0, 8) : hashOf(uuid))
-    .replace(CHRONOS_ID, (id, job) => `${job}.${hashOf(id)}`)
-    .replace(LONG_ID, cutMiddle);
+    .replace(ANY_UUID, digitsOf)
+    .replace(CHRONOS_ID, "$3.$1.$2")
+    .replace(LONG_ID, cutAroundNumber);
 }
 
-function cutMiddle(word) {
-  return /\d/.test(word) ? `${word.slice(0, 12)}…${word.slice(-6)}.${hashOf(word)}` : word;
+function digitsOf(uuid) {
+  const first = uuid.slice(0, 8);
+  const middle = uuid.slice(9, 18);
+  if (!BEGINS_ALIKE.test(uuid)) return first;
+
+  const parts = uuid[14] === "6" ? [middle] : [uuid.slice(-8), first, middle];
+  return parts.find(part => /[^0-]/.test(part)) ?? first;
 }
 
-/** FNV-1a. */
-function hashOf(text) {
-  let hash = 2166136261;
-  for (const character of text) {
-    hash = Math.imul(hash ^ character.charCodeAt(0), 16777619) >>> 0;
-  }
+function cutAroundNumber(id) {
+  const numbers = [...id.matchAll(LONG_NUMBER)];
+  if (numbers.length === 0) return id;
 
-  return hash.toString(16).padStart(8, "0");
+  const longest = numbers.reduce((best, next) => next[0].length > best[0].length ? next : best);
+  const end = Math.max(12, longest.index + longest[0].length);
+  const start = Math.max(12, longest.index, end - 10);
+  const tail = Math.max(end, id.length - 6);
+  const beforeNumber = start > 12 ? "…" : "";
+  const afterNumber = tail > end ? "…" : "";
+  return id.slice(0, 12) + beforeNumber + id.slice(start, end) + afterNumber + id.slice(tail);
 }

@@ -31,8 +31,12 @@ public sealed record Glob(string Text)
         }
 
         var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        return string.Equals(Text, text, comparison)
-            || (_mayBeShortName && string.Equals(Text, ShortNames.Of(text), comparison));
+        return IsText(text) || (_mayBeShortName && IsShortNameOf(text));
+
+        bool IsText(string other) => string.Equals(Text, other, comparison);
+
+        bool IsShortNameOf(string id) =>
+            IsText(ShortNames.Of(id)) || IsText(ShortNames.Released(id));
     }
 
     /// <inheritdoc/>

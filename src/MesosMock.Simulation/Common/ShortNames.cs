@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Simulation.Common;
 
 /// <summary>
-/// Shortens ids for the screen. A short name depends on nothing but its id, so it is the same in
-/// every text, even after the master has forgotten the task. The web page has the same rules in
-/// names.js.
+/// Shortens ids for the screen. A short name consists of pieces of its id, so that a search in the
+/// framework's log finds them. It depends on nothing but the id, so it is the same in every text,
+/// even after the master has forgotten the task. The web page has the same rules in names.js.
 /// </summary>
 internal static partial class ShortNames
 {
@@ -20,6 +20,7 @@ internal static partial class ShortNames
     // How many characters are kept when a long id of unknown format is shortened.
     private const int HeadLength = 12;
     private const int TailLength = 6;
+    private const int NumberLength = 10;
 
     private const string Uuid = "(?<uuid>[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})";
     private const string IdStart = "(?<![A-Za-z0-9_.-])";
@@ -32,17 +33,24 @@ internal static partial class ShortNames
             return text;
         }
 
-        if (AnyUuid().IsMatch(text))
+        text = ShortenUuids(text, DigitsOf);
+        text = ChronosId().Replace(text, "${job}.${due}.${attempt}");
+        return LongId().Replace(text, id => CutAroundNumber(id.Value));
+    }
+
+    /// <summary>Shortens ids as versions before 0.6.0 did, which ended some names with a hash.
+    /// Users' scripts and scenario files may have such names, so they still select.</summary>
+    public static string Released(string text)
+    {
+        if (text.Length < LengthMin)
         {
-            text = OfAgents(text);
-            text = OfferPrefix().Replace(text, prefix => prefix.Value[..MasterDigits]);
-            text = MarathonId().Replace(text, "${app}.${uuid}");
-            text = AuroraPrefix().Replace(text, "");
-            text = AnyUuid().Replace(text, uuid => DigitsOf(uuid.Value));
+            return text;
         }
 
+        text = ShortenUuids(
+            text, uuid => HadOwnStart().IsMatch(uuid) ? uuid[..UuidDigits] : HashOf(uuid));
         text = ChronosId().Replace(text, id => $"{id.Groups["job"]}.{HashOf(id.Value)}");
-        return LongId().Replace(text, id => CutMiddle(id.Value));
+        return LongId().Replace(text, id => CutWithHash(id.Value));
     }
 
     /// <summary>Shortens only the ids of agents, whose numbering continues after a
@@ -64,19 +72,65 @@ internal static partial class ShortNames
     public static Func<string, bool> CreateSearch(string word)
     {
         var mayBeShort = MayBeShort(word);
-        return text => HasWord(text) || (mayBeShort && HasWord(Of(text)));
+        return text => HasWord(text)
+            || (mayBeShort && (HasWord(Of(text)) || HasWord(Released(text))));
 
         bool HasWord(string text) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 
-    /// <summary>Shortens a UUID to its first digits, which users can find in the framework's log.
-    /// Time-ordered or counter-based UUIDs may all begin alike, so these get a hash.</summary>
-    private static string DigitsOf(string uuid) =>
-        UuidWithOwnStart().IsMatch(uuid) ? uuid[..UuidDigits] : HashOf(uuid);
+    private static string ShortenUuids(string text, Func<string, string> shorten)
+    {
+        if (!AnyUuid().IsMatch(text))
+        {
+            return text;
+        }
 
-    /// <summary>Cuts the middle out of a long id. A word without a digit stays whole, since it is a
-    /// status reason or a configuration key.</summary>
-    private static string CutMiddle(string word) => word.Any(char.IsAsciiDigit)
+        text = OfAgents(text);
+        text = OfferPrefix().Replace(text, prefix => prefix.Value[..MasterDigits]);
+        text = MarathonId().Replace(text, "${app}.${uuid}");
+        text = AuroraPrefix().Replace(text, "");
+        return AnyUuid().Replace(text, uuid => shorten(uuid.Value));
+    }
+
+    /// <summary>The digits in which a UUID differs from its framework's others: the first ones,
+    /// unless UUIDs of its kind all begin alike.</summary>
+    private static string DigitsOf(string uuid)
+    {
+        const int VersionPlace = 14;
+        var first = uuid[..UuidDigits];
+        var middle = uuid.Substring(UuidDigits + 1, UuidDigits + 1);
+        if (!BeginsAlike().IsMatch(uuid))
+        {
+            return first;
+        }
+
+        // Version 6 has the fast part of its time in the middle, and ends with the host's address.
+        var last = uuid[^UuidDigits..];
+        string[] parts = uuid[VersionPlace] == '6' ? [middle] : [last, first, middle];
+        return Array.Find(parts, part => part.AsSpan().ContainsAnyExcept("0-")) ?? first;
+    }
+
+    /// <summary>Keeps a long id's beginning, its end, and its longest number, such as a time. An id
+    /// without such a number stays whole, since any of its words may tell it from others.</summary>
+    private static string CutAroundNumber(string id)
+    {
+        var number = LongNumber().Matches(id).MaxBy(match => match.Length);
+        if (number is null)
+        {
+            return id;
+        }
+
+        var end = Math.Max(HeadLength, number.Index + number.Length);
+        var start = Math.Max(HeadLength, Math.Max(number.Index, end - NumberLength));
+        var tail = Math.Max(end, id.Length - TailLength);
+        var beforeNumber = start > HeadLength ? "…" : "";
+        var afterNumber = tail > end ? "…" : "";
+        return $"{id[..HeadLength]}{beforeNumber}{id[start..end]}{afterNumber}{id[tail..]}";
+    }
+
+    /// <summary>A word without a digit stays whole, since it is a status reason or a configuration
+    /// key.</summary>
+    private static string CutWithHash(string word) => word.Any(char.IsAsciiDigit)
         ? $"{word[..HeadLength]}…{word[^TailLength..]}.{HashOf(word)}"
         : word;
 
@@ -100,7 +154,17 @@ internal static partial class ShortNames
     /// <summary>Matches a UUID of version 1, 3, 4 or 5 (RFC 9562), unless it has the run of zeros
     /// that suggests a counter.</summary>
     [GeneratedRegex("^.{14}[1345].{4}[89abAB].{4}(?!00000)")]
-    private static partial Regex UuidWithOwnStart();
+    private static partial Regex HadOwnStart();
+
+    /// <summary>Matches a UUID of version 6, 7 or 8, which begins with a slow time, and one with
+    /// the run of zeros that suggests a counter.</summary>
+    [GeneratedRegex("^(.{14}[678].{4}[89abAB]|.{24}00000|00000)")]
+    private static partial Regex BeginsAlike();
+
+    /// <summary>Matches at least eight hexadecimal digits, and the short numbers after them.
+    /// </summary>
+    [GeneratedRegex(@"(?=[a-fA-F]*[0-9])[0-9a-fA-F]{8,}([-_.][0-9]{1,4}(?![0-9A-Za-z]))*")]
+    private static partial Regex LongNumber();
 
     [GeneratedRegex($@"{Uuid}-(?=S[0-9]+\b)")]
     private static partial Regex AgentPrefix();
@@ -122,7 +186,8 @@ internal static partial class ShortNames
 
     /// <summary>Matches a Chronos task id: <c>ct:due:attempt:job:</c>, and the arguments if they
     /// are one word.</summary>
-    [GeneratedRegex("ct:[0-9]{13}:[0-9]+:(?<job>[A-Za-z0-9_.-]+):[A-Za-z0-9_-]*")]
+    [GeneratedRegex(
+        "ct:[0-9]{4}(?<due>[0-9]{9}):(?<attempt>[0-9]+):(?<job>[A-Za-z0-9_.-]+):[A-Za-z0-9_-]*")]
     private static partial Regex ChronosId();
 
     /// <summary>Matches a word of at least 32 characters that is not part of a path.</summary>
@@ -132,6 +197,6 @@ internal static partial class ShortNames
     [GeneratedRegex(@"\.[0-9a-f]|[0-9a-fA-F]{4}|…")]
     private static partial Regex ShortenedPart();
 
-    [GeneratedRegex("[0-9a-fA-F]{8}|[0-9a-fA-F]{4}-O[0-9]")]
+    [GeneratedRegex("[0-9a-fA-F]{8}|[0-9a-fA-F]{4}-(O[0-9]|[0-9a-fA-F]{4})|…")]
     private static partial Regex WholeShortenedPart();
 }

@@ -25,7 +25,23 @@ public sealed class ShortNameTests
                 $"task(id={name}), '{name}'",
                 ShortId.Words($"task(id={pair.Name}), '{pair.Name}'"));
             Assert.True(new Glob(name).Matches(pair.Name) || name == "S2");
+            Assert.All(name.Split('.', '-', '…'), piece => Assert.Contains(piece, pair.Name));
         });
+    }
+
+    [Theory]
+    [InlineData("dcdc6652", "018f3c5e-7b4d-7cc3-98c4-dc0c0c073981")]
+    [InlineData("cf703da2", "00000000-0000-4000-8000-000000000001")]
+    [InlineData("backup.8c17f519", "ct:1420843781398:1:backup:")]
+    [InlineData(
+        "shop-checkou…EFAULT.ed6eed2a",
+        "shop-checkout-deploy7-1420843781398-1-mesos_agent-DEFAULT")]
+    public void A_released_short_name_with_a_hash_still_selects_and_finds_its_task(
+        string name, string id)
+    {
+        Assert.True(new Glob(name).Matches(id));
+        Assert.True(ShortNames.CreateSearch(name)(id));
+        Assert.False(new Glob(name).Matches(id.Replace("1", "2")));
     }
 
     [Theory]
