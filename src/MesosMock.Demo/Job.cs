@@ -10,6 +10,7 @@ internal sealed class Job(string name, bool isService)
     private static readonly TimeSpan CrashPauseMax = TimeSpan.FromSeconds(15);
 
     private readonly Backoff _crashes = new(CrashPauseMin, CrashPauseMax);
+    private bool _hasCrashed;
 
     public string Name => name;
 
@@ -44,8 +45,17 @@ internal sealed class Job(string name, bool isService)
 
     public bool IsWanted(TimeSpan now) => !IsDone && Current is null && now >= NotBefore;
 
-    /// <summary>Delays the next launch, so that a crashing job does not loop.</summary>
-    public void OnCrash(TimeSpan now) => NotBefore = now + _crashes.Next();
+    /// <summary>Delays the next launch from the second crash on, so that a crashing job does not
+    /// loop.</summary>
+    public void OnCrash(TimeSpan now)
+    {
+        NotBefore = _hasCrashed ? now + _crashes.Next() : now;
+        _hasCrashed = true;
+    }
 
-    public void ForgetCrashes() => _crashes.Reset();
+    public void ForgetCrashes()
+    {
+        _hasCrashed = false;
+        _crashes.Reset();
+    }
 }

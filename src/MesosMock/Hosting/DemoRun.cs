@@ -93,8 +93,9 @@ internal static class DemoCluster
     private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(20);
 
     /// <summary>
-    /// Adapts settings to the demo: services run forever, batch jobs take some seconds. Rules from
-    /// the file come first. Without a file there are five small agents with finite resources.
+    /// Adapts settings to the demo: tasks start quickly, services run forever, and batch jobs take
+    /// some seconds. Rules from the file come first. Without a file there are five small agents
+    /// with finite resources.
     /// </summary>
     public static Settings Prepare(Settings settings)
     {
@@ -102,6 +103,7 @@ internal static class DemoCluster
         {
             TaskRules = [.. settings.Cluster.TaskRules, .. Rules()],
         };
+        cluster = StartTasksQuickly(cluster, settings);
         if (settings.File is null && !settings.IsCopy)
         {
             var agents = SmallAgents;
@@ -119,6 +121,34 @@ internal static class DemoCluster
         }
 
         return settings with { IsDemo = true, Cluster = cluster };
+    }
+
+    /// <summary>Shortens the delays that the user has not set. One of them is also the time for
+    /// which a task runs, so rules keep that time for all tasks that have no other.</summary>
+    private static ClusterOptions StartTasksQuickly(ClusterOptions cluster, Settings settings)
+    {
+        const string Table = "emulation.task_state";
+        var tasks = cluster.TaskState;
+        var quick = cluster.StartingTasksQuickly().TaskState;
+        if (!settings.IsGiven($"{Table}.delay_task_starting"))
+        {
+            tasks = tasks with { DelayTaskStarting = quick.DelayTaskStarting };
+        }
+
+        var runTime = tasks.DelayTaskNextState;
+        var isQuickAlready = runTime == quick.DelayTaskNextState;
+        if (isQuickAlready || settings.IsGiven($"{Table}.delay_task_next_state"))
+        {
+            return cluster with { TaskState = tasks };
+        }
+
+        var rules = cluster.TaskRules.Select(rule =>
+            rule is { RunFor: null, End.Count: > 0 } ? rule with { RunFor = runTime } : rule);
+        return cluster with
+        {
+            TaskState = tasks with { DelayTaskNextState = quick.DelayTaskNextState },
+            TaskRules = [.. rules, new() { Match = "task(*)", RunFor = runTime }],
+        };
     }
 
     private static AgentGroupOptions SmallAgents => new()
