@@ -201,6 +201,13 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Takes a snapshot of the cluster.</summary>
     internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();
 
+    /// <summary>Takes a snapshot of the cluster with its timeline.</summary>
+    internal ValueTask<ClusterView> TakeConsoleViewAsync() =>
+        _services.Loop.TakeConsoleViewAsync(described: null);
+
+    /// <summary>The cluster's time and newest journal entry, without a turn of its loop.</summary>
+    internal ClusterMoment FindMoment() => new(_services.Loop.Now, _services.Journal.Last);
+
     /// <summary>Ends all streams properly and closes all connections.</summary>
     public async Task StopAsync()
     {

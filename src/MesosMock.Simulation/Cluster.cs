@@ -157,11 +157,11 @@ public sealed class Cluster
     /// them.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
 
-    /// <summary>A cluster snapshot that also has the ended offers, and the reasons why frameworks
-    /// get no offers.</summary>
+    /// <summary>A cluster snapshot that also has the timeline, the ended offers, and the reasons
+    /// why frameworks get no offers.</summary>
     /// <param name="described">The id of the agent or framework to describe; null for none.</param>
     internal ClusterView ViewForConsole(string? described = null) =>
-        new(_simulator) { OfferReport = OfferReport.Of(_simulator, described) };
+        ClusterView.ForConsole(_simulator, described);
 
     /// <inheritdoc cref="LeaderElection.StateOf"/>
     internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.StateOf(number);

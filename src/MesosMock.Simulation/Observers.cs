@@ -4,9 +4,9 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation;
 
 /// <summary>
-/// The only way from the simulator to the linter, the stories and the judge. The simulator calls
-/// the methods, which return nothing, so no observer can change a run. The properties are for
-/// views, waits, the host and the observers themselves.
+/// The only way from the simulator to the linter, the stories, the judge and the timeline. The
+/// simulator calls the methods, which return nothing, so no observer can change a run. The
+/// properties are for views, waits, the host and the observers themselves.
 /// </summary>
 internal sealed class Observers
 {
@@ -26,6 +26,7 @@ internal sealed class Observers
         Stories = new StoryRecorder(simulator, judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
         Awaited = judges.Awaited;
+        Timeline = simulator.Journal.IsKept ? new TimelineHistory(simulator, Stories) : null;
         if (simulator.Options.Design.Healthy is { } condition)
         {
             Health = new HealthCondition(condition, simulator);
@@ -39,6 +40,9 @@ internal sealed class Observers
     public CallHistory? History { get; set; }
 
     public StoryRecorder Stories { get; }
+
+    /// <summary>The history for the pictures of time; null without a journal.</summary>
+    public TimelineHistory? Timeline { get; }
 
     public IInjectedFailures Failures => Stories;
 
@@ -105,6 +109,7 @@ internal sealed class Observers
     /// </summary>
     public void OnFailureDue(FailureHit hit)
     {
+        Timeline?.OnFailureDue(hit);
         if (Stories.BeforeHit(hit) is { Head.Source: StorySource.Configuration } story)
         {
             _related.RelateLastingTo(story);
@@ -121,6 +126,7 @@ internal sealed class Observers
     {
         Stories.EndTurn();
         Awaited.OnTurnEnded();
+        Timeline?.EndTurn();
     }
 
     public void OnJournalEntry(in JournalEntry entry)
@@ -179,12 +185,25 @@ internal sealed class Observers
         History?.OnLaunch(task);
     }
 
+    /// <summary>The master has listed a task, or has changed its state.</summary>
+    public void OnTaskChanged(ClusterTask task) => Timeline?.OnTaskChanged(task);
+
+    /// <summary>An agent's status, outage, drain or activation has changed.</summary>
+    public void OnAgentChanged(Agent agent) => Timeline?.OnAgentChanged(agent);
+
     public void OnOperationDropped(OfferOperation operation, string reason) =>
         Linter?.Turn.OnDropped(operation, reason);
 
-    /// <summary>Tells the linter that the master has created an event, which faults may yet
+    /// <summary>Tells the observers that the master has created an event, which faults may yet
     /// change.</summary>
-    public void OnEventMade(Event message) => Linter?.Turn.OnMade(message);
+    public void OnEventMade(Event message)
+    {
+        Linter?.Turn.OnMade(message);
+        if (message.Subscribed is { } subscribed)
+        {
+            Timeline?.OnSubscribed(subscribed.FrameworkId);
+        }
+    }
 
     /// <summary>Tells the linter that a breakpoint holds an event, which may be sent in a later
     /// simulator turn.</summary>

@@ -25,7 +25,7 @@ internal sealed class Simulator
         Master = Masters.Group.View(isRecovering: false);
         Ids = new(Master.Info.Id);
         FrameworkTable = new(options.CompletedFrameworksMax);
-        AgentTable = new(Ids);
+        AgentTable = new(Ids, OnAgentChanged);
         AgentAddresses = new(options);
         AgentProcesses = new(this);
         Offers = new(this);
@@ -384,4 +384,6 @@ internal sealed class Simulator
         effects.AddRange(_effects);
         _effects.Clear();
     }
+
+    private void OnAgentChanged(Agent agent) => Observers.OnAgentChanged(agent);
 }

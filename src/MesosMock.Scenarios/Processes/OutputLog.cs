@@ -25,6 +25,9 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
     private long _count;
     private OutputLine[]? _snapshot;
 
+    /// <summary>Gives each line its place among the cluster's events.</summary>
+    public Func<ClusterMoment> FindMoment { get; set; } = () => default;
+
     /// <summary>The kept output lines; the same list object as long as no line is added.</summary>
     public IReadOnlyList<OutputLine> Lines
     {
@@ -129,7 +132,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         }
 
         _count++;
-        _lines.Enqueue(new OutputLine(_count, source, Clean(text)));
+        _lines.Enqueue(new OutputLine(_count, source, Clean(text)) { At = FindMoment() });
         _snapshot = null;
     }
 

@@ -108,7 +108,12 @@ internal sealed class SchedulerProcess(
     /// <summary>Starts the supervision loop. The framework's process starts only when a restart is
     /// first requested.</summary>
     /// <param name="onChange">Gets the view whenever it has changed.</param>
-    public void Begin(Action<SchedulerView> onChange) => Loop = Task.Run(() => RunAsync(onChange));
+    /// <param name="findMoment">Tells the cluster's time, for the output lines.</param>
+    public void Begin(Action<SchedulerView> onChange, Func<ClusterMoment>? findMoment = null)
+    {
+        _output.FindMoment = findMoment ?? _output.FindMoment;
+        Loop = Task.Run(() => RunAsync(onChange));
+    }
 
     /// <returns>Why the change is not possible now; null if it has begun.</returns>
     public string? Change(SchedulerChange change)

@@ -37,7 +37,7 @@ internal sealed class SupervisedMock : IAsyncDisposable
         var mock = new SupervisedMock(options, server, supervisor);
         try
         {
-            supervisor.Attach(mock.CreateSettings, server.Tick);
+            supervisor.Attach(mock.CreateSettings, server.Tick, server.FindMoment);
             await supervisor.BeginAsync(cancellationToken).ConfigureAwait(false);
             return mock;
         }

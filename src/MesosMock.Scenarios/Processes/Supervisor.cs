@@ -32,6 +32,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private volatile SchedulerProcess[] _processes = [];
     private Func<FrameworkSettings> _settings = null!; // set by Attach
     private Action _tick = () => { };
+    private Func<ClusterMoment>? _findMoment;
     private Task? _disposal;
 
     // The process of a test that ran when a framework last subscribed.
@@ -95,8 +96,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     /// <param name="settings">The settings that the mock passes to its clients.</param>
     /// <param name="tick">Makes the mock take a turn.</param>
-    public void Attach(Func<FrameworkSettings> settings, Action tick)
+    /// <param name="findMoment">Tells the cluster's time on any thread.</param>
+    public void Attach(
+        Func<FrameworkSettings> settings, Action tick, Func<ClusterMoment>? findMoment = null)
     {
+        _findMoment = findMoment;
         _settings = settings;
         _tick = tick;
     }
@@ -120,7 +124,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             throw new IOException(failure);
         }
 
-        _own?.Begin(OnChange);
+        _own?.Begin(OnChange, _findMoment);
         if (StartWatch is not null)
         {
             RunInBackground(StartWatch.RunAsync);
@@ -146,7 +150,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             }
         }
 
-        process.Begin(OnChange);
+        process.Begin(OnChange, _findMoment);
     }
 
     public SchedulerView? BeginTurn(SchedulerWatch watch)

@@ -10,15 +10,21 @@ internal static class HtmlPage
     private const int NotesMax = 100;
     private const int LineLengthMax = 200;
 
+    // How many times more rows and marks the picture of a whole run has than that of one test.
+    private const int RoomOfRun = 5;
+
     /// <param name="stream">Gets the page.</param>
     /// <param name="title">The page's heading.</param>
     /// <param name="summary">The paragraphs below the heading.</param>
     /// <param name="sections">The checks or scenarios.</param>
+    /// <param name="run">What belongs to a run as a whole; null for tests that each had their own
+    /// cluster.</param>
     public static void Write(
         Stream stream,
         string title,
         IReadOnlyList<string> summary,
-        IReadOnlyList<HtmlSection> sections)
+        IReadOnlyList<HtmlSection> sections,
+        HtmlRun? run = null)
     {
         var html = new HtmlText();
         html.Add($"""
@@ -42,7 +48,12 @@ internal static class HtmlPage
 
         html.AddMarkup("</header><main>");
         WriteTable(html, sections);
-        TimelinePicture.WriteLegend(html);
+        TimelinePicture.WriteLegend(html, hasCalls: run is null);
+        if (run is not null)
+        {
+            Write(html, run);
+        }
+
         foreach (var row in RowsOf(sections))
         {
             WriteSections(html, row);
@@ -99,6 +110,23 @@ internal static class HtmlPage
         }
     }
 
+    private static void Write(HtmlText html, HtmlRun run)
+    {
+        foreach (var (name, timeline) in run.Pictures)
+        {
+            html.Add($"<section><h2>{name}</h2>");
+            new TimelinePicture(html, timeline, RoomOfRun).Write();
+            html.AddMarkup("</section>");
+        }
+
+        if (run.Findings.Count > 0)
+        {
+            html.AddMarkup("<section><h2>The linter's findings</h2>");
+            WriteFindings(html, run.Findings, countMax: run.Findings.Count);
+            html.AddMarkup("</section>");
+        }
+    }
+
     private static void WriteSections(HtmlText html, (int Index, HtmlSection Item)[] row)
     {
         Write(html, row[0].Item, row[0].Index);
@@ -138,10 +166,62 @@ internal static class HtmlPage
         }
 
         new TimelinePicture(html, section.Timeline).Write();
-        WriteFindings(html, [.. section.Findings.Where(proven => !proven.Finding.IsIgnored)]);
+        var findings = section.Findings.Select(proven => proven.Finding);
+        WriteFindings(html, [.. findings.Where(finding => !finding.IsIgnored)], FindingsMax);
         var isOpen = section.Verdict is Verdict.Fail or Verdict.Unclear;
+        WriteLines(html, "What followed", section.Scenario is not null, section.Steps);
         WriteLines(html, "Evidence", isOpen, [.. section.Evidence.SelectMany(LinesOf)]);
-        WriteLines(html, "Last output of the framework", isOpen, section.Output);
+        if (section.Scenario is { } scenario)
+        {
+            WriteWhole(html, "Output of the framework", string.Join('\n', section.Output));
+            Write(html, scenario);
+        }
+        else
+        {
+            WriteLines(html, "Last output of the framework", isOpen, section.Output);
+        }
+
+        if (section.Again.Count > 0)
+        {
+            WriteAgain(html, section);
+        }
+
+        html.AddMarkup("</section>");
+    }
+
+    private static void Write(HtmlText html, HtmlScenario scenario)
+    {
+        if (scenario.File is not { } file)
+        {
+            html.Add($"""<p class="quiet">{scenario.Note}</p>""");
+            return;
+        }
+
+        WriteWhole(html, scenario.Note, file.Text);
+        html.AddMarkup("""<p class="quiet">Again: <code>""");
+        html.AddWhole(file.RunLine);
+        html.AddMarkup("</code></p>");
+    }
+
+    private static void WriteWhole(HtmlText html, string title, string text)
+    {
+        if (text is "")
+        {
+            return;
+        }
+
+        html.Add($"<details open><summary>{title}</summary><pre>");
+        foreach (var line in text.TrimEnd().Split('\n'))
+        {
+            html.AddWhole(line);
+            html.AddMarkup("");
+        }
+
+        html.AddMarkup("</pre></details>");
+    }
+
+    private static void WriteAgain(HtmlText html, HtmlSection section)
+    {
         html.AddMarkup("""<p class="quiet">Again: <code>""");
         html.AddWhole(TerminalLines.Join(section.Again));
         if (section.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear)
@@ -150,12 +230,12 @@ internal static class HtmlPage
             html.AddWhole(TerminalLines.Join(TerminalLines.InConsole(section.Again)));
         }
 
-        html.AddMarkup("</code></p></section>");
+        html.AddMarkup("</code></p>");
     }
 
-    private static void WriteFindings(HtmlText html, IReadOnlyList<ProvenFinding> findings)
+    private static void WriteFindings(HtmlText html, IReadOnlyList<Finding> findings, int countMax)
     {
-        foreach (var (finding, _) in findings.Take(FindingsMax))
+        foreach (var finding in findings.Take(countMax))
         {
             var times = finding.Count > 1 ? $" ({finding.Count} times)" : "";
             var tone = finding.Severity switch
@@ -172,9 +252,9 @@ internal static class HtmlPage
                 """);
         }
 
-        if (findings.Count > FindingsMax)
+        if (findings.Count > countMax)
         {
-            html.Add($"<p>{findings.Count - FindingsMax} more findings; --json has all.</p>");
+            html.Add($"<p>{findings.Count - countMax} more findings; --json has all.</p>");
         }
     }
 
@@ -221,7 +301,17 @@ internal sealed record HtmlGroup(int Number, string Title, string Remedy)
     public string Fix => Remedy is "" ? "" : $"Fix: {Remedy}";
 }
 
-/// <summary>A check or a scenario in the HTML report.</summary>
+/// <summary>The parts of a run's page that belong to no single test.</summary>
+/// <param name="Pictures">The timeline of each cluster, with its heading.</param>
+/// <param name="Findings">The linter's findings.</param>
+internal sealed record HtmlRun(
+    IReadOnlyList<(string Name, Timeline Timeline)> Pictures, IReadOnlyList<Finding> Findings);
+
+/// <param name="Note">Where to save the file, or why there is none.</param>
+/// <param name="File">The scenario that repeats a story; null if none can.</param>
+internal sealed record HtmlScenario(string Note, ScenarioText? File);
+
+/// <summary>A check, a scenario or a story in the HTML report.</summary>
 /// <param name="Name">The name of the check or scenario.</param>
 /// <param name="Verdict">Determines the section's colour.</param>
 /// <param name="Word">The verdict as it is shown.</param>
@@ -240,6 +330,12 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     public Timeline Timeline { get; init; } = Timeline.Empty;
+
+    /// <summary>The steps of a story.</summary>
+    public IReadOnlyList<string> Steps { get; init; } = [];
+
+    /// <summary>How to repeat a story that has gone wrong; null for other sections.</summary>
+    public HtmlScenario? Scenario { get; init; }
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 

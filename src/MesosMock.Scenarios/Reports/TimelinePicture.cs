@@ -4,9 +4,11 @@ namespace MesosMock.Scenarios.Reports;
 /// Draws a timeline as SVG: a row for the stream, for each disturbed agent and for each disturbed
 /// piece of work, a line for each action, and letters for calls. The same follows as text.
 /// </summary>
-internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
+/// <param name="html">Gets the picture.</param>
+/// <param name="timeline">The timeline.</param>
+/// <param name="room">Multiplies the limits on rows and marks.</param>
+internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room = 1)
 {
-    private const string Finished = "TASK_FINISHED";
     private const int Width = 960;
     private const int Left = 130;
     private const int Right = 930;
@@ -23,10 +25,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
     private const int TickSecondsMax = 1_000_000_000;
 
     // Beyond these limits the picture is unreadable and only makes the page large.
-    private const int AgentsMax = 4;
-    private const int BarsMax = 20;
-    private const int StretchesMax = 8;
-    private const int MarksMax = 20;
+    private const int AgentsPerRoom = 4;
+    private const int BarsPerRoom = 20;
+    private const int StretchesPerRoom = 8;
+    private const int MarksPerRoom = 20;
     private const int MarkLengthMax = 160;
     private const int NameLengthMax = 30;
     private const int LabelLengthMax = (Left / LetterWidth) - 1;
@@ -43,30 +45,52 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
     private static readonly int[] Ticks = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600];
 
+    private int AgentsMax => AgentsPerRoom * room;
+
+    private int BarsMax => BarsPerRoom * room;
+
+    private int StretchesMax => StretchesPerRoom * room;
+
+    private int MarksMax => MarksPerRoom * room;
+
     /// <summary>Writes the legend for all timeline pictures of the HTML report, and defines their
     /// fill patterns.</summary>
-    public static void WriteLegend(HtmlText html) => html.AddMarkup("""
-        <svg class="legend" viewBox="0 0 960 84" role="img"><title>How to read the pictures</title>
-        <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse"
-          patternTransform="rotate(45)"><path class="tint" d="M0 0h6v6H0z"/>
-          <path class="stripe" d="M0 0h2v6H0z"/></pattern></defs>
-        <rect class="well" x="1" y="4" width="30" height="16"/>
-        <text x="38" y="16">running, connected</text>
-        <rect class="changing" x="180" y="4" width="30" height="16"/>
-        <text x="217" y="16">starting or being killed</text>
-        <rect class="away" x="380" y="4" width="30" height="16"/>
-        <text x="417" y="16">out of reach or out of service</text>
-        <text class="end done" x="615" y="17">✓</text><text x="626" y="16">finished</text>
-        <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
-        <circle class="mark" cx="780" cy="12" r="8"/><text class="number" x="780" y="16">1</text>
-        <text x="794" y="16">what was broken or healed</text>
-        <rect class="damage" x="1" y="30" width="30" height="16"/>
-        <text x="38" y="42">damage: work that is lost or runs twice, or a framework that is gone
-        </text>
-        <text x="0" y="68">Calls of the framework: S subscribe, A accept, K kill, R reconcile,
-        V revive, T teardown. Small bars count the others, such as acknowledge and decline.</text>
-        </svg>
-        """);
+    public static void WriteLegend(HtmlText html, bool hasCalls)
+    {
+        html.Add($"""
+            <svg class="legend" viewBox="0 0 960 {(hasCalls ? 84 : 54)}" role="img">
+            <title>How to read the pictures</title>
+            """);
+        html.AddMarkup("""
+            <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse"
+              patternTransform="rotate(45)"><path class="tint" d="M0 0h6v6H0z"/>
+              <path class="stripe" d="M0 0h2v6H0z"/></pattern></defs>
+            <rect class="well" x="1" y="4" width="30" height="16"/>
+            <text x="38" y="16">running, connected</text>
+            <rect class="changing" x="180" y="4" width="30" height="16"/>
+            <text x="217" y="16">starting or being killed</text>
+            <rect class="away" x="380" y="4" width="30" height="16"/>
+            <text x="417" y="16">out of reach or out of service</text>
+            <text class="end done" x="615" y="17">✓</text><text x="626" y="16">finished</text>
+            <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
+            <circle class="mark" cx="780" cy="12" r="8"/>
+            <text class="number" x="780" y="16">1</text>
+            <text x="794" y="16">what was broken or healed</text>
+            <rect class="damage" x="1" y="30" width="30" height="16"/>
+            <text x="38" y="42">damage: work that is lost or runs twice, or a framework that is
+            gone</text>
+            """);
+        if (hasCalls)
+        {
+            html.AddMarkup("""
+                <text x="0" y="68">Calls of the framework: S subscribe, A accept, K kill,
+                R reconcile, V revive, T teardown. Small bars count the others, such as acknowledge
+                and decline.</text>
+                """);
+        }
+
+        html.AddMarkup("</svg>");
+    }
 
     public void Write()
     {
@@ -78,7 +102,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
         var (rows, calm, leftOut) = Arrange();
 
         // Below the lanes comes one row for all undisturbed tasks, if any, and one for the calls.
-        var extraRows = calm > 0 ? 2 : 1;
+        var callRows = timeline.Messages.Count > 0 ? 1 : 0;
+        var extraRows = callRows + (calm > 0 ? 1 : 0);
         var bottom = Top + ((rows.Count + extraRows) * RowHeight);
         var marks = GroupMarks();
         html.Add($"""
@@ -96,13 +121,17 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
 
         if (calm > 0)
         {
-            var y = bottom - (2 * RowHeight);
+            var y = bottom - (extraRows * RowHeight);
             DrawLabel(rows.Exists(IsOfTasks) ? $"{calm} more" : Counts.Of(calm, "task"), y);
             DrawBar("well", (Left, Right), y, "running all the time");
             html.Add($"""<text class="on" x="{Left + 5}" y="{y + 12}">ran on</text>""");
         }
 
-        DrawCalls(bottom - RowHeight);
+        if (callRows > 0)
+        {
+            DrawCalls(bottom - RowHeight);
+        }
+
         DrawMarks(marks, bottom);
         html.AddMarkup("</svg></div>");
         WriteText(rows, marks, leftOut);
@@ -136,7 +165,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             }
         }
 
-        var calm = lanes[LaneKind.Task].Count() - tasks.Length;
+        var calm = lanes[LaneKind.Task].Count() - tasks.Length + timeline.QuietTasks;
         var tasksLeftOut = Math.Max(0, tasks.Length - BarsMax);
         var agentsLeftOut = Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax);
         return (rows, calm, tasksLeftOut + agentsLeftOut);
@@ -208,7 +237,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             var title = stretch.Phase == Phase.Well
                 ? $"{NameOf(lane)}: {stretch.State}"
                 : $"{stretch.State} from {TextOf(stretch.From)}";
-            var state = stretch.State.Replace("TASK_", "", StringComparison.Ordinal);
+            var state = LaneStates.WordOf(stretch.State);
             var text = lane.Kind == LaneKind.Task && stretch.Phase == Phase.Well
                 ? NameOf(lane)
                 : state.ToLowerInvariant();
@@ -216,8 +245,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             {
                 var next = row.Lanes.ElementAtOrDefault(row.Lanes.IndexOf(lane) + 1);
                 to = next is null ? Width : X(next.Stretches[0].From);
-                var style = stretch.State == Finished ? "end done" : "end";
-                var sign = stretch.State == Finished ? "✓" : "×";
+                var style = stretch.State == LaneStates.Finished ? "end done" : "end";
+                var sign = stretch.State == LaneStates.Finished ? "✓" : "×";
                 html.Add($"""
                     <text class="{style}" x="{from}" y="{y + 13}">{sign}
                     <title>{title}</title></text>
@@ -350,7 +379,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline)
             .Where(call => call.Text != Timeline.Offers)
             .CountBy(call => call.Text)
             .Select(type => $"{type.Value} {type.Key}");
-        html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}</ul></details>");
+        if (timeline.Messages.Count > 0)
+        {
+            html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}");
+        }
+
+        html.AddMarkup("</ul></details>");
     }
 
     private IEnumerable<(Stretch Stretch, double Until)> StretchesOf(Lane lane)

@@ -335,21 +335,9 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
     public Timeline MarkDamage()
     {
         var timeline = Timeline;
-        if (Problem is not { } problem || problem.EndsByItself)
+        if (Problem is { EndsByItself: false } problem)
         {
-            return timeline;
-        }
-
-        var damaged = timeline.Lanes.Where(lane => ShowsProblem(lane, problem));
-        if (problem.Damage == Damage.Lost)
-        {
-            // Only the newest task of each piece of work shows that the work is missing.
-            damaged = damaged.GroupBy(lane => lane.Work).Select(work => work.Last());
-        }
-
-        foreach (var lane in damaged)
-        {
-            lane.Damage = problem.Damage;
+            timeline.MarkDamage(problem);
         }
 
         return timeline;
@@ -395,10 +383,6 @@ internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal jou
         Template.Task => ChooseTask(),
         _ => LearnReplicas(),
     };
-
-    private static bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
-        ? lane.Kind == LaneKind.Stream
-        : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
 
     private ClusterTask? FindVictim()
     {

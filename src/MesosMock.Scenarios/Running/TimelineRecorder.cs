@@ -18,8 +18,6 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private const int MarksMax = 200;
     private const int CallsMax = 20_000;
 
-    private const string Registered = "registered";
-
     // The rule of the master.failover fault outlasts the failover, so the timeline does not mark
     // the rule's end.
     private const string Failover = "master.failover";
@@ -59,7 +57,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         _now = (simulator.Now - start).TotalSeconds;
         var isConnected = frameworks.Any(framework => framework.CanAnswer);
         var phase = isConnected ? Phase.Well : Phase.Away;
-        var state = isConnected ? "connected" : "away";
+        var state = isConnected ? LaneStates.Connected : LaneStates.Disconnected;
         SetState(_stream, phase, state);
         foreach (var agent in simulator.AgentTable.All)
         {
@@ -143,21 +141,6 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private static bool IsCallOrOffers(in JournalEntry entry) =>
         entry.Kind == JournalKind.Call || entry.Type == Timeline.Offers;
 
-    private static Phase PhaseOf(ClusterTask task)
-    {
-        if (task.State.IsTerminal() && task.Place != TaskPlace.Unreachable)
-        {
-            return Phase.Ended;
-        }
-
-        if (task.Place != TaskPlace.Tracked || task.State == TaskState.Unreachable)
-        {
-            return Phase.Away;
-        }
-
-        return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
-    }
-
     /// <summary>Counts a launch that the master never accepted. It has no timeline row, and appears
     /// only in a status update.</summary>
     private void NoteLostLaunch(string task, string? state)
@@ -173,10 +156,10 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     private void ObserveAgent(Agent agent)
     {
-        var state = SelectorMatcher.StatesOf(agent).First();
+        var state = LaneStates.Of(agent);
         if (!_agents.TryGetValue(agent, out var lane))
         {
-            if (state == Registered)
+            if (state == LaneStates.Registered)
             {
                 return;
             }
@@ -188,16 +171,16 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             // current state since the scenario began.
             if (_hasLooked)
             {
-                lane.Stretches.Add(new Stretch(From: 0, Phase.Well, Registered));
+                lane.Stretches.Add(new Stretch(From: 0, Phase.Well, LaneStates.Registered));
             }
         }
 
-        SetState(lane, state == Registered ? Phase.Well : Phase.Away, state);
+        SetState(lane, state == LaneStates.Registered ? Phase.Well : Phase.Away, state);
     }
 
     private void ObserveTask(ClusterTask task, Lane lane)
     {
-        var phase = PhaseOf(task);
+        var phase = LaneStates.PhaseOf(task);
         var hasEnded = phase == Phase.Ended;
         if (keepsFinished && task.State == TaskState.Finished)
         {

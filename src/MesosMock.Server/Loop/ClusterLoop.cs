@@ -85,6 +85,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
     public MasterWatch Masters { get; }
 
+    /// <summary>The simulated time; any thread may read it.</summary>
+    public Instant Now => _clock.Now;
+
     /// <summary>Carries out the simulator's effects that need file I/O; null to ignore
     /// them.</summary>
     public FileEffects? Files { get; init; }

@@ -14,6 +14,10 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// "that".</summary>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
+    /// <summary>The real time until the problem fails the framework; null if no limit runs.
+    /// </summary>
+    public TimeSpan? TimeLeft { get; init; }
+
     public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
 }
 

@@ -91,7 +91,7 @@ internal sealed class Recovery
         var problem = lacksCalm ? poll.LackOfCalm : poll.Problem;
         var decision = problem is null
             ? DecideSteady(poll, awaited)
-            : DecideUnsteady(problem, poll.Doubt, awaited);
+            : DecideUnsteady(problem, poll, awaited);
         _lacksOnlyCalm = lacksCalm;
         if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
         {
@@ -219,7 +219,7 @@ internal sealed class Recovery
         return soFar with { Unverified = unverified };
     }
 
-    private Decision DecideUnsteady(Problem problem, Doubt? doubt, PlannedStep? awaited)
+    private Decision DecideUnsteady(Problem problem, Poll poll, PlannedStep? awaited)
     {
         _steadySince = null;
         _isLate = _times.Counted >= Limits.Prompt;
@@ -228,7 +228,7 @@ internal sealed class Recovery
             return Failed(problem);
         }
 
-        if (doubt is not null)
+        if (poll.Doubt is { } doubt)
         {
             var hasKnownEnd = doubt.EndsByItself || awaited is not null;
             _times.Excuse(hasKnownEnd ? ExcuseKind.PlannedDelay : ExcuseKind.Doubt);
@@ -240,7 +240,7 @@ internal sealed class Recovery
         if (Policy.AwaitsEnd && WaitsForReturn(problem, awaited))
         {
             _times.Excuse(ExcuseKind.WaitsForReturn);
-            return StayOpen(problem);
+            return StayOpen(problem, poll.StepDueAt - poll.At + Limits.Timeout - _times.Counted);
         }
 
         _times.Excuse(ExcuseKind.None);
@@ -256,7 +256,7 @@ internal sealed class Recovery
             return new(new(Verdict.Unclear, problem, slow), IsFinal: true) { Excuse = slow };
         }
 
-        return StayOpen(problem);
+        return StayOpen(problem, limit - _times.Counted);
     }
 
     private bool MayBeRevived(Problem problem) => _question.Revival switch
@@ -266,12 +266,12 @@ internal sealed class Recovery
         _ => false,
     };
 
-    private Decision StayOpen(Problem problem)
+    private Decision StayOpen(Problem problem, TimeSpan? timeLeft)
     {
         var excused = _times.Excused + _times.Lost;
         var wasNearlySteady = excused > TimeSpan.Zero && problem.EndsByItself;
         var isUsedUp = (excused > _times.Elapsed / 2 || wasNearlySteady) && !problem.IsExit;
-        return new(new(Verdict.Open, problem), IsFinal: false)
+        return new(new(Verdict.Open, problem) { TimeLeft = timeLeft }, IsFinal: false)
         {
             Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
         };

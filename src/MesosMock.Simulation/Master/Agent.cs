@@ -82,12 +82,15 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// agent does not listen.</summary>
     public AgentProcesses? Processes { get; init; }
 
+    /// <summary>Is told when the agent's status, outage, drain or activation changes.</summary>
+    public Action<Agent>? OnConditionChanged { get; set; }
+
     public AgentStatus Status
     {
         get;
         set
         {
-            Set(ref field, value);
+            SetCondition(ref field, value);
             Processes?.Touch();
         }
     } = AgentStatus.Registered;
@@ -97,7 +100,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         get;
         set
         {
-            Set(ref field, value);
+            SetCondition(ref field, value);
             Processes?.Touch();
         }
     }
@@ -174,14 +177,14 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool IsDeactivated
     {
         get;
-        set => Set(ref field, value);
+        set => SetCondition(ref field, value);
     }
 
     /// <summary>The drain that an operator requested; null if none.</summary>
     public Drain? Drain
     {
         get;
-        set => Set(ref field, value);
+        set => SetCondition(ref field, value);
     }
 
     /// <summary>The drain that the agent's own process knows. The agent learns of a drain while it
@@ -263,7 +266,7 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     public bool IsPartitioned
     {
         get;
-        set => Set(ref field, value);
+        set => SetCondition(ref field, value);
     }
 
     /// <summary>Whether another agent has replaced this agent on its host, so that it never
@@ -352,10 +355,16 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         field = value;
         Changed();
     }
+
+    private void SetCondition<T>(ref T field, T value)
+    {
+        Set(ref field, value);
+        OnConditionChanged?.Invoke(this);
+    }
 }
 
 /// <summary>All agents, by index and by id; agents that are gone keep their index.</summary>
-internal sealed class AgentTable(IdGenerator ids)
+internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChanged)
 {
     private readonly List<Agent> _agents = [];
     private readonly PagedList<Agent, AgentView> _order = new(static agent => agent.View);
@@ -376,6 +385,7 @@ internal sealed class AgentTable(IdGenerator ids)
     public void Add(Agent agent)
     {
         _agents.Add(agent);
+        agent.OnConditionChanged = onConditionChanged;
         var hasInheritedId = !ids.TryReadAgentNumber(agent.Id, out _);
         if (hasInheritedId)
         {

@@ -303,6 +303,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Framework.TaskCounts.Count(task, sign: -1);
         task.State = newest;
         task.Framework.TaskCounts.Count(task, sign: 1);
+        simulator.Observers.OnTaskChanged(task);
     }
 
     private void NoteOver(ClusterTask task, TaskState state)
@@ -416,13 +417,14 @@ internal sealed class TaskTable(Simulator simulator)
     private static bool IsOver(TaskState state) =>
         state.IsTerminal() || state == TaskState.Unreachable;
 
-    private static void Track(ClusterTask task)
+    private void Track(ClusterTask task)
     {
         task.Place = TaskPlace.Tracked;
         task.Framework.Tasks.Add(task);
         task.Agent.Track(task);
         task.Framework.Succession.OnListed(task);
         task.Framework.TaskCounts.Count(task, sign: 1);
+        simulator.Observers.OnTaskChanged(task);
     }
 
     private void AddToUnreachable(ClusterTask task)
@@ -431,6 +433,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Place = TaskPlace.Unreachable;
         unreachable.Add(task);
         task.Framework.TaskCounts.Count(task, sign: 1);
+        simulator.Observers.OnTaskChanged(task);
         if (unreachable.Count > simulator.Options.UnreachableTasksPerFrameworkMax)
         {
             var oldest = unreachable.First!; // there is more than one

@@ -80,6 +80,26 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// that may lack one in its place.</summary>
     public IReadOnlyList<string> OpenTasks { get; init; } = [];
 
+    /// <summary>When the story got its verdict; null while it goes on, and from an older mock.
+    /// </summary>
+    public Instant? EndedAt { get; init; }
+
+    /// <summary>The real time that the framework still has to end its problem; null without a
+    /// problem, or while no limit runs.</summary>
+    public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;
+
+    /// <summary>False for a part of the configuration that has failed nothing yet.</summary>
+    public bool HasFailure => Source != StorySource.Configuration || FirstHit > 0;
+
+    /// <summary>When the action ran; for the configuration, when the failure came that a test of
+    /// the story repeats.</summary>
+    public Instant FailedAt =>
+        Source == StorySource.Configuration && Hits is [var first, ..] ? first.Time : Time;
+
+    /// <summary>The first journal entry of the failure at <see cref="FailedAt"/>.</summary>
+    public long FirstEntry =>
+        Source == StorySource.Configuration && Hits is [var first, ..] ? first.Sequence : Sequence;
+
     /// <summary>Orders the stories for the user: by their last action, and those of the
     /// configuration by their first failure.</summary>
     public long Rank => Source == StorySource.Action ? LastAction : Math.Max(Sequence, FirstHit);
@@ -132,6 +152,10 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
 {
     /// <summary>Whether the step is left out first when screen space is short.</summary>
     public bool IsMinor { get; init; }
+
+    /// <summary>Whether the line explains the verdict, and tells of no event. Only the whole story
+    /// shows it.</summary>
+    public bool IsDetail { get; init; }
 }
 
 /// <summary>The kinds of a story's steps; the control API shows these names.</summary>

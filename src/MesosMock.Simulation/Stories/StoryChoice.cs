@@ -84,7 +84,8 @@ internal sealed record StoryChoice(long Sequence, string Title)
     private static bool MayYetFail(ActionStory story) =>
         story.Outcome is StoryOutcome.Open or StoryOutcome.Recovering && HasJudgedFramework(story);
 
-    private static bool HasGoneWrong(ActionStory story)
+    /// <summary>Whether the framework has failed in a story, or has a problem that lasts.</summary>
+    public static bool HasGoneWrong(ActionStory story)
     {
         // An older mock does not report which other actions were active, so its stories cannot be
         // exported on their own.

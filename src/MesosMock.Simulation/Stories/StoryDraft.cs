@@ -30,6 +30,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
+    private Instant? _endedAt;
     private CachedView? _view;
 
     public ActionStory Head => head;
@@ -62,6 +63,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void Follow()
     {
         IsFollowed = true;
+        _endedAt = null;
         LastEffect = simulator.Observers.RealTime.Now;
         LastEntry = OpenEnded;
     }
@@ -69,6 +71,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void StopFollowing()
     {
         IsFollowed = false;
+        _endedAt = simulator.Now;
         LastEntry = simulator.Journal.Last;
         _view = null;
     }
@@ -237,9 +240,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var isStillWaiting = delay is not null;
         var knowsNoTask = _states.Count == 0;
         var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
+        List<StoryStep> steps = [.. Steps.ToList(), .. _output];
+        var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = head with
         {
-            Steps = [.. Steps.ToList(), .. _output, .. NotesOf(conclusion)],
+            Steps = [.. steps, .. NotesOf(conclusion, lastTime)],
             Outcome = line.Outcome,
             End = StorySteps.Clip(line.Text),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
@@ -254,6 +259,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             FirstHit = Hits.First,
             Hits = Hits.Views,
             OpenTasks = _openTasks,
+            EndedAt = _endedAt,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;
@@ -261,10 +267,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
     /// verdict rests.</summary>
-    private IEnumerable<StoryStep> NotesOf(LastLine line)
+    private IEnumerable<StoryStep> NotesOf(LastLine line, TimeSpan after)
     {
         var (verdict, problem, doubt) = line.Judgement;
-        var after = End.ProblemSeenAt - head.Time;
         var isBad = line.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
@@ -277,7 +282,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var isBlamed = verdict == Verdict.Fail || (isBad && isLasting);
         foreach (var guess in JudgementText.GuessOf(isBlamed ? problem : null))
         {
-            yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false);
+            yield return new(after, StoryStepKind.Cluster, guess, IsCaused: false)
+            {
+                IsDetail = true,
+            };
         }
     }
 

@@ -20,9 +20,16 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private bool _isHarmed;
     private bool _wasLate;
     private IReadOnlyList<string> _unverified = [];
-    private Instant? _firstRecovery;
-    private Instant? _recovery;
+    private Comeback? _firstRecovery;
+    private Comeback? _recovery;
     private bool _isRecoveryFirm;
+
+    // Whether another action has come since the recovery. A new problem then does not undo it.
+    private bool _isRecoveryOvertaken;
+
+    // When the present problem began, and the user's last action since then.
+    private Instant _harmedAt;
+    private (Instant At, string Name)? _actionDuringProblem;
 
     // Since when the framework has been to blame for its problem, and for how much real time.
     private (Instant At, TimeSpan RealTime)? _blamedSince;
@@ -56,9 +63,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <summary>When the frameworks recovered, if they then stayed steady for the calm time.
     /// </summary>
-    public Instant? FirmRecovery => _isRecoveryFirm ? _recovery : null;
+    public Instant? FirmRecovery => _isRecoveryFirm ? _recovery?.At : null;
 
-    public TimeSpan? RecoveredAfter => (_firstRecovery ?? FirmRecovery) - start;
+    public TimeSpan? RecoveredAfter => (_firstRecovery?.At ?? FirmRecovery) - start;
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 
@@ -95,6 +102,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _hasNextAction = true;
         _repair = Repair;
         _isRepairNewest = false;
+        _isRecoveryOvertaken = _recovery is not null;
+        _actionDuringProblem = _isHarmed ? (simulator.Now, "the next action") : null;
     }
 
     /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
@@ -115,6 +124,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         _repair = new StoryRepair(action, simulator.Now, Unmended: null);
         _isRepairNewest = true;
+        _actionDuringProblem = _isHarmed ? (simulator.Now, "the repair") : null;
         _blamedSince = null;
     }
 
@@ -133,13 +143,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (Problem is { } problem)
         {
-            OnProblem(problem);
+            OnProblem(problem, changedAt);
             return;
         }
 
         if (hadProblem && _isHarmed)
         {
-            _recovery = changedAt > ProblemSeenAt ? changedAt : ProblemSeenAt;
+            var at = changedAt > ProblemSeenAt ? changedAt : ProblemSeenAt;
+            _recovery = new Comeback(at, _harmedAt, _actionDuringProblem);
         }
 
         _isHarmed = false;
@@ -236,7 +247,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
         new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt));
 
-    private void OnProblem(Problem problem)
+    private void OnProblem(Problem problem, Instant changedAt)
     {
         var realNow = simulator.Observers.RealTime.Now;
         ProblemSeenAt = simulator.Now;
@@ -264,10 +275,21 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         cause.HasReachedFramework = true;
+        if (!_isHarmed)
+        {
+            _harmedAt = changedAt;
+            _actionDuringProblem = null;
+        }
+
+        if (_isRecoveryFirm || _isRecoveryOvertaken)
+        {
+            _firstRecovery ??= _recovery;
+        }
+
         _isHarmed = true;
-        _firstRecovery ??= FirmRecovery;
         _recovery = null;
         _isRecoveryFirm = false;
+        _isRecoveryOvertaken = false;
     }
 
     private LastingProblem? FindUnmended(Instant from)
@@ -334,15 +356,15 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (!_isRecoveryFirm)
         {
-            var text = $"back {After(recovery)}{Running}; not steady yet";
+            var text = $"back {DescribeNewest(recovery)}{Running}; not steady yet";
             return new(StoryOutcome.Recovering, text, open);
         }
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
-        var end = $"recovered {After(recovery)}{Running}";
+        var end = $"recovered {DescribeNewest(recovery)}{Running}";
         if (!showsCount && _firstRecovery is { } first)
         {
-            end = $"recovered {After(first)}, and again {After(recovery)}{Running}";
+            end = $"recovered {After(first)}, and again {Within(recovery)}{Running}";
         }
 
         // If the framework's problem had lasted long, the user's next action may have fixed it,
@@ -358,7 +380,25 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, passed);
     }
 
-    private string After(Instant time) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"after {(time - (FailedAt ?? start)).TotalSeconds:0.0} s");
+    private string DescribeNewest(Comeback recovery) =>
+        _firstRecovery is null ? After(recovery) : Within(recovery);
+
+    /// <summary>The time from the failure to a recovery. If the user has acted in between, only the
+    /// time since then is the framework's.</summary>
+    private string After(Comeback recovery) => recovery.Action is { } action
+        ? $"{Seconds(recovery.At - action.At)} after {action.Name}"
+        : $"after {Seconds(recovery.At - (FailedAt ?? start))}";
+
+    /// <summary>The time that a later problem has lasted, whenever it began.</summary>
+    private static string Within(Comeback recovery) =>
+        $"within {Seconds(recovery.At - (recovery.Action?.At ?? recovery.HarmedAt))}";
+
+    private static string Seconds(TimeSpan span) => string.Create(
+        CultureInfo.InvariantCulture, $"{Math.Max(0, span.TotalSeconds):0.0} s");
+
+    /// <summary>A recovery from one problem.</summary>
+    /// <param name="At">When the problem ended.</param>
+    /// <param name="HarmedAt">When it began.</param>
+    /// <param name="Action">The user's last action while it lasted; null for none.</param>
+    private sealed record Comeback(Instant At, Instant HarmedAt, (Instant At, string Name)? Action);
 }

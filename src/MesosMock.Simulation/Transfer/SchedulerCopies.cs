@@ -29,7 +29,10 @@ internal static class SchedulerCopies
     private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
         codec.Number(source?.Number),
         codec.Number(source?.Source),
-        codec.Text(source?.Text));
+        codec.Text(source?.Text))
+    {
+        At = new(codec.Number(source?.At.Time), codec.Number(source?.At.LastEntry)),
+    };
 
     private static PlayedScenario CopyPlayed(ViewCodec codec, PlayedScenario? source) =>
         new(codec.Text(source?.Title), codec.Text(source?.Body))

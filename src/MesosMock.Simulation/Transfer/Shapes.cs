@@ -97,7 +97,10 @@ internal static class Shapes
     public static readonly Shape<SchedulerView> Scheduler = new(36, SchedulerCopies.Of);
 
     public static readonly Shape<BreakView> Breaks = new(37, TrafficCopies.CopyBreaks);
+
     public static readonly Shape<EndedOfferView> EndedOffer = new(38, OfferCopies.CopyEndedOffer);
+
+    public static readonly Shape<Lane> Lane = new(39, TimelineCopies.CopyLane);
 
     private static Shape<T> OfMessage<T>(byte number)
         where T : class, IWireMessage<T> => new(number, (codec, one) => codec.Message(one));

@@ -26,6 +26,7 @@ internal static class StoryCopies
         FirstHit = codec.Number(source?.FirstHit),
         Hits = codec.List(source?.Hits, CopyHit),
         OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
+        EndedAt = codec.NumberOrNull(source?.EndedAt),
     };
 
     private static StoryHit CopyHit(ViewCodec codec, StoryHit? source) => new(
@@ -56,6 +57,7 @@ internal static class StoryCopies
         codec.PartOrNull(source?.Doubt, CopyDoubt))
     {
         Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item, "clause")),
+        TimeLeft = codec.NumberOrNull(source?.TimeLeft),
     };
 
     private static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
@@ -92,6 +94,7 @@ internal static class StoryCopies
         codec.Flag(source?.IsCaused))
     {
         IsMinor = codec.Flag(source?.IsMinor),
+        IsDetail = codec.Flag(source?.IsDetail),
     };
 
     private static Suggestion CopySuggestion(ViewCodec codec, Suggestion? source) => new(

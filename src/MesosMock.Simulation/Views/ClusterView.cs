@@ -113,6 +113,10 @@ public sealed partial class ClusterView
     /// older mock.</summary>
     internal OfferReport? OfferReport { get; init; }
 
+    /// <summary>The timeline; null if the snapshot is not for a console, or comes from an older
+    /// mock.</summary>
+    internal Timeline? Timeline { get; init; }
+
     /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
 
@@ -239,6 +243,13 @@ public sealed partial class ClusterView
     /// <summary>Which parts of the snapshot the ACLs let a response show. The snapshot itself is
     /// always complete.</summary>
     public ViewRights Rights { get; private set; } = ViewRights.All;
+
+    /// <inheritdoc cref="Cluster.ViewForConsole"/>
+    internal static ClusterView ForConsole(Simulator simulator, string? described) => new(simulator)
+    {
+        OfferReport = OfferReport.Of(simulator, described),
+        Timeline = simulator.Observers.Timeline?.Read(),
+    };
 
     /// <summary>The same snapshot, with a different MasterInfo.</summary>
     public ClusterView With(MasterInfo master)

@@ -89,7 +89,16 @@ internal enum SchedulerState
 /// <param name="Number">Counts the lines, from 1.</param>
 /// <param name="Source">Who wrote the line.</param>
 /// <param name="Text">The line.</param>
-internal sealed record OutputLine(long Number, OutputSource Source, string Text);
+internal sealed record OutputLine(long Number, OutputSource Source, string Text)
+{
+    /// <summary>When the mock read the line; the default from an older mock.</summary>
+    public ClusterMoment At { get; init; }
+}
+
+/// <summary>A moment of a cluster. Many things may happen at one time, as during a pause.</summary>
+/// <param name="Time">The simulated time.</param>
+/// <param name="LastEntry">The journal's newest entry then.</param>
+internal readonly record struct ClusterMoment(Instant Time, long LastEntry);
 
 internal enum OutputSource
 {

@@ -44,6 +44,7 @@ public sealed partial class ClusterView
         Amounts = codec.List(source?.Amounts, RecordCopies.Of);
         TemporaryAmounts = codec.List(source?.TemporaryAmounts, RecordCopies.Of);
         Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
+        Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -1,8 +1,8 @@
-namespace MesosMock.Scenarios.Running;
+namespace MesosMock.Simulation.Timelines;
 
-/// <summary>The timeline of a scenario. Times are cluster seconds since the scenario
-/// began.</summary>
-/// <param name="Seconds">How long the scenario ran.</param>
+/// <summary>The timeline of a scenario, or of a running cluster. Times are simulated seconds since
+/// its start.</summary>
+/// <param name="Seconds">How long it ran.</param>
 /// <param name="Lanes">The stream, the agents that were disturbed, and the tasks.</param>
 /// <param name="Marks">The moments at which failures were injected and healed.</param>
 /// <param name="Messages">The types of the framework's calls, and its OFFERS.</param>
@@ -17,6 +17,10 @@ internal sealed record Timeline(
     public const string Offers = "OFFERS";
 
     public static Timeline Empty { get; } = new(0, [], [], [], IsIncomplete: false);
+
+    /// <summary>How many further tasks run without a lane, since nothing has happened to them.
+    /// </summary>
+    public int QuietTasks { get; init; }
 
     /// <summary>The tasks that were launched after the first action.</summary>
     public IEnumerable<Lane> Launches =>
@@ -36,6 +40,55 @@ internal sealed record Timeline(
     /// action.</summary>
     public int Count(string type) =>
         Messages.Count(call => call.At >= FirstMark && call.Text == type);
+
+    /// <summary>Marks the lanes that show a framework's problem.</summary>
+    public void MarkDamage(Problem problem)
+    {
+        var damaged = Lanes.Where(lane => ShowsProblem(lane, problem));
+        if (problem.Damage == Damage.Lost)
+        {
+            // Only the newest task of each piece of work shows that the work is missing.
+            damaged = damaged.GroupBy(lane => lane.Work).Select(work => work.Last());
+        }
+
+        foreach (var lane in damaged)
+        {
+            lane.Damage = problem.Damage;
+        }
+    }
+
+    /// <summary>A copy of what lies within a window, with times from the window's start.</summary>
+    public Timeline Crop(TimeWindow window)
+    {
+        var part = window with { To = Math.Min(window.To, Seconds) };
+        var marks = Marks.Where(mark => part.Contains(mark.At))
+            .Select(mark => mark with { At = mark.At - part.From });
+        return this with
+        {
+            Seconds = part.Length,
+            Lanes = [.. Lanes.Select(lane => Crop(lane, part)).Where(IsWorthShowing)],
+            Marks = [.. marks],
+        };
+    }
+
+    private static bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
+        ? lane.Kind == LaneKind.Stream
+        : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
+
+    private static Lane Crop(Lane lane, TimeWindow part)
+    {
+        var first = Math.Max(0, lane.Stretches.FindLastIndex(one => one.From <= part.From));
+        var stretches = lane.Stretches.Skip(first).Where(one => one.From <= part.To)
+            .Select(one => one with { From = Math.Max(0, one.From - part.From) });
+        return lane with { Stretches = [.. stretches] };
+    }
+
+    private static bool IsWorthShowing(Lane lane) => lane switch
+    {
+        { Stretches: [] or [{ Phase: Phase.Ended, From: 0 }] } => false,
+        { Kind: LaneKind.Agent, Stretches: [{ Phase: Phase.Well }] } => false,
+        _ => true,
+    };
 
     private bool HasOlderCopy(Lane task) => Lanes.Any(other =>
         other is { Kind: LaneKind.Task, HasEnded: false }
@@ -61,7 +114,15 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     /// <summary>The periods that this timeline row spent in each state. Each lasts until the next
     /// begins.</summary>
-    public List<Stretch> Stretches { get; } = [];
+    public List<Stretch> Stretches { get; init; } = [];
+
+    /// <summary>Whether the task is meant to keep running; only a running cluster's timeline says
+    /// so.</summary>
+    public bool IsService { get; init; }
+
+    /// <summary>When the task was launched, even if its oldest periods were dropped; only a running
+    /// cluster's timeline says so.</summary>
+    public double LaunchedAt { get; init; }
 
     public bool HasEnded { get; set; }
 
@@ -79,6 +140,8 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     public bool GotKillWhileLive { get; set; }
 }
 
+/// <summary>Snapshots store the enums in this file by number, so add new values at the end.
+/// </summary>
 internal enum LaneKind
 {
     Stream,
@@ -106,7 +169,7 @@ internal enum Phase
     Ended,
 }
 
-/// <summary>An instantaneous event in a scenario's timeline.</summary>
+/// <summary>An instantaneous event in a timeline.</summary>
 internal sealed record Moment(double At, string Text)
 {
     /// <summary>Whether the event is the command of <c>--work</c>, which breaks nothing.</summary>

@@ -1,0 +1,35 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Timelines;
+
+/// <summary>The states that the lanes of a timeline show for streams, agents and tasks.</summary>
+internal static class LaneStates
+{
+    public const string Connected = "connected";
+    public const string Disconnected = "away";
+    public const string NewId = "new id";
+    public const string Registered = "registered";
+
+    public static readonly string Finished = EnumNames<TaskState>.Name(TaskState.Finished);
+
+    public static Phase PhaseOf(ClusterTask task)
+    {
+        if (task.State.IsTerminal() && task.Place != TaskPlace.Unreachable)
+        {
+            return Phase.Ended;
+        }
+
+        if (task.Place != TaskPlace.Tracked || task.State == TaskState.Unreachable)
+        {
+            return Phase.Away;
+        }
+
+        return task.State == TaskState.Running ? Phase.Well : Phase.Changing;
+    }
+
+    public static string Of(Agent agent) => SelectorMatcher.StatesOf(agent).First();
+
+    /// <summary>A state without Mesos's prefix: <c>FAILED</c> for <c>TASK_FAILED</c>.</summary>
+    public static string WordOf(string state) =>
+        state.Replace("TASK_", "", StringComparison.Ordinal);
+}

@@ -1,0 +1,97 @@
+namespace MesosMock.Simulation.Timelines;
+
+/// <summary>The part of a running cluster's timeline that a picture shows, in seconds since the
+/// cluster's start.</summary>
+internal readonly record struct TimeWindow(double From, double To)
+{
+    // These lengths are in real seconds, so they grow with the speed of simulated time.
+    private const double LengthMin = 20;
+    private const double RecentLength = 120;
+    private const double MarginMin = 3;
+
+    // The share of a story's length that its window adds at each end.
+    private const double MarginShare = 0.1;
+
+    private static readonly double[] Steps =
+        [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200, 86_400];
+
+    public double Length => To - From;
+
+    public static double SecondsOf(Instant time, ClusterView view) =>
+        Math.Max(0, (time - view.StartedAt).TotalSeconds);
+
+    /// <summary>The last two minutes, or more if a story that began earlier is still open. It
+    /// begins shortly before the first story in that time.</summary>
+    public static TimeWindow Recent(ClusterView view)
+    {
+        var now = SecondsOf(view.Now, view);
+        var from = Math.Max(0, now - (RecentLength * SpeedOf(view)));
+        var stories = view.Stories.Where(story => story.HasFailure)
+            .Select(story => Of(story, view))
+            .Where(window => window.To > from)
+            .ToList();
+        if (stories.Count > 0)
+        {
+            from = Math.Min(stories[^1].From, Math.Max(from, stories.Min(window => window.From)));
+        }
+
+        return Create(from, now, view);
+    }
+
+    /// <summary>A story from its failure to its verdict, with a margin.</summary>
+    public static TimeWindow Of(ActionStory story, ClusterView view)
+    {
+        var start = SecondsOf(story.FailedAt, view);
+        var end = Math.Max(start, SecondsOf(story.EndedAt ?? view.Now, view));
+        var margin = Math.Max(MarginMin * SpeedOf(view), (end - start) * MarginShare);
+        var to = Math.Min(end + margin, SecondsOf(view.Now, view));
+        return Create(Math.Max(0, start - margin), to, view);
+    }
+
+    /// <summary>The window for an earlier moment: that of the newest story that had begun and not
+    /// ended then, else a fixed part of the run.</summary>
+    public static TimeWindow Around(Instant moment, ClusterView view)
+    {
+        var story = view.Stories.LastOrDefault(
+            story => story.HasFailure && story.FailedAt <= moment && !(story.EndedAt < moment));
+        if (story is not null)
+        {
+            return Of(story, view);
+        }
+
+        var at = SecondsOf(moment, view);
+        var recent = Recent(view);
+        if (recent.Contains(at))
+        {
+            return recent;
+        }
+
+        var length = RecentLength * SpeedOf(view);
+        var from = Math.Floor(at / length) * length;
+        return Create(from, Math.Min(from + length, SecondsOf(view.Now, view)), view);
+    }
+
+    public bool Contains(double at) => at >= From && at <= To;
+
+    /// <summary>Where a moment lies in the window, from 0 to 1.</summary>
+    public double ShareOf(double at) => Math.Clamp((at - From) / Length, 0, 1);
+
+    /// <summary>Round times of day for the axis.</summary>
+    /// <param name="start">When the cluster began.</param>
+    /// <param name="countMax">How many labels have room.</param>
+    public IEnumerable<Instant> FindTicks(Instant start, int countMax)
+    {
+        var needed = Length / Math.Max(1, countMax);
+        var step = Steps.FirstOrDefault(one => one >= needed, Math.Ceiling(needed));
+        var origin = start.UnixSeconds;
+        for (var at = Math.Ceiling((origin + From) / step) * step; at <= origin + To; at += step)
+        {
+            yield return Instant.Epoch + TimeSpan.FromSeconds(at);
+        }
+    }
+
+    private static double SpeedOf(ClusterView view) => Math.Max(1, view.Clock.Speed);
+
+    private static TimeWindow Create(double from, double to, ClusterView view) =>
+        new(from, Math.Max(to, from + (LengthMin * SpeedOf(view))));
+}

@@ -1,0 +1,251 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Timelines;
+
+/// <summary>
+/// The timeline of a running cluster, for the console, the web page and the report of a run. Unlike
+/// a scenario's, it may last for days and have 200,000 tasks. So only what is troubled has a lane,
+/// the oldest lanes are dropped, and no lane changes once a reader may have it.
+/// </summary>
+internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories)
+{
+    public const int StreamsMax = 8;
+    public const int AgentsMax = 100;
+    public const int HitsMax = 200;
+
+    /// <summary>The most characters that a lane keeps of a name or an id.</summary>
+    public const int NameLengthMax = 120;
+
+    private const int StretchesMax = 100;
+    private const string Dead = "dead";
+
+    // A ratio or a fault gets one mark in this many seconds, however often it hits.
+    private const double HitInterval = 0.1;
+
+    private readonly List<WatchedStream> _streams = [];
+    private readonly LinkedDictionary<string, Lane> _agents = new();
+    private readonly Queue<Moment> _hits = new();
+    private readonly WorkLanes _work = new(simulator);
+    private Moment? _lastHit;
+    private bool _hasDroppedLane;
+
+    private double Now => SecondsOf(simulator.Now);
+
+    /// <summary>Cuts a name that a framework has chosen, so that a lane has a bound in bytes.
+    /// </summary>
+    public static string Clip(string name) => name.Length <= NameLengthMax
+        ? name
+        : $"{string.Concat(name.EnumerateRunes().Take(NameLengthMax / 2))}…";
+
+    /// <summary>A copy of a lane that is in another state from a given time on. A state that has
+    /// lasted no time is replaced.</summary>
+    public static Lane Continue(Lane lane, Stretch next, int stretchesMax = StretchesMax)
+    {
+        if (EndsLikeNext(lane.Stretches))
+        {
+            return lane;
+        }
+
+        var earlier = lane.Stretches.FindAll(stretch => stretch.From < next.From);
+        if (EndsLikeNext(earlier))
+        {
+            return lane with { Stretches = earlier };
+        }
+
+        return lane with { Stretches = [.. earlier.TakeLast(stretchesMax - 1), next] };
+
+        bool EndsLikeNext(List<Stretch> stretches) =>
+            stretches is [.., var last] && last.Phase == next.Phase && last.State == next.State;
+    }
+
+    /// <summary>The timeline so far. Times are seconds since the cluster's start.</summary>
+    public Timeline Read()
+    {
+        EndTurn();
+        var twice = stories.Drafts.Select(story => story.End.Problem)
+            .LastOrDefault(problem => problem is { Damage: Damage.Twice, Tasks.Count: > 0 });
+        if (twice is not null)
+        {
+            _work.Join(FindTasks(twice));
+        }
+
+        Lane[] tasks = [.. _work.All];
+        var living = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
+            .Sum(framework => framework.TaskCounts.Living);
+        var livingWithLane =
+            tasks.Count(lane => lane.Stretches[^1].Phase is Phase.Well or Phase.Changing);
+        Lane[] lanes = [.. _streams.Select(stream => stream.Lane), .. _agents, .. tasks];
+        var marks = stories.Drafts.SelectMany(MarksOf).Concat(_hits).OrderBy(mark => mark.At);
+        return new(Now, lanes, [.. marks], Messages: [], _hasDroppedLane || _work.IsIncomplete)
+        {
+            QuietTasks = Math.Max(0, living - livingWithLane),
+        };
+    }
+
+    public void OnSubscribed(FrameworkId id)
+    {
+        if (simulator.FrameworkTable.Known.Find(id) is not { IsPhantom: false } framework)
+        {
+            return;
+        }
+
+        var name = Clip(framework.Info.Name);
+        var stream = _streams.Find(known => known.Lane.Name == name);
+        if (stream is null)
+        {
+            AddStream(framework, name);
+        }
+        else if (stream.Framework != framework || !stream.IsConnected)
+        {
+            var hasNewId = stream.Framework.Id != framework.Id && !stream.Framework.HasLeft;
+            stream.Framework = framework;
+            stream.Set(new(Now, Phase.Well, hasNewId ? LaneStates.NewId : LaneStates.Connected));
+        }
+    }
+
+    public void OnAgentChanged(Agent agent)
+    {
+        // Every agent is awaited after a failover, which the stream's lane shows.
+        var isOnlyAwaited = agent is { Status: AgentStatus.Awaited, Outage: null };
+        var state = isOnlyAwaited ? LaneStates.Registered : LaneStates.Of(agent);
+        if (agent.Outage is { Kind: AgentOutageKind.Killed })
+        {
+            state = Dead;
+        }
+
+        var name = SelectorMatcher.ShortIdOf(agent);
+        var lane = _agents.Find(name);
+        if (lane is null && state == LaneStates.Registered)
+        {
+            return;
+        }
+
+        lane ??= new Lane(LaneKind.Agent, name, Work: "")
+        {
+            Stretches = [new(SecondsOf(agent.RegisteredAt), Phase.Well, LaneStates.Registered)],
+        };
+        var phase = state == LaneStates.Registered ? Phase.Well : Phase.Away;
+        _agents.Remove(name);
+        _agents.Add(name, Continue(lane, new(Now, phase, state)));
+        if (_agents.Count > AgentsMax && _agents.First is { } oldest)
+        {
+            _agents.Remove(oldest.Name);
+            _hasDroppedLane = true;
+        }
+    }
+
+    public void OnTaskChanged(ClusterTask task) =>
+        _work.OnChange(task, followsFailure: stories.NeedsTurns);
+
+    public void OnFailureDue(FailureHit hit)
+    {
+        if (hit.Tasks is [{ IsRefused: true } refused])
+        {
+            _work.OnRefused(refused);
+        }
+
+        var text = hit.Fault?.Definition.Id ?? hit.Ratio?.Name ?? "rule";
+        if (_lastHit is { } last && last.Text == text && Now - last.At < HitInterval)
+        {
+            return;
+        }
+
+        _lastHit = new Moment(Now, text);
+        _hits.Enqueue(_lastHit);
+        if (_hits.Count > HitsMax)
+        {
+            _hits.Dequeue();
+        }
+    }
+
+    /// <summary>Notices that a stream has ended, or that its framework's process stands still.
+    /// </summary>
+    public void EndTurn()
+    {
+        foreach (var stream in _streams)
+        {
+            var outage = FindOutage(stream);
+            if (outage != stream.Outage)
+            {
+                var phase = outage is null ? Phase.Well : Phase.Away;
+                stream.Set(new(Now, phase, outage ?? LaneStates.Connected));
+            }
+        }
+    }
+
+    private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
+
+    /// <returns>Null while the framework can get its events.</returns>
+    private string? FindOutage(WatchedStream stream)
+    {
+        var watch = simulator.Observers.Scheduler;
+        var process = watch.Name == stream.Framework.Info.Name ? watch.View : null;
+        return process?.State switch
+        {
+            SchedulerState.Exited => "exited",
+            SchedulerState.Killed => "killed",
+            SchedulerState.Paused => "paused",
+            _ when stream.Framework.HasLeft => "torn down",
+            _ => stream.Framework.IsConnected ? null : LaneStates.Disconnected,
+        };
+    }
+
+    private void AddStream(Framework framework, string name)
+    {
+        if (_streams.Count == StreamsMax)
+        {
+            _hasDroppedLane = true;
+            if (_streams.Find(known => !known.IsConnected) is not { } gone)
+            {
+                return;
+            }
+
+            _streams.Remove(gone);
+        }
+
+        var stream = new WatchedStream(framework, new Lane(LaneKind.Stream, name, Work: ""));
+        stream.Set(new(Now, Phase.Well, LaneStates.Connected));
+        _streams.Add(stream);
+    }
+
+    private IEnumerable<Moment> MarksOf(StoryDraft story)
+    {
+        if (story.Head.Source != StorySource.Configuration)
+        {
+            yield return new(SecondsOf(story.Head.Time), story.Head.Title);
+        }
+
+        if (story.End.Repair is { } repair)
+        {
+            yield return new(SecondsOf(repair.Time), $"repair of #{story.Head.Sequence}");
+        }
+    }
+
+    private List<ClusterTask> FindTasks(Problem problem)
+    {
+        var frameworks = simulator.FrameworkTable.Known
+            .Where(framework => framework.Info.Name == problem.Framework);
+        var ids = problem.Tasks.Take(WorkLanes.TasksPerWorkMax).Select(id => new TaskId(id));
+        var found = frameworks.SelectMany(framework => ids.Select(framework.Tasks.Find));
+        return [.. found.OfType<ClusterTask>().OrderBy(task => task.LaunchedAt)];
+    }
+
+    /// <summary>The lane of all frameworks with one name, and the newest of them.</summary>
+    private sealed class WatchedStream(Framework framework, Lane lane)
+    {
+        public Framework Framework { get; set; } = framework;
+
+        public Lane Lane { get; private set; } = lane;
+
+        /// <summary>Why the framework gets no events; null while it does.</summary>
+        public string? Outage { get; private set; }
+
+        public bool IsConnected => Outage is null;
+
+        public void Set(Stretch next)
+        {
+            Lane = Continue(Lane, next);
+            Outage = next.Phase == Phase.Away ? next.State : null;
+        }
+    }
+}

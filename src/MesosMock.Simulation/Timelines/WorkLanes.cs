@@ -1,0 +1,275 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Timelines;
+
+/// <summary>The lanes of a running cluster's troubled work. A task gets a lane when it fails, is
+/// lost or killed, or replaces a task that has one; its past is then taken from its statuses.
+/// </summary>
+internal sealed class WorkLanes(Simulator simulator)
+{
+    /// <summary>The most lanes of services, and of jobs. Each kind has its own, so that many failed
+    /// jobs cannot displace a missing service.</summary>
+    public const int TasksMax = 500;
+
+    public const int TasksPerWorkMax = 50;
+
+    /// <summary>The most pieces of work that get their first lane in one second.</summary>
+    public const int NewWorkPerSecondMax = 100;
+
+    private const int StretchesMax = 12;
+
+    // How many of the oldest pieces of work are searched for one that runs again.
+    private const int CandidatesMax = 16;
+
+    private readonly Dictionary<(FrameworkId Framework, int Replica), Work> _byReplica = [];
+    private readonly HashSet<string> _names = [];
+    private readonly Pool _services = new();
+    private readonly Pool _jobs = new();
+    private long _second;
+    private int _newInSecond;
+
+    public bool IsIncomplete { get; private set; }
+
+    public IEnumerable<Lane> All =>
+        _services.Works.Concat(_jobs.Works).SelectMany(work => work.Lanes);
+
+    private double Now => SecondsOf(simulator.Now);
+
+    /// <param name="task">A task whose state or place has changed.</param>
+    /// <param name="followsFailure">Whether a story is open. A further service is then of interest,
+    /// since it may be one too many.</param>
+    public void OnChange(ClusterTask task, bool followsFailure)
+    {
+        if (task.Framework.IsPhantom)
+        {
+            return;
+        }
+
+        var work = FindWork(task);
+        if (work is null && IsNotable(task, followsFailure))
+        {
+            work = TryAddWork(task);
+        }
+
+        if (work is not null)
+        {
+            Record(task, work, LaneStates.PhaseOf(task), task.State);
+        }
+    }
+
+    /// <summary>A ratio has refused a launch, which the master therefore never lists.</summary>
+    public void OnRefused(ClusterTask task)
+    {
+        if ((FindWork(task) ?? TryAddWork(task)) is { } work)
+        {
+            Record(task, work, Phase.Ended, TaskState.Error);
+        }
+    }
+
+    /// <summary>Makes one piece of work of tasks that the judge has found to do the same.</summary>
+    public void Join(IReadOnlyList<ClusterTask> copies)
+    {
+        if (copies.Count < 2 || (FindWork(copies[0]) ?? TryAddWork(copies[0])) is not { } work)
+        {
+            return;
+        }
+
+        foreach (var task in copies)
+        {
+            if (FindWork(task) is { } other && other != work)
+            {
+                Remove(other);
+                other.Lanes.ForEach(lane => Add(lane with { Work = work.Name }, work));
+            }
+
+            Index(task, work);
+            Record(task, work, LaneStates.PhaseOf(task), task.State);
+        }
+    }
+
+    private static (FrameworkId, int) KeyOf(ClusterTask task) => (task.Framework.Id, task.Replica);
+
+    private bool IsNotable(ClusterTask task, bool followsFailure) => task.State switch
+    {
+        TaskState.Running => followsFailure && task.OverAt is null
+            && task.Statuses is not [.., { State: TaskState.Running }]
+            && task.IsService(simulator),
+        TaskState.Finished => task.IsService(simulator),
+        _ => task.State == TaskState.Unreachable || task.State.IsTerminal(),
+    };
+
+    private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
+
+    private Work? FindWork(ClusterTask task)
+    {
+        if (_byReplica.Count == 0 || !_byReplica.TryGetValue(KeyOf(task), out var work))
+        {
+            return null;
+        }
+
+        // A job that only has the size of a failed one continues its replica, but not its work.
+        var isOfWork = work.IsService || task.Replaces is { IsSameWork: true };
+        return isOfWork || PlaceOf(task, work) >= 0 ? work : null;
+    }
+
+    private int PlaceOf(ClusterTask task, Work work)
+    {
+        var id = TimelineHistory.Clip(task.Id.Value);
+        var launchedAt = SecondsOf(task.LaunchedAt);
+        return work.Lanes.FindLastIndex(lane => lane.Name == id && lane.LaunchedAt == launchedAt);
+    }
+
+    private Work? TryAddWork(ClusterTask task)
+    {
+        var second = simulator.Now.Ticks / TimeSpan.TicksPerSecond;
+        _newInSecond = second == _second ? _newInSecond + 1 : 1;
+        _second = second;
+        if (_newInSecond > NewWorkPerSecondMax)
+        {
+            IsIncomplete = true;
+            return null;
+        }
+
+        var work = new Work(ChooseName(task), task.IsService(simulator));
+        PoolOf(work).Works.Add(work, work);
+        Index(task, work);
+        return work;
+    }
+
+    /// <summary>The task's name; with a number if another piece of work has it.</summary>
+    private string ChooseName(ClusterTask task)
+    {
+        var own = TimelineHistory.Clip(task.Info.Name is "" ? task.Id.Value : task.Info.Name);
+        var name = own;
+        for (var number = Math.Max(2, task.Replica); !_names.Add(name); number++)
+        {
+            name = $"{own} ({number})";
+        }
+
+        return name;
+    }
+
+    private Pool PoolOf(Work work) => work.IsService ? _services : _jobs;
+
+    private void Index(ClusterTask task, Work work)
+    {
+        _byReplica[KeyOf(task)] = work;
+        work.Keys.Add(KeyOf(task));
+    }
+
+    private void Record(ClusterTask task, Work work, Phase phase, TaskState state)
+    {
+        var place = PlaceOf(task, work);
+        var lane = place < 0 ? CreateLane(task, work) : work.Lanes[place];
+        var next = new Stretch(Now, phase, EnumNames<TaskState>.Name(state));
+        var changed = TimelineHistory.Continue(lane, next, StretchesMax);
+        if (task.IsKillAsked && state == TaskState.Killed)
+        {
+            changed = changed with { WasKilled = true };
+        }
+
+        if (place < 0)
+        {
+            Add(changed, work);
+        }
+        else
+        {
+            work.Lanes[place] = changed;
+        }
+    }
+
+    private Lane CreateLane(ClusterTask task, Work work)
+    {
+        var launchedAt = SecondsOf(task.LaunchedAt);
+        var lane = new Lane(LaneKind.Task, TimelineHistory.Clip(task.Id.Value), work.Name)
+        {
+            Agent = SelectorMatcher.ShortIdOf(task.Agent),
+            TaskName = TimelineHistory.Clip(task.Info.Name),
+            IsService = work.IsService,
+            LaunchedAt = launchedAt,
+        };
+        var starting = EnumNames<TaskState>.Name(TaskState.Starting);
+        lane.Stretches.Add(new(launchedAt, Phase.Changing, starting));
+        if (FindStartOfRun(task) is not { } ranAt)
+        {
+            return lane;
+        }
+
+        var running = EnumNames<TaskState>.Name(TaskState.Running);
+        var from = Math.Clamp(ranAt - simulator.Started.UnixSeconds, launchedAt, Now);
+        return TimelineHistory.Continue(lane, new(from, Phase.Well, running));
+    }
+
+    /// <returns>Seconds since 1970; null if the master has not seen the task run.</returns>
+    private static double? FindStartOfRun(ClusterTask task)
+    {
+        for (var i = 0; i < task.Statuses.Count; i++)
+        {
+            if (task.Statuses[i].State == TaskState.Running)
+            {
+                return task.FirstTimes?[i] ?? task.Statuses[i].Timestamp;
+            }
+        }
+
+        return null;
+    }
+
+    private void Add(Lane lane, Work work)
+    {
+        var pool = PoolOf(work);
+        work.Lanes.Add(lane);
+        pool.Tasks++;
+        pool.Works.Remove(work);
+        pool.Works.Add(work, work);
+        if (work.Lanes.Count > TasksPerWorkMax)
+        {
+            work.Lanes.RemoveAt(0);
+            pool.Tasks--;
+            IsIncomplete = true;
+        }
+
+        while (pool.Tasks > TasksMax)
+        {
+            var oldest = pool.Works.Where(other => other != work).Take(CandidatesMax).ToList();
+            Remove(oldest.Find(other => !other.IsOpen) ?? oldest[0]);
+            IsIncomplete = true;
+        }
+    }
+
+    private void Remove(Work work)
+    {
+        var pool = PoolOf(work);
+        pool.Works.Remove(work);
+        pool.Tasks -= work.Lanes.Count;
+        _names.Remove(work.Name);
+        foreach (var key in work.Keys.Where(key => _byReplica.GetValueOrDefault(key) == work))
+        {
+            _byReplica.Remove(key);
+        }
+    }
+
+    /// <summary>A task and its replacements.</summary>
+    private sealed class Work(string name, bool isService)
+    {
+        public string Name => name;
+
+        public bool IsService => isService;
+
+        public List<Lane> Lanes { get; } = [];
+
+        public HashSet<(FrameworkId Framework, int Replica)> Keys { get; } = [];
+
+        /// <summary>Whether the work is a service that has no running task.</summary>
+        public bool IsOpen =>
+            isService && !Lanes.Exists(lane => lane.Stretches[^1].Phase == Phase.Well);
+    }
+
+    /// <summary>Pieces of work, by when they last got a task, and the number of their lanes.
+    /// </summary>
+    private sealed class Pool
+    {
+        public LinkedDictionary<Work, Work> Works { get; } = new();
+
+        public int Tasks { get; set; }
+    }
+}

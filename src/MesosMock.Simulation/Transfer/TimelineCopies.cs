@@ -1,0 +1,36 @@
+namespace MesosMock.Simulation.Transfer;
+
+/// <summary>Serializes a cluster's timeline for a remote console, property by property.</summary>
+internal static class TimelineCopies
+{
+    public static Timeline Of(ViewCodec codec, Timeline? source) => new(
+        codec.Real(source?.Seconds),
+        codec.List(source?.Lanes, (part, lane) => part.Shared(Shapes.Lane, lane, "lane")),
+        codec.List(source?.Marks, CopyMark),
+        Messages: [],
+        codec.Flag(source?.IsIncomplete))
+    {
+        QuietTasks = codec.Number(source?.QuietTasks),
+    };
+
+    public static Lane CopyLane(ViewCodec codec, Lane? source) => new(
+        codec.Number(source?.Kind),
+        codec.Text(source?.Name),
+        codec.Text(source?.Work))
+    {
+        Agent = codec.Text(source?.Agent),
+        TaskName = codec.Text(source?.TaskName),
+        Stretches = [.. codec.List(source?.Stretches, CopyStretch)],
+        WasKilled = codec.Flag(source?.WasKilled),
+        IsService = codec.Flag(source?.IsService),
+        LaunchedAt = codec.Real(source?.LaunchedAt),
+    };
+
+    private static Stretch CopyStretch(ViewCodec codec, Stretch? source) => new(
+        codec.Real(source?.From),
+        codec.Number(source?.Phase),
+        codec.Text(source?.State));
+
+    private static Moment CopyMark(ViewCodec codec, Moment? source) =>
+        new(codec.Real(source?.At), codec.Text(source?.Text));
+}
