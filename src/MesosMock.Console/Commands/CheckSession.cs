@@ -256,13 +256,17 @@ internal sealed class CheckSession(ConsoleContext context)
             return Hint(replayKey, "plays this again");
         }
 
+        StoryOutcome? outcome = view.StoriesByLastAction is [.., var story] ? story.Outcome : null;
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
-            : view.StoriesByLastAction
-                is [.., { Outcome: StoryOutcome.Failed or StoryOutcome.Disturbed }];
-        return hasFailed || scheduler.State == SchedulerState.Exited
-            ? SchedulerKeys.HintAfterFailure(context)
-            : null;
+            : outcome == StoryOutcome.Failed;
+        if (hasFailed || scheduler.State == SchedulerState.Exited)
+        {
+            return SchedulerKeys.HintAfterFailure(context);
+        }
+
+        var mayStillRecover = Current is null && outcome == StoryOutcome.Disturbed;
+        return mayStillRecover ? SchedulerKeys.HintBeforeVerdict(context) : null;
     }
 
     private void ReadRuns()

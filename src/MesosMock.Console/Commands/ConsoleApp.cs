@@ -22,6 +22,7 @@ internal sealed class ConsoleApp
         Deck = new PaneDeck(createPanes(Context.Sources));
         Commands = new ConsoleCommands(Context, Deck, Show);
         Context.Goto = Commands.GoInto;
+        Context.GotoStory = GoToStory;
         Context.HiddenMarks = () => Pane.HiddenMarks;
         Context.Everywhere = GlobalKeys.Of(this);
     }
@@ -272,6 +273,12 @@ internal sealed class ConsoleApp
                 $"this also stops the mock master; press {KeyOf("suspend")} again to confirm",
                 Tone.Lost);
         }
+    }
+
+    private void GoToStory(string pane, ActionStory story)
+    {
+        Commands.GoInto(pane);
+        Pane.SelectStory(story, Context);
     }
 
     private bool WasSuspendJustAsked() =>

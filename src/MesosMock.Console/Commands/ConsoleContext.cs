@@ -60,6 +60,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>Runs a command of the console, such as <c>tasks /web</c>.</summary>
     public Action<string> Goto { get; set; } = _ => { };
 
+    /// <summary>Opens the pane with the given name at the start of a story.</summary>
+    public Action<string, ActionStory> GotoStory { get; set; } = (_, _) => { };
+
     /// <summary>The newest snapshot; null before the first one.</summary>
     public ClusterView? View { get; set; }
 

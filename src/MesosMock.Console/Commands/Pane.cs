@@ -1,3 +1,5 @@
+using System.Drawing;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>A numbered console pane with its own key bindings.</summary>
@@ -50,6 +52,11 @@ internal abstract class Pane(char number, string title)
     /// <summary>Selects the row that belongs to another pane's selection, if it is listed.
     /// </summary>
     public virtual void ApplySelection(Selection selection)
+    {
+    }
+
+    /// <summary>Selects the row with which a story begins, in a pane that lists by time.</summary>
+    public virtual void SelectStory(ActionStory story, ConsoleContext context)
     {
     }
 
@@ -111,6 +118,9 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     /// <summary>Minimum height of the detail area below the list; 0 for none.</summary>
     public virtual int DetailRows => 6;
 
+    /// <summary>The height up to which the detail area grows in a tall pane.</summary>
+    public virtual int DetailRowsMax => 12;
+
     /// <summary>Whether the detail area fills most of the pane's height.</summary>
     public bool IsDetailed { get; protected set; }
 
@@ -118,6 +128,18 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     public abstract Placeholder Placeholder { get; }
 
     public abstract void WriteDetailTitle(TextLine line);
+
+    /// <summary>The lines of a picture above the list; none for no picture.</summary>
+    /// <param name="room">The picture's largest size.</param>
+    /// <param name="pad">Cuts or fills a text to a width on the screen.</param>
+    public virtual IReadOnlyList<ToneText> DrawPicture(Size room, Func<string, int, string> pad) =>
+        [];
+
+    /// <summary>Tells the pane how wide its columns are together, so that it can wrap rows.
+    /// </summary>
+    public virtual void FitRows(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+    }
 
     /// <summary>Tells the pane how wide its detail area is, so that it can wrap the
     /// lines.</summary>

@@ -257,13 +257,13 @@ internal sealed class SidePanels(
 
         return new TextLine()
             .Add(Tone.Dim, $"#{story.Sequence} {title} ")
-            .Add(StoryText.ToneOf(story.Outcome), StoryText.EndOf(story)).Finish();
+            .Add(StoryText.ToneOf(story), StoryText.EndOf(story)).Finish();
     }
 
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
-        var end = ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
+        var end = ToneText.Of(StoryText.ToneOf(story), $"  {StoryText.EndOf(story)}");
         List<ToneText> footer = [.. end.Wrap(room.Width, wrap).Take(2)];
         if (isNewest && ShowSuggestion() is { } suggestion)
         {

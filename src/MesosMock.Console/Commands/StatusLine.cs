@@ -5,9 +5,11 @@ namespace MesosMock.Console.Commands;
 internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
+    private const int SummaryWidth = 25;
 
-    // A status line that is too wide drops its parts, highest rank first. Parts ranked Essential or
-    // Summary are kept.
+    // A status line that is too wide drops its parts, highest rank first. The address goes only
+    // after a summary has replaced what is active. Parts of a lower rank are kept.
+    private const int Address = 1;
     private const int Essential = 0;
     private const int Summary = -1;
 
@@ -19,11 +21,19 @@ internal static class StatusLine
             room -= ReadOnly.Length + 1;
         }
 
-        var parts = PartsOf(app.Context);
-        while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Essential))
+        var parts = PartsOf(app.Context, isBoardShown: !app.Deck.Layout.Board.IsEmpty);
+        while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Address))
         {
             var highest = parts.Max(part => part.Rank);
             parts.RemoveAll(part => part.Rank == highest);
+        }
+
+        // A pause explains why nothing moves, so it matters more than the address.
+        var withoutOthers = parts.FindAll(part => !part.IsActive || part.IsPause);
+        var summaryWidth = parts.Count > withoutOthers.Count ? SummaryWidth : 0;
+        if (WidthOf(parts) > room && WidthOf(withoutOthers) + summaryWidth > room)
+        {
+            parts.RemoveAll(part => part.Rank == Address);
         }
 
         // If the status line is still too wide, one summary replaces the last outages, faults and
@@ -58,11 +68,11 @@ internal static class StatusLine
     private static int WidthOf(List<Part> parts) =>
         parts.Sum(part => part.Text.Text.Length + 2) - 1;
 
-    private static List<Part> PartsOf(ConsoleContext context)
+    private static List<Part> PartsOf(ConsoleContext context, bool isBoardShown)
     {
         List<Part> parts =
         [
-            new(Rank: 4, ToneText.Of(Tone.Title, "MesosMock")),
+            new(Rank: 5, ToneText.Of(Tone.Title, "MesosMock")),
             ConnectionOf(context.Sources),
         ];
         if (context.Sources.Problem.Length > 0)
@@ -77,30 +87,29 @@ internal static class StatusLine
 
         var uptime = new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
             .AddTime(view.Now - view.StartedAt);
-        parts.Add(new Part(Rank: 5, uptime.Finish()));
+        parts.Add(new Part(Rank: 6, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
-        parts.AddRange(ActiveChangesOf(view).Select(
-            text => new Part(Essential, text) { IsActive = true }));
+        parts.AddRange(ActiveChangesOf(view, isBoardShown));
         if (BreakKeys.FindStopped(context) is { } stopped)
         {
             var key = context.KeyOf(BreakKeys.Name, context.Everywhere);
             var hint = $"{key} opens {stopped.Message.Describe().Type}";
-            parts.Add(new Part(Rank: 1, ToneText.Of(Tone.Changing, hint)));
+            parts.Add(new Part(Rank: 2, ToneText.Of(Tone.Changing, hint)));
         }
 
         if (view.ActiveChanges.Count > 0)
         {
             var key = context.KeyOf(GlobalKeys.ActiveChanges, context.Everywhere);
             var hint = $"{key} ends {NounOf(view.ActiveChanges)}";
-            parts.Add(new Part(Rank: 2, ToneText.Of(Tone.Dim, hint)));
+            parts.Add(new Part(Rank: 3, ToneText.Of(Tone.Dim, hint)));
         }
 
-        var checkRank = context.Checks.Playing is null ? 3 : Essential;
+        var checkRank = context.Checks.Playing is null ? 4 : Essential;
         var seed = new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text).Add(context.Facts.Seed);
         parts.Add(new Part(checkRank, context.Checks.Summarize()));
         parts.Add(new Part(Essential, LintOf(view.Lint)));
-        parts.Add(new Part(Rank: 6, seed.Finish()));
-        parts.Add(new Part(Rank: 7, ToneText.Of(Tone.Dim, CountsOf(view))));
+        parts.Add(new Part(Rank: 7, seed.Finish()));
+        parts.Add(new Part(Rank: 8, ToneText.Of(Tone.Dim, CountsOf(view))));
         parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;
     }
@@ -129,7 +138,7 @@ internal static class StatusLine
             return new Part(Essential, ToneText.Of(Tone.Failed, sources.Problem));
         }
 
-        return new Part(Rank: 3, ToneText.Of(Tone.Accent, sources.Url));
+        return new Part(Address, ToneText.Of(Tone.Accent, sources.Url));
     }
 
     private static string CountsOf(ClusterView view)
@@ -142,20 +151,25 @@ internal static class StatusLine
     }
 
     /// <summary>The clock comes first in the status line, since it explains why nothing else
-    /// moves.</summary>
-    private static IEnumerable<ToneText> ActiveChangesOf(ClusterView view)
+    /// moves. The ratios that the board shows are not repeated.</summary>
+    private static IEnumerable<Part> ActiveChangesOf(ClusterView view, bool isBoardShown)
     {
+        var onBoard = isBoardShown ? ActiveChangeText.RatiosOnBoard(view) : [];
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
         var ofClock = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Clock);
         var others = view.ActiveChanges.Where(item => item.Kind != ActiveChangeKind.Clock);
-        foreach (var item in ofClock.Concat(others))
+        foreach (var item in ofClock.Concat(others).Except(onBoard))
         {
             var text = Summarize(item, view, counts[item.Kind]);
             if (shown.Add(text))
             {
                 var line = new TextLine().In(ActiveChangeText.ToneOf(item), RowLook.Alarm);
-                yield return line.Add($" {text} ").Finish();
+                yield return new Part(Essential, line.Add($" {text} ").Finish())
+                {
+                    IsActive = true,
+                    IsPause = item.IsPause,
+                };
             }
         }
     }
@@ -192,5 +206,7 @@ internal static class StatusLine
     private sealed record Part(int Rank, ToneText Text)
     {
         public bool IsActive { get; init; }
+
+        public bool IsPause { get; init; }
     }
 }

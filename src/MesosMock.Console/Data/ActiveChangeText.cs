@@ -4,6 +4,12 @@ namespace MesosMock.Console.Data;
 /// agents.</summary>
 internal static class ActiveChangeText
 {
+    private const int RatiosOnBoardMax = 3;
+
+    public static IEnumerable<ActiveChange> RatiosOnBoard(ClusterView view) => view.ActiveChanges
+        .Where(item => item.Kind == ActiveChangeKind.Ratio)
+        .Take(RatiosOnBoardMax);
+
     public static Tone ToneOf(ActiveChange item) => item.Kind switch
     {
         ActiveChangeKind.Agent => ToneOf(item.Condition),

@@ -43,6 +43,10 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
 {
     private readonly Comparison<TRow>? _compare;
 
+    /// <summary>Writes the cell on the screen, if that differs from what filters and files get.
+    /// </summary>
+    public Action<TRow, TextLine>? WriteShown { get; init; }
+
     /// <summary>How to sort rows by this column. Default: by number, or else by text.</summary>
     public Comparison<TRow>? Compare
     {

@@ -126,8 +126,9 @@ internal sealed class TableModel<TRow>(
 
     public void Write(int place, int column, TextLine line)
     {
-        var shown = OtherColumns ?? columns;
-        shown[column].Write(_index[place], line);
+        var shown = (OtherColumns ?? columns)[column];
+        var write = shown.WriteShown ?? shown.Write;
+        write(_index[place], line);
     }
 
     public void ToggleHidden(int column)

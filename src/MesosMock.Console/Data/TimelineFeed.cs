@@ -32,6 +32,11 @@ internal sealed class TimelineFeed(int rowsMax)
     /// <summary>Whether every journal entry gets a row of the timeline.</summary>
     public bool IsAll { get; private set; }
 
+    /// <summary>Whether the framework's output is to stand between the rows. Then its calls have
+    /// rows too, and each update has its own. It applies from the next <see cref="Begin"/>.
+    /// </summary>
+    public bool IsBesideOutput { get; set; }
+
     public IReadOnlyList<TimelineRow> Rows => _rows;
 
     /// <summary>Number of rows so far, including dropped ones.</summary>
@@ -110,7 +115,11 @@ internal sealed class TimelineFeed(int rowsMax)
             Remember(entry, LastOf(entry).State, isDrawn: true);
         }
 
-        if (IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null })
+        if (IsBesideOutput && (IsNotable(entry) || IsAnswered(entry)))
+        {
+            AddOwnRow(entry);
+        }
+        else if (IsNotable(entry) || entry is { Kind: JournalKind.Note, Agent: not null })
         {
             AddToSharedRow(entry);
         }
@@ -190,6 +199,12 @@ internal sealed class TimelineFeed(int rowsMax)
         _states[(entry.Framework, entry.Task)] = (state, isDrawn);
     }
 
+    /// <summary>Whether an entry is a call that is more than routine, or an event that a framework
+    /// may answer with one.</summary>
+    private static bool IsAnswered(in JournalEntry entry) =>
+        entry.CallType is not (null or CallType.Acknowledge or CallType.Decline)
+        || entry.EventType is EventType.Subscribed or EventType.Failure or EventType.Rescind;
+
     private static bool IsDrawnProblem(in JournalEntry entry) =>
         entry is { Kind: JournalKind.Draw, TaskState: not TaskState.Finished };
 
@@ -213,7 +228,8 @@ internal sealed class TimelineFeed(int rowsMax)
     /// <summary>Whether there may be thousands of such entries per second: task updates, and calls
     /// of a faulty framework.</summary>
     private static bool IsFrequent(in JournalEntry entry) =>
-        IsUpdate(entry) || entry.Kind is JournalKind.Draw or JournalKind.Refusal;
+        IsUpdate(entry)
+        || entry.Kind is JournalKind.Draw or JournalKind.Refusal or JournalKind.Call;
 
     private static bool IsUpdate(in JournalEntry entry) =>
         entry is { EventType: EventType.Update, IsReconciliation: false };

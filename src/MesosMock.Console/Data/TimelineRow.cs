@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>A row of the timeline: one journal entry, or several equal ones. Its text is created
-/// once.</summary>
+/// <summary>A row of the timeline: one journal entry, several equal ones, or a line of the
+/// framework's output. Its text is created once.</summary>
 internal sealed class TimelineRow(JournalEntry entry)
 {
     private const int EntriesMax = 50;
@@ -17,13 +17,29 @@ internal sealed class TimelineRow(JournalEntry entry)
     /// <summary>The first few of the journal entries that this timeline row stands for.</summary>
     public IReadOnlyList<JournalEntry> Entries => _entries;
 
-    public string Id { get; } = $"{entry.Sequence}";
+    /// <summary>The line of output; null for a row of the journal.</summary>
+    public OutputLine? Output { get; private init; }
+
+    public string Id => field ??= Output is null ? $"{entry.Sequence}" : $"line {Output.Number}";
+
+    public string KindWord => Output is null ? JournalTrail.WordOf(entry.Kind) : "output";
 
     public string Text => _text ??= CreateText();
 
     /// <summary>The timeline row's subject: that of its journal entry, or the framework if it
     /// merges several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
+
+    /// <summary>A row for a line of output. Its entry only gives it a time and a place.</summary>
+    public static TimelineRow Of(OutputLine line)
+    {
+        var (time, last) = line.At;
+        return new(new() { Sequence = last, Time = time, Kind = JournalKind.Note, Type = "" })
+        {
+            Output = line,
+            _text = line.Text,
+        };
+    }
 
     /// <summary>Adds an action's result to its timeline row, if the journal note contains
     /// it.</summary>

@@ -1,21 +1,45 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>Shows the output of the framework's process.</summary>
-internal sealed class OutputPane() : TablePane<OutputLine>('0', "Output", targets: null)
+/// <summary>A row of the Output pane: a line, or a further part of a long one.</summary>
+/// <param name="Line">The whole line, which filters and files get.</param>
+/// <param name="Part">Counts the line's rows, from 0.</param>
+/// <param name="Text">What the row shows.</param>
+internal sealed record OutputRow(OutputLine Line, int Part, string Text);
+
+/// <summary>Shows the output of the framework's process, and wraps long lines.</summary>
+internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets: null)
 {
-    private Func<string, IReadOnlyList<string>> _wrap = text => [text];
+    private const int TextColumn = 1;
+
+    private Func<string, int, IReadOnlyList<string>> _wrap = (text, _) => [text];
+    private int _width = TextLine.LengthMax;
     private bool _hasProcess;
+
+    // The rows, and the lines that they were made of.
+    private IReadOnlyList<OutputRow> _rows = [];
+    private IReadOnlyList<OutputLine> _lines = [];
+    private Dictionary<long, OutputRow[]> _rowsByLine = [];
 
     public override bool Follows => true;
 
     public override bool IsListed => _hasProcess;
 
-    public override int DetailRows => 3;
+    public override int DetailRows => 0;
 
-    protected override IReadOnlyList<TableColumn<OutputLine>> Columns { get; } =
+    protected override IReadOnlyList<TableColumn<OutputRow>> Columns { get; } =
     [
-        new("TEXT", 30, WriteText) { IsWide = true },
-        new("FROM", 6, (row, line) => line.Add(Tone.Dim, NameOf(row.Source))) { Priority = 1 },
+        new("CLUSTER TIME", 12, WriteTime)
+        {
+            FileTitle = "cluster_time",
+            Priority = 1,
+            WriteShown = OnFirstRow(WriteTime),
+        },
+        new("TEXT", 60, (row, line) => line.Add(row.Line.Text))
+        {
+            IsWide = true,
+            WriteShown = (row, line) => line.Add(OutputLines.ToneOf(row.Line), row.Text),
+        },
+        new("FROM", 6, WriteSource) { Priority = 2, WriteShown = OnFirstRow(WriteSource) },
     ];
 
     protected override Placeholder EmptyText =>
@@ -30,35 +54,131 @@ internal sealed class OutputPane() : TablePane<OutputLine>('0', "Output", target
 
     public override void Watch(ClusterView view) => _hasProcess = view.Scheduler is not null;
 
-    public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
-        _wrap = text => wrap(text, width);
+    public override void FitRows(int width, Func<string, int, IReadOnlyList<string>> wrap)
+    {
+        var textWidth = ColumnLayout.Arrange(Columns, Model.IsHidden, width)[TextColumn];
+        if (textWidth > 0 && textWidth != _width)
+        {
+            _width = textWidth;
+            _wrap = wrap;
+            _rowsByLine.Clear();
+            _rows = Wrap(_lines);
+            Show(_rows);
+        }
+    }
 
-    protected override IReadOnlyList<OutputLine> RowsOf(ClusterView view) =>
-        view.Scheduler?.Output ?? [];
+    public override void SelectStory(ActionStory story, ConsoleContext context)
+    {
+        UseFilter("");
+        ReleaseRow();
+        bool IsLater(int place) => Model.RowAt(place).Line.At.LastEntry >= story.FirstEntry;
 
-    protected override string IdOf(OutputLine row) => $"line {row.Number}";
+        var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
+        Model.Select(first);
+        Model.Top = first;
+        if (_lines is [var oldest, ..] && oldest.At == default)
+        {
+            context.Notify("this mock is too old to tell the time of a line", Tone.Lost);
+        }
+        else if (first == Model.Count)
+        {
+            context.Notify($"the framework has written nothing since #{story.Sequence}", Tone.Lost);
+        }
+        else if (first == 0 && _lines[0].Number > 1)
+        {
+            context.Notify($"the first lines since #{story.Sequence} may be dropped", Tone.Lost);
+        }
+    }
+
+    protected override IReadOnlyList<OutputRow> RowsOf(ClusterView view)
+    {
+        var lines = view.Scheduler?.Output ?? [];
+        if (!ReferenceEquals(lines, _lines))
+        {
+            _lines = lines;
+            _rows = Wrap(lines);
+        }
+
+        return _rows;
+    }
+
+    protected override string IdOf(OutputRow row) => $"line {row.Line.Number}";
+
+    protected override TargetKey KeyOf(OutputRow row) => new($"{row.Line.Number}.{row.Part}");
+
+    protected override IReadOnlyList<OutputRow> WithoutRepeats(IReadOnlyList<OutputRow> rows) =>
+        [.. rows.DistinctBy(row => row.Line.Number)];
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
-    protected override bool WriteDetail(OutputLine row, int index, TextLine line)
-    {
-        var parts = _wrap(row.Text);
-        if (index >= parts.Count)
+    protected override bool WriteDetail(OutputRow row, int index, TextLine line) => false;
+
+    protected override void Describe(OutputRow row, ConsoleContext context) =>
+        context.Open(new TextPage(IdOf(row), row.Line.Text));
+
+    private static Action<OutputRow, TextLine> OnFirstRow(Action<OutputRow, TextLine> write) =>
+        (row, line) =>
         {
-            return false;
+            if (row.Part == 0)
+            {
+                write(row, line);
+            }
+        };
+
+    private static void WriteTime(OutputRow row, TextLine line) =>
+        OutputLines.WriteTime(row.Line, line);
+
+    private static void WriteSource(OutputRow row, TextLine line) =>
+        line.Add(Tone.Dim, row.Line.Source switch
+        {
+            OutputSource.Stdout => "stdout",
+            OutputSource.Stderr => "stderr",
+            _ => "mock",
+        });
+
+    /// <summary>Wraps only the lines that are new.</summary>
+    private List<OutputRow> Wrap(IReadOnlyList<OutputLine> lines)
+    {
+        var known = _rowsByLine;
+        _rowsByLine = [];
+        List<OutputRow> rows = [];
+        foreach (var line in lines)
+        {
+            // A remote mock that was restarted counts its lines from 1 again.
+            if (!known.TryGetValue(line.Number, out var parts) || parts[0].Line != line)
+            {
+                var texts = Split(line.Text);
+                parts = [.. texts.Select((text, part) => new OutputRow(line, part, text))];
+            }
+
+            _rowsByLine[line.Number] = parts;
+            rows.AddRange(parts);
         }
 
-        line.Add(parts[index]);
-        return true;
+        return rows;
     }
 
-    private static void WriteText(OutputLine row, TextLine line) =>
-        line.Add(row.Source == OutputSource.Mock ? Tone.Accent : Tone.Text, row.Text);
-
-    private static string NameOf(OutputSource source) => source switch
+    /// <summary>Breaks a line at a late space, or else at the edge. Only text beyond ASCII is
+    /// measured by the UI library, since a framework may write thousands of lines a second.
+    /// </summary>
+    private IReadOnlyList<string> Split(string text)
     {
-        OutputSource.Stdout => "stdout",
-        OutputSource.Stderr => "stderr",
-        _ => "mock",
-    };
+        if (!System.Text.Ascii.IsValid(text))
+        {
+            return _wrap(text, _width);
+        }
+
+        List<string> parts = [];
+        var rest = text.AsSpan();
+        while (rest.Length > _width)
+        {
+            var afterSpace = rest[.._width].LastIndexOf(' ') + 1;
+            var length = afterSpace > _width / 2 ? afterSpace : _width;
+            parts.Add(rest[..length].ToString());
+            rest = rest[length..];
+        }
+
+        parts.Add(rest.ToString());
+        return parts;
+    }
 }

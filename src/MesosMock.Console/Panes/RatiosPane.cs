@@ -6,7 +6,7 @@ namespace MesosMock.Console.Panes;
 /// outcomes of tasks stand beside the configured ones.</summary>
 internal sealed class RatiosPane : TablePane<RatioRow>
 {
-    private const int BarColumn = 1;
+    private const int BarColumn = 2;
 
     // The indexes of the fields in the form that edits a ratio.
     private const int ValueField = 0;
@@ -16,6 +16,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     private readonly RatioValues _values;
     private readonly ObservedOutcomes _seen = new();
     private RatioRow[] _rows = [];
+    private Func<string, IReadOnlyList<string>> _wrap = text => [text];
 
     public RatiosPane(ConsoleSources sources)
         : base('6', "Ratios", targets: null)
@@ -23,6 +24,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         _values = new(sources.Time);
         Columns =
         [
+            new("OF", 9, WriteGroup) { Priority = 1 },
             new("SETTING", 21, WriteName),
             new("", 8, WriteBar) { IsWide = true, Priority = 1 },
             new("TIME", 16, WriteTime) { IsRight = true, Priority = 2 },
@@ -38,7 +40,9 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         ];
     }
 
-    public override int DetailRows => 0;
+    public override int DetailRows => 3;
+
+    public override int DetailRowsMax => DetailRows;
 
     protected override bool IsPlain => true;
 
@@ -48,19 +52,19 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
+    /// <summary>Names the groups that have rows out of sight.</summary>
     public override void WriteNote(TextLine line)
     {
-        if (_rows.ElementAtOrDefault(Model.Selected) is { State: null } row)
-        {
-            line.Add(_values.LacksCapacity(row) ? FiniteCapacity.Needed : row.Meaning);
-            return;
-        }
+        var above = NamesOf(_rows.Take(Model.Top));
+        var below = NamesOf(_rows.Skip(Model.Top + Model.PageSize));
+        line.Add(above is "" ? "" : $"▲ {above}  ").Add(below is "" ? "" : $"▼ {below}");
 
-        var percentSet = _values.Shares.Sum() / (double)RatioShares.Percent;
-        var noun = _seen.Total == 1 ? " outcome" : " outcomes";
-        line.Add(percentSet, "0.##").Add("% of tasks set · ");
-        line.Add("┃ marks the ").AddCount(_seen.Total).Add(noun).Add(" drawn");
+        static string NamesOf(IEnumerable<RatioRow> rows) =>
+            string.Join(", ", rows.Select(row => row.Group.Name).Distinct());
     }
+
+    public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
+        _wrap = text => wrap(text, width);
 
     public override void Point(int place, int column, double share, ConsoleContext context)
     {
@@ -97,7 +101,12 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override string IdOf(RatioRow row) => row.Name;
 
-    protected override bool WriteDetail(RatioRow row, int index, TextLine line) => false;
+    protected override bool WriteDetail(RatioRow row, int index, TextLine line)
+    {
+        var parts = _wrap(DescribeEffect(row));
+        line.Add(index < parts.Count ? parts[index] : "");
+        return index < parts.Count;
+    }
 
     protected override void Select(int place, ConsoleContext context)
     {
@@ -242,6 +251,36 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         _ when row.IsInterval => new("interval", "10s, 5m", value),
         _ => new("delay", "2s, 500ms, 5s +- 2s, uniform(1s,9s), exp(mean=10s)", value),
     };
+
+    private string DescribeEffect(RatioRow row)
+    {
+        if (_values.LacksCapacity(row))
+        {
+            return $"{row.Effect} It {FiniteCapacity.Needed}.";
+        }
+
+        if (SeenOf(row) is not { } seen)
+        {
+            return row.Effect;
+        }
+
+        var count = Math.Round(seen * _seen.Total);
+        return $"{row.Effect} Seen since the last change (┃): {count:N0} of {_seen.Total:N0}.";
+    }
+
+    /// <summary>A group's name stands in its first row that is in sight.</summary>
+    private void WriteGroup(RatioRow row, TextLine line)
+    {
+        var place = Array.IndexOf(_rows, row);
+        if (place <= Model.Top || _rows[place - 1].Group != row.Group)
+        {
+            line.Add(Tone.Accent, row.Group.Name);
+        }
+        else
+        {
+            line.Add(Tone.Dim, "│");
+        }
+    }
 
     private void WriteName(RatioRow row, TextLine line)
     {

@@ -1,7 +1,9 @@
+using System.Drawing;
+
 namespace MesosMock.Console.Panes;
 
-/// <summary>The pane that lists actions and their consequences, with the newest at the
-/// end.</summary>
+/// <summary>The pane that shows what ran when, and lists actions and their consequences below
+/// that picture, with the newest at the end.</summary>
 internal sealed class TimelinePane(ConsoleSources sources)
     : TablePane<TimelineRow>('8', "Timeline", targets: null)
 {
@@ -28,6 +30,14 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private (long Sequence, long End) _detailMadeFor;
 
     private long _lastShownSequence;
+    private IReadOnlyList<OutputLine> _shownOutput = [];
+    private Func<string, IReadOnlyList<string>> _wrap = text => [text];
+
+    // The story that the user has opened, while the cursor stays on the row with which it begins.
+    private (long Story, TimelineRow Row)? _opened;
+
+    private IReadOnlyList<ToneText> _picture = [];
+    private (ClusterView? View, Size Room, TimeWindow Window, Instant? Cursor) _pictureMadeFor;
 
     // Collects the journal entries that arrive while the timeline is paused.
     private readonly TimelineFeed _unshownFeed = new(RowsMax);
@@ -51,7 +61,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
             Priority = 1,
         },
         new("KIND", 8, (row, line) =>
-            line.In(JournalTrail.ToneOf(row.Entry)).Add(JournalTrail.WordOf(row.Entry.Kind))),
+            line.In(JournalTrail.ToneOf(row.Entry)).Add(row.KindWord)),
         new("WHAT", 45, WriteText) { IsWide = true, HasShortNames = true },
         new("SUBJECT", 18, (row, line) => line.Add(ShortNames.OfAgents(row.Subject)))
         {
@@ -66,8 +76,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
         },
     ];
 
-    public override IEnumerable<long> MarkedEntries =>
-        Model.Marks > 0 ? Model.Targets().Select(row => row.Entry.Sequence) : [];
+    public override IEnumerable<long> MarkedEntries => Model.Marks > 0
+        ? Model.Targets().Where(row => row.Output is null).Select(row => row.Entry.Sequence)
+        : [];
 
     protected override Placeholder EmptyText =>
         new("nothing has happened yet", "a shows every entry of the journal");
@@ -99,6 +110,9 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
     }
 
+    private IReadOnlyList<OutputLine> Output =>
+        _feed.IsBesideOutput && View?.Scheduler is { } scheduler ? scheduler.Output : [];
+
     public override void Watch(ClusterView view)
     {
         if (sources.Journal is { } journal && journal.Last < _lastShownSequence)
@@ -109,17 +123,52 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
     }
 
+    public override IReadOnlyList<ToneText> DrawPicture(Size room, Func<string, int, string> pad)
+    {
+        if (View is not { Timeline: { } timeline } view || room.Height < LanePicture.HeightMin)
+        {
+            return [];
+        }
+
+        var selected = Model.TrySelected(out var row) ? row : null;
+        var wanted = (view, room, ChooseWindow(selected, view), selected?.Entry.Time);
+        if (_pictureMadeFor != wanted)
+        {
+            _pictureMadeFor = wanted;
+            _picture = new LanePicture(view, timeline, _pictureMadeFor.Window, pad)
+                .Draw(room, _pictureMadeFor.Cursor);
+        }
+
+        return _picture;
+    }
+
+    public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
+        _wrap = text => wrap(text, width);
+
+    public override void SelectStory(ActionStory story, ConsoleContext context)
+    {
+        UseFilter("");
+        ReleaseRow();
+        IsDetailed = false;
+        bool IsLater(int place) => Model.RowAt(place).Entry.Sequence >= story.FirstEntry;
+
+        var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
+        Model.Select(first);
+        Model.Top = first;
+        _opened = Model.TrySelected(out var row) ? (story.Sequence, row) : null;
+    }
+
     /// <summary>
     /// Selects the newest matching entry. To find it, clears the filter and switches between all
     /// entries and the important ones. Returns false if neither view has the entry.
     /// </summary>
     public bool TryReveal(Func<JournalEntry, bool> isWanted)
     {
-        bool IsMatch(TimelineRow row) => row.Entries.Any(isWanted);
+        bool IsMatch(TimelineRow row) => row.Output is null && row.Entries.Any(isWanted);
         Show(ReadNew());
         if (!_shownRows.Any(IsMatch))
         {
-            var other = new TimelineFeed(RowsMax);
+            var other = new TimelineFeed(RowsMax) { IsBesideOutput = _feed.IsBesideOutput };
             other.Begin(!_feed.IsAll);
             Read(other, after: 0, _lastShownSequence);
             if (!other.Rows.Any(IsMatch))
@@ -140,17 +189,42 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view) => ReadNew();
 
+    /// <summary>The picture shows the present while the list follows, and else the time around the
+    /// cursor.</summary>
+    private TimeWindow ChooseWindow(TimelineRow? selected, ClusterView view)
+    {
+        if (_opened is var (number, row) && row == selected
+            && view.Stories.FirstOrDefault(story => story.Sequence == number) is { } opened)
+        {
+            return TimeWindow.Of(opened, view);
+        }
+
+        _opened = null;
+        return selected is null || Model.IsAtEnd
+            ? TimeWindow.Recent(view)
+            : TimeWindow.Around(selected.Entry.Time, view);
+    }
+
     private IReadOnlyList<TimelineRow> ReadNew()
     {
         var end = sources.Journal?.Last ?? _lastShownSequence;
-        if (end != _lastShownSequence)
+        if (end != _lastShownSequence || !ReferenceEquals(Output, _shownOutput))
         {
             Read(_feed, _lastShownSequence, end);
             _lastShownSequence = end;
-            _shownRows = [.. _feed.Rows];
+            _shownRows = MergeRows();
         }
 
         return _shownRows;
+    }
+
+    /// <summary>Puts each line of output after the entries that the journal had when the line was
+    /// read. Unlike times, that order also holds while the cluster is paused.</summary>
+    private TimelineRow[] MergeRows()
+    {
+        _shownOutput = Output;
+        var rows = _feed.Rows.Concat(_shownOutput.Select(TimelineRow.Of));
+        return _shownOutput is [] ? [.. _feed.Rows] : [.. rows.OrderBy(row => row.Entry.Sequence)];
     }
 
     private void ReadUnshownUpTo(long end)
@@ -207,11 +281,18 @@ internal sealed class TimelinePane(ConsoleSources sources)
     protected override string IdOf(TimelineRow row) => row.Id;
 
     protected override void WriteTitle(TimelineRow row, TextLine line) => line
-        .Add(JournalTrail.WordOf(row.Entry.Kind))
+        .Add(row.KindWord)
         .Add(row.Subject.Length > 0 ? " " : "").Add(ShortNames.Of(row.Subject));
 
     protected override bool WriteDetail(TimelineRow row, int index, TextLine line)
     {
+        if (row.Output is not null)
+        {
+            var parts = _wrap(row.Text);
+            line.Add(index < parts.Count ? parts[index] : "");
+            return index < parts.Count;
+        }
+
         if (sources.Journal is not { } journal)
         {
             return false;
@@ -250,6 +331,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override void Describe(TimelineRow row, ConsoleContext context)
     {
+        if (row.Output is not null)
+        {
+            context.Open(new TextPage(row.Id, row.Text));
+            return;
+        }
+
         var entry = row.Entry;
         var page = new DescriptionPage($"entry {row.Id}");
         page.AddFact("Kind", JournalTrail.WordOf(entry.Kind));
@@ -276,6 +363,19 @@ internal sealed class TimelinePane(ConsoleSources sources)
             OnRow(ShowCause)),
     ];
 
+    protected override IEnumerable<KeyBinding> CreateLastBindings() =>
+    [
+        new(SchedulerKeys.Output, "o", "output",
+            "shows or hides the framework's output between the rows", ToggleOutput)
+        {
+            MenuLetter = 'l',
+            TakesOnlyFreeKeys = true,
+
+            // At a debugger's prompt, the key must still lead there.
+            Applies = () => View is { Scheduler.Prompt: null, Timeline: not null },
+        },
+    ];
+
     private void ToggleAll(ConsoleContext context)
     {
         _feed.Begin(!_feed.IsAll);
@@ -285,6 +385,18 @@ internal sealed class TimelinePane(ConsoleSources sources)
         context.Notify(_feed.IsAll
             ? "every entry of the journal"
             : "actions, faults, findings, and changes of frameworks, agents and tasks");
+    }
+
+    private void ToggleOutput(ConsoleContext context)
+    {
+        _feed.IsBesideOutput = !_feed.IsBesideOutput;
+        _feed.Begin(_feed.IsAll);
+        Read(_feed, after: 0, _lastShownSequence);
+        ShowFeed();
+        ReleaseRow();
+        context.Notify(_feed.IsBesideOutput
+            ? "the framework's output stands between its calls and events"
+            : "the framework's output is hidden");
     }
 
     /// <summary>Selects the nearest cause of the row's journal entry that the timeline
@@ -298,7 +410,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
         {
             for (var i = 0; i < Model.Count; i++)
             {
-                if (Model.RowAt(i).Entry.Sequence == cause.Entry.Sequence)
+                if (Model.RowAt(i).Id == cause.Id)
                 {
                     Model.Select(i);
                     return;
@@ -322,12 +434,18 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private void ShowFeed()
     {
-        _shownRows = [.. _feed.Rows];
+        _shownRows = MergeRows();
         Show(_shownRows);
     }
 
     private static void WriteText(TimelineRow row, TextLine line)
     {
+        if (row.Output is { } output)
+        {
+            line.Add(Tone.Dim, "│ ").Add(OutputLines.ToneOf(output), row.Text);
+            return;
+        }
+
         var isColored = row.Entry.Kind is JournalKind.Lint or JournalKind.Event;
         line.Add(isColored ? JournalTrail.ToneOf(row.Entry) : Tone.Text, row.Text);
     }

@@ -68,6 +68,9 @@ internal sealed class RemoteCluster
 
     public ICheckRunner Checks => _checks;
 
+    /// <summary>The newest snapshot; null before the first.</summary>
+    public ClusterView? Newest => Volatile.Read(ref _view);
+
     public string? Described
     {
         get => Volatile.Read(ref field);

@@ -80,6 +80,10 @@ internal sealed class DataTable : View
         _widths = ColumnLayout.Arrange(_columns, _model.IsHidden, Viewport.Width - 2);
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
+
+        // The UI library gives the scroll bar its size only when the row count changes.
+        VerticalScrollBar.VisibleContentSize = Viewport.Height;
+        VerticalScrollBar.ScrollableContentSize = _model.Count + _titleRows;
         _model.PageSize = rows;
         _model.Top = ChooseTop(rows);
         if (Viewport.Y != _model.Top)

@@ -4,12 +4,18 @@ using Rectangle = System.Drawing.Rectangle;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>A pane on the screen: a list in a frame, and the detail of the selected row
-/// below.</summary>
+/// <summary>A pane on the screen: a list in a frame, perhaps a picture above it, and the detail of
+/// the selected row below.</summary>
 internal sealed class PaneView : FramedView
 {
     private const int DetailHeightMin = 14;
-    private const int DetailRowsMax = 12;
+
+    // The rows that a picture leaves to the list, with its titles and the pane's frame.
+    private const int ListRowsMin = 7;
+    private const int PicturePercentMax = 60;
+
+    // The columns of the frame, of the cursor and of the scroll bar.
+    private const int ListMargin = 5;
 
     private readonly ListPane _pane;
     private readonly ConsoleApp _app;
@@ -17,7 +23,9 @@ internal sealed class PaneView : FramedView
     private readonly DataTable _table;
     private readonly LineView _placeholder;
     private readonly LineView _detail;
-    private int _detailRows = -1;
+    private readonly LineView _picture;
+    private IReadOnlyList<ToneText> _pictureLines = [];
+    private (int Picture, int Detail)? _rows;
 
     public PaneView(ListPane pane, ConsoleApp app, Func<Look> look)
         : base(look)
@@ -30,21 +38,25 @@ internal sealed class PaneView : FramedView
             RowPointed = OnRowPointed,
             MenuWanted = OnMenuWanted,
         };
-        _placeholder = new LineView(look, WritePlaceholder) { X = 3, Y = 2 };
+        _placeholder = new LineView(look, WritePlaceholder) { X = 3 };
+        _picture = new LineView(look, WritePicture);
         _detail = new LineView(look, WriteIndentedDetail)
         {
             BorderStyle = LineStyle.Single,
         };
         _detail.Border.Thickness = new(0, 1, 0, 0);
-        Add(_placeholder, _table, _detail);
+        Add(_picture, _placeholder, _table, _detail);
     }
 
     private bool IsFocused => _app.Pane == _pane;
 
     public void Show(Rectangle area)
     {
-        var detail = DetailRowsOf(area.Height);
-        ArrangeWithDetail(area, detail);
+        _pane.FitRows(area.Width - ListMargin, ToneDrawing.Wrap);
+        _pictureLines = DrawPicture(area);
+        var detail = DetailRowsOf(area.Height - _pictureLines.Count);
+        ArrangeParts(area, _pictureLines.Count, detail);
+        _picture.Refresh();
         if (detail > 0)
         {
             _pane.WriteDetailTitle(_line.Clear());
@@ -71,6 +83,14 @@ internal sealed class PaneView : FramedView
     /// <summary>Skips the clearing while the list covers everything above the detail.</summary>
     protected override bool OnClearingViewport() => _table.Visible;
 
+    /// <summary>An enlarged detail takes the picture's place.</summary>
+    private IReadOnlyList<ToneText> DrawPicture(Rectangle area)
+    {
+        var height = Math.Min(area.Height - ListRowsMin, area.Height * PicturePercentMax / 100);
+        var room = new System.Drawing.Size(area.Width - 4, height);
+        return _pane.IsDetailed ? [] : _pane.DrawPicture(room, ToneDrawing.Pad);
+    }
+
     private int DetailRowsOf(int height)
     {
         if (height < DetailHeightMin || !IsFocused || _pane.DetailRows == 0)
@@ -81,18 +101,22 @@ internal sealed class PaneView : FramedView
         var spareRows = height - DetailHeightMin;
         return _pane.IsDetailed
             ? _pane.DetailRows + spareRows
-            : Math.Clamp(height / 4, _pane.DetailRows, DetailRowsMax);
+            : Math.Clamp(height / 4, _pane.DetailRows, _pane.DetailRowsMax);
     }
 
-    private void ArrangeWithDetail(Rectangle area, int detail)
+    private void ArrangeParts(Rectangle area, int picture, int detail)
     {
         var isChanged = Arrange(area, IsFocused);
-        if (!isChanged && _detailRows == detail)
+        if (!isChanged && _rows == (picture, detail))
         {
             return;
         }
 
-        _detailRows = detail;
+        _rows = (picture, detail);
+        _picture.Visible = picture > 0;
+        _picture.Height = picture;
+        _placeholder.Y = picture + 2;
+        _table.Y = picture;
         _table.Height = Dim.Fill(detail);
         _detail.Visible = detail > 0;
         _detail.Y = Pos.AnchorEnd(detail);
@@ -102,6 +126,17 @@ internal sealed class PaneView : FramedView
     }
 
     public void RedrawAll() => _table.RedrawAll();
+
+    private bool WritePicture(int index, TextLine line)
+    {
+        if (index >= _pictureLines.Count)
+        {
+            return false;
+        }
+
+        line.Add(' ').Add(_pictureLines[index]);
+        return true;
+    }
 
     private bool WriteIndentedDetail(int index, TextLine line) =>
         _pane.WriteDetail(index, line.Add(' '));

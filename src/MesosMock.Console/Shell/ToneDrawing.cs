@@ -55,6 +55,13 @@ internal static class ToneDrawing
         return width > 0 ? $"{text[..end]}…" : "";
     }
 
+    /// <summary>Cuts a text to the given width, or fills it with spaces.</summary>
+    public static string Pad(string text, int width)
+    {
+        var fitted = Fit(text, width);
+        return fitted + new string(' ', Math.Max(0, width - fitted.GetColumns()));
+    }
+
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
     public static IReadOnlyList<string> Wrap(string text, int width) =>
         [.. text.Split('\n').SelectMany(line => Break(line, Math.Max(1, width)))];

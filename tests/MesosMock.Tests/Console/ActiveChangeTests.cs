@@ -44,7 +44,7 @@ public sealed class ActiveChangeTests
     [Fact]
     public void A_narrow_console_status_line_shows_how_many_injected_changes_are_active()
     {
-        var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter");
+        var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter 4");
 
         Assert.Matches("‖ paused .* 4 active: F", console.Screen.Split('\n')[0]);
     }

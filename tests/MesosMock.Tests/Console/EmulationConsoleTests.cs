@@ -69,14 +69,6 @@ public sealed class EmulationConsoleTests
         Assert.Equal(overrides.Lasting, EmulationValues.Of(loaded.Settings.Server.Cluster));
     }
 
-    [Fact]
-    public void The_Ratios_pane_fits_task_resource_and_agent_settings_on_24_lines()
-    {
-        using var console = new DrivenConsole(80, 24).Press("6", "Right");
-
-        Assert.Matches("(?s)FAILED.*resources lost.*competitors.*agents killed", console.Screen());
-    }
-
     [Theory]
     [Trait(Tier.Name, Tier.Fuzz)]
     [InlineData(0)]

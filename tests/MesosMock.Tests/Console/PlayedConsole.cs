@@ -8,10 +8,15 @@ namespace MesosMock.Tests.Console;
 internal sealed class PlayedConsole
 {
     public PlayedConsole(
-        int width = 80, int height = 24, Bug bug = Bug.None, int agents = 3, Theme? theme = null)
+        int width = 80,
+        int height = 24,
+        Bug bug = Bug.None,
+        int agents = 3,
+        Theme? theme = null,
+        bool isAscii = false)
     {
         Run = new(new(bug), agents);
-        Terminal = new(width, height, theme: theme);
+        Terminal = new(width, height, isAscii, theme);
         Terminal.App.Context.Sources.Journal = Run.Journal;
         Wait(0);
     }

@@ -66,6 +66,16 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
+        new("open", "Enter", "timeline", "shows the selected story in the Timeline",
+            _ => LeaveWithStory(story => context.GotoStory("timeline", story)))
+        {
+            Applies = () => _storiesByLine.ElementAtOrDefault(Selected) is not null,
+        },
+        new(SchedulerKeys.Output, "o", "output", "shows the output from the story's start",
+            _ => LeaveWithStory(story => context.GotoStory("output", story)))
+        {
+            Applies = () => context.View?.Scheduler is not null,
+        },
         new(GlobalKeys.Export, "E", "keep as a test", "writes the selected story as a test",
             _ => LeaveWithStory(Export)),
         new(SchedulerKeys.Replay, ".", "play again", "plays the selected story again",
@@ -94,7 +104,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         story.Steps.Select(StoryText.LineOf).Prepend(StoryText.HeadOf(story, now));
 
     private static ToneText EndOf(ActionStory story) =>
-        ToneText.Of(StoryText.ToneOf(story.Outcome), $"  {StoryText.EndOf(story)}");
+        ToneText.Of(StoryText.ToneOf(story), $"  {StoryText.EndOf(story)}");
 
     /// <summary>The lines shown for a <c>grade</c> check that has run no action, and so has only a
     /// verdict.</summary>

@@ -13,6 +13,7 @@ internal static class TaskDescription
         page.AddSection("Cause", explanation.Causes);
         page.AddSection("States", StatesOf(task, view.Now));
         page.AddSection("Events", explanation.Events.Select(JournalTrail.LineOf));
+        page.AddSection("Framework's output", OutputLines.Naming(task, view));
         context.Open(page);
     }
 

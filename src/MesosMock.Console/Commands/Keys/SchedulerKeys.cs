@@ -26,6 +26,10 @@ internal static class SchedulerKeys
         .Add(Tone.Dim, " plays this again")
         .Finish();
 
+    /// <summary>A hint for a framework that has a problem, and still has time.</summary>
+    public static ToneText HintBeforeVerdict(ConsoleContext context) =>
+        Hint(context, (Output, "shows its output"), (Replay, "plays this again"));
+
     /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
     /// runs.</summary>
     public static ToneText HintForTest(CheckRun test, ConsoleContext context)

@@ -196,6 +196,9 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// share.</summary>
     protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
 
+    /// <summary>The pane's keys that give way to the shared ones in the classic key map.</summary>
+    protected virtual IEnumerable<KeyBinding> CreateLastBindings() => [];
+
     protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
         IsDetailed = !IsDetailed;
 
@@ -240,6 +243,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             bindings.AddRange(CreateRareBindings());
         }
 
+        bindings.AddRange(CreateLastBindings());
         bindings.AddRange(KeyBinding.CreateMoves(() => Model, Select));
 
         // A pane's own binding replaces the common one of that name.
@@ -311,7 +315,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         Follow();
     }
 
-    private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) => new(Columns, rows, IdOf, JsonOf);
+    /// <summary>The rows for a file or the clipboard, where several rows show one item.</summary>
+    protected virtual IReadOnlyList<TRow> WithoutRepeats(IReadOnlyList<TRow> rows) => rows;
+
+    private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) =>
+        new(Columns, WithoutRepeats(rows), IdOf, JsonOf);
 
     private void Follow()
     {

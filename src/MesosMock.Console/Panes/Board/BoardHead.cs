@@ -29,8 +29,7 @@ internal sealed class BoardHead(ConsoleSources sources)
     public int Draw(BoardPicture picture, ClusterView view)
     {
         var right = new TextLine();
-        var ratios = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Ratio);
-        foreach (var ratio in ratios.Take(3))
+        foreach (var ratio in ActiveChangeText.RatiosOnBoard(view))
         {
             right.In(Tone.Failed, RowLook.Alarm)
                 .Add($" {ActiveChangeText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");

@@ -1,0 +1,54 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>Relates the lines of the framework's output to the cluster.</summary>
+internal static class OutputLines
+{
+    public const string TimeFormat = "HH:mm:ss.fff";
+
+    private const int NamingMax = 30;
+
+    public static Tone ToneOf(OutputLine line) =>
+        line.Source == OutputSource.Mock ? Tone.Accent : Tone.Text;
+
+    /// <summary>Writes when the mock read a line; nothing if an older mock has not said so.
+    /// </summary>
+    public static TextLine WriteTime(OutputLine output, TextLine line) => output.At == default
+        ? line
+        : line.In(Tone.Dim).Add(JournalTrail.TimeOf(output.At.Time), TimeFormat);
+
+    /// <summary>The newest lines with a task's id, or with its name if that is its own.</summary>
+    public static IEnumerable<string> Naming(TaskView task, ClusterView view)
+    {
+        var name = task.Info.Name;
+        var others = view.FindFramework(task.FrameworkId)?.Tasks ?? default;
+        var hasOwnName = name is not "" && !others.Any(other => other.Info.Name == name
+            && other.Id != task.Id
+            && other.LaunchedAt <= task.LaunchedAt);
+        var lines = (view.Scheduler?.Output ?? []).Where(line =>
+            HasWord(line.Text, task.Id.Value) || (hasOwnName && HasWord(line.Text, name)));
+        return lines.TakeLast(NamingMax)
+            .Select(line => $"{WriteTime(line, new TextLine())} {line.Text}".TrimStart());
+    }
+
+    /// <summary>Whether a text has a name that is no part of a longer one: <c>web-1</c> is in
+    /// "lost web-1." but not in "web-10" or "web-1.2".</summary>
+    private static bool HasWord(string text, string word)
+    {
+        var start = word is "" ? -1 : text.IndexOf(word, StringComparison.Ordinal);
+        while (start >= 0)
+        {
+            if (!GoesOn(start - 1, step: -1) && !GoesOn(start + word.Length, step: 1))
+            {
+                return true;
+            }
+
+            start = text.IndexOf(word, start + 1, StringComparison.Ordinal);
+        }
+
+        return false;
+
+        bool GoesOn(int at, int step) => char.IsLetterOrDigit(text.ElementAtOrDefault(at))
+            || (text.ElementAtOrDefault(at) is '-' or '_' or '.'
+                && char.IsLetterOrDigit(text.ElementAtOrDefault(at + step)));
+    }
+}

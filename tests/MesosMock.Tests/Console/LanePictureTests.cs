@@ -1,0 +1,115 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The picture at the top of the Timeline, without colour.</summary>
+public sealed class LanePictureTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Partition = "agents partition agent({agent}) --return-after 20s";
+
+    [Theory]
+    [InlineData(Bug.None, Fail, @"━✖[·▒]*━{20,} +back after")]
+    [InlineData(Bug.IgnoresFailed, Fail, @"━✖·{20,} +missing for 40 s")]
+    [InlineData(Bug.None, "agents kill agent({agent})", @"agent S\d +━+\?{20,} +dead for 40 s")]
+    [InlineData(Bug.WaitsForUnreachable, "agents kill agent({agent})", @"\? +UNREACHABLE for")]
+    [InlineData(Bug.KeepsReplacedTasks, Partition, @"━2{10,} +2 copies for")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "frameworks disconnect all", @"2{20,} +2 copies")]
+    [InlineData(Bug.NeverResubscribes, "master failover", @"stream +━+\?{20,} +away for 40 s")]
+    [InlineData(Bug.None, "fault add task.crash-loop", @"(✖[·▒━]*){3,} +FAILED \d+ times")]
+    public void The_picture_shows_what_has_followed_a_failure(Bug bug, string line, string pattern)
+    {
+        var console = new PlayedConsole(bug: bug);
+        console.Run.Act(line, 0);
+        if (line.StartsWith("fault", StringComparison.Ordinal))
+        {
+            console.Run.Act(Fail, 0);
+        }
+
+        var screen = console.Wait(40).Press("8").Screen;
+
+        Assert.Matches(pattern, screen);
+        Assert.Contains('▼', screen.Split('\n')[3]);
+    }
+
+    [Fact]
+    public void A_correct_framework_leaves_neither_a_gap_nor_two_copies_at_the_end()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act(Partition, 40);
+
+        var screen = console.Wait(0).Press("8").Screen;
+
+        Assert.Matches(@"agent S\d +━+\?+━+ +back after 20 s", screen);
+        Assert.DoesNotMatch(@"━22|··|copies for|missing for", screen);
+    }
+
+    [Theory]
+    [InlineData(Bug.IgnoresFailed, Fail, @"=x\.{20,} +missing")]
+    [InlineData(Bug.KeepsReplacedTasks, Partition, @"=\?+[:=]*2{10,} +2 copies")]
+    public void The_picture_is_as_plain_in_ASCII(Bug bug, string line, string pattern)
+    {
+        var console = new PlayedConsole(bug: bug, isAscii: true);
+        console.Run.Act(line, 40);
+
+        var picture = console.Wait(0).Press("8").Screen.EnumerateRunes()
+            .Select(rune => rune.IsAscii ? (char)rune.Value : AsciiFallbacks.Of(rune));
+
+        Assert.Matches(pattern, string.Concat(picture));
+    }
+
+    [Fact]
+    public void Work_that_is_still_missing_comes_first_and_the_quiet_rest_is_one_row()
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        console.Run.Act(Fail, 10);
+        console.Run.Act("tasks force task({task}) LOST", 20);
+
+        var screen = console.Wait(0).Press("8").Screen;
+
+        Assert.Matches("connected.*\n.*missing for.*\n.*back after.*\n.*1 more +━+ +no t", screen);
+    }
+
+    [Fact]
+    public void The_cursor_of_the_list_marks_its_moment_under_the_failure()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act(Fail, 30);
+
+        var rows = console.Wait(0).Press("8 /").Terminal.Type("force").Press("Enter").Screen()
+            .Split('\n');
+
+        var axis = rows.First(row => row.Contains('▲'));
+        Assert.Equal(rows[3].IndexOf('▼'), axis.IndexOf('▲'));
+    }
+
+    [Fact]
+    public void A_story_opens_at_its_own_time_even_after_an_hour()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act(Fail, 3600);
+        var present = console.Wait(0).Press("8").Screen;
+
+        var opened = console.Press("1 W Enter").Screen;
+
+        Assert.DoesNotMatch("━✖", present);
+        Assert.Matches("▼force FAILED(.*\n){2}.*━✖.*back after", opened);
+        Assert.Matches("▸.* action +tasks force", opened);
+    }
+
+    [Theory]
+    [InlineData(40, 10)]
+    [InlineData(40, 18)]
+    [InlineData(61, 15)]
+    [InlineData(200, 60)]
+    public void The_picture_leaves_rows_for_the_list_at_any_size(int width, int height)
+    {
+        var console = new PlayedConsole(width, height);
+        console.Run.Act("agents partition all --return-after 20s", 10);
+
+        var screen = console.Wait(0).Press("8").Screen;
+
+        Assert.Matches("KIND", screen);
+        Assert.Contains('▸', screen);
+    }
+}

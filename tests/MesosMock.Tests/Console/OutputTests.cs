@@ -1,0 +1,98 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>The framework's output beside the cluster's events.</summary>
+public sealed class OutputTests
+{
+    private readonly PlayedConsole _console = new(width: 100, height: 40);
+    private readonly List<OutputLine> _lines = [];
+
+    private string FirstTask => _console.Run.Cluster.View.Frameworks[0].Tasks[0].Id.Value;
+
+    [Fact]
+    public void The_timeline_puts_the_lines_between_the_calls_and_events_that_they_came_with()
+    {
+        Print("before it");
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print("it has failed");
+        _console.Run.Wait(10);
+        Print("it is back");
+
+        var screen = _console.Wait(0).Press("8 z o").Screen;
+
+        Assert.Matches(
+            "(?s)output +│ before it.*action +tasks force.*TASK_FAILED.*│ it has failed"
+                + ".*call +ACCEPT.*TASK_RUNNING.*│ it is back",
+            screen);
+        Assert.DoesNotContain("it has failed", _console.Press("o").Screen);
+    }
+
+    [Fact]
+    public void A_marked_line_of_output_is_not_taken_for_the_action_before_it()
+    {
+        _console.Run.Act("agents add 1", 0);
+        Print("hello");
+
+        _console.Wait(0).Press("8 o End Space");
+
+        Assert.Contains("marks 1", _console.Screen);
+        Assert.Empty(_console.Terminal.App.Pane.MarkedEntries);
+    }
+
+    [Fact]
+    public void A_task_is_described_with_the_lines_that_name_it_and_no_other_task()
+    {
+        var id = FirstTask;
+        Print($"launched {id}.", $"launched {id}0", $"launched my-{id}", $"{{\"task\":\"{id}\"}}");
+
+        var screen = _console.Wait(0).Press("4 /").Terminal.Type($"id:={id}")
+            .Press("Enter", "d", "End").Screen();
+
+        Assert.Matches($@"'s output:.*\n.* launched {id}\. .*\n.*""task"":""{id}""", screen);
+        Assert.DoesNotMatch($"{id}0|my-", screen);
+    }
+
+    [Fact]
+    public void The_output_opens_at_the_start_of_the_selected_story()
+    {
+        Print([.. Enumerable.Range(0, 100).Select(number => $"early {number}")]);
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 1);
+        Print([.. Enumerable.Range(0, 100).Select(number => $"late {number}")]);
+
+        var screen = _console.Wait(0).Press("W o").Screen;
+
+        Assert.Matches("TEXT.*\n.▸ [0-9:.]+ late 0 ", screen);
+    }
+
+    [Theory]
+    [InlineData("word ")]
+    [InlineData("x")]
+    [InlineData("語")]
+    public void A_long_line_is_wrapped_and_a_filter_or_a_file_takes_it_as_one(string piece)
+    {
+        var text = $"start {string.Concat(Enumerable.Repeat(piece, 150))} end";
+        Print("other", text);
+
+        var screen = _console.Wait(0).Press("0 /").Terminal.Type("start")
+            .Press("Enter").Screen();
+        _console.Terminal.Press("w").App.Press("Enter");
+
+        Assert.Matches("(?s)start.* end", screen);
+        Assert.DoesNotMatch("other|[^g]…", screen);
+        var write = Assert.Single(_console.Terminal.Intents().OfType<Intent.Write>());
+        Assert.Equal("1 row", write.What);
+        Assert.Contains(text, write.Text);
+    }
+
+    private void Print(params string[] texts)
+    {
+        var cluster = _console.Run.Cluster;
+        var now = new ClusterMoment(cluster.Now, _console.Run.Journal.Last);
+        foreach (var text in texts)
+        {
+            _lines.Add(new(_lines.Count + 1, OutputSource.Stdout, text) { At = now });
+        }
+
+        cluster.Simulator.Observers.Scheduler.Update(
+            SchedulerConsoleTests.Running with { Output = [.. _lines] });
+    }
+}
