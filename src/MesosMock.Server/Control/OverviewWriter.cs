@@ -3,13 +3,15 @@ using System.Text.Json;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.State;
+using MesosMock.Simulation.Timelines;
 
 namespace MesosMock.Server.Control;
 
 /// <summary>The web page's query for the <c>overview</c> part of the state.</summary>
 /// <param name="Match">Text in the agents and tasks that are listed; empty for all.</param>
 /// <param name="After">The last entry of the journal that the page knows.</param>
-internal sealed record OverviewQuery(string Match, long After);
+/// <param name="Story">The story whose time the picture is to show; 0 for the present.</param>
+internal sealed record OverviewQuery(string Match, long After, long Story);
 
 /// <summary>
 /// Writes all that the web page shows: counts of everything, and short lists. Its size does not
@@ -32,8 +34,10 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
 
     /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
     /// <param name="notes">Why frameworks get no new offer.</param>
+    /// <param name="timeline">The cluster's timeline; null for none.</param>
     /// <param name="services">Provides the options and the journal.</param>
-    public void Write(string run, IReadOnlyList<OfferNote> notes, EndpointServices services)
+    public void Write(
+        string run, IReadOnlyList<OfferNote> notes, Timeline? timeline, EndpointServices services)
     {
         json.WriteStartObject("overview"u8);
         json.WriteString("run"u8, run);
@@ -60,6 +64,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
             view.StoriesByLastAction.TakeLast(StoriesMax).Reverse(),
             view.Stories.Count,
             story => StoryHandlers.Write(story, json));
+        WriteTimeline(timeline);
         WriteEvents(services.Journal);
         json.WriteEndObject();
     }
@@ -188,6 +193,17 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
             json.WriteBoolean("unknown"u8, view.IsUnknown(task));
             json.WriteString("launched"u8, JournalJson.TimeOf(task.LaunchedAt));
         });
+    }
+
+    private void WriteTimeline(Timeline? timeline)
+    {
+        var story = view.Stories.FirstOrDefault(known => known.Sequence == query.Story);
+        json.WriteNumber("timeline_story"u8, story?.Sequence ?? 0);
+        if (timeline is not null)
+        {
+            var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
+            new TimelineWriter(view, json, window).Write(timeline);
+        }
     }
 
     private void WriteEvents(JournalStore journal)

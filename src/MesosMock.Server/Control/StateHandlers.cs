@@ -38,16 +38,19 @@ internal sealed class StateHandlers(EndpointServices services)
         var offset = 0;
         var limit = int.MaxValue;
         var after = 0L;
+        var story = 0L;
         var problem = ReadNumber(query, "offset", ref offset)
             ?? ReadNumber(query, "limit", ref limit)
-            ?? ReadNumber(query, "after", ref after);
+            ?? ReadNumber(query, "after", ref after)
+            ?? ReadNumber(query, "story", ref story);
         if (problem is not null)
         {
             return ControlAnswer.BadRequest(problem);
         }
 
-        var overview =
-            parts.Contains(Overview) ? new OverviewQuery(query["match"] ?? "", after) : null;
+        var overview = parts.Contains(Overview)
+            ? new OverviewQuery(query["match"] ?? "", after, story)
+            : null;
         string[] orderedParts = [.. Parts.Intersect(parts)];
         return await ShowAsync(orderedParts, offset, limit, overview);
     }
@@ -63,6 +66,10 @@ internal sealed class StateHandlers(EndpointServices services)
         var notes = overview is null
             ? []
             : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator));
+        var timeline = overview is null
+            ? null
+            : await services.Loop.ReadAsync(
+                cluster => cluster.Simulator.Observers.Timeline?.Read());
         return ControlAnswer.Create(json =>
         {
             var writer = new StateWriter(view, json, offset, limit) { Reasons = reasons };
@@ -73,7 +80,7 @@ internal sealed class StateHandlers(EndpointServices services)
 
             if (overview is not null)
             {
-                new OverviewWriter(view, json, overview).Write(_run, notes, services);
+                new OverviewWriter(view, json, overview).Write(_run, notes, timeline, services);
             }
         });
     }

@@ -21,6 +21,7 @@ internal sealed class StoryHandlers(EndpointServices services)
             json.WriteString("kind"u8, JournalJson.NameOf(step.Kind));
             json.WriteString("text"u8, step.Text);
             json.WriteBoolean("caused"u8, step.IsCaused);
+            json.WriteBoolean("detail"u8, step.IsDetail);
         });
         json.WriteString("outcome"u8, JournalJson.NameOf(story.Outcome));
         json.WriteString("end"u8, story.End);
@@ -32,6 +33,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("unclear"u8, story.Judgement?.Doubt?.Text);
         json.WriteString("title"u8, story.Title);
         json.WriteStrings("unverified", story.Judgement?.Unverified ?? []);
+        json.WriteNumberOrNull("time_left", story.TimeLeft is { } left ? SecondsOf(left) : null);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

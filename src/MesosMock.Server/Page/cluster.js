@@ -2,6 +2,9 @@
 
 const EVENTS_MAX = 50;
 
+// A longer story shows only this many of its last steps, until it is unfolded.
+const OPEN_STEPS_MAX = 6;
+
 // With more tasks than this on the listed agents, cells have no room for names.
 const NAMED_CELLS_MAX = 60;
 
@@ -224,15 +227,27 @@ function showStories({ stories, run }) {
 function storyRow() {
   const title = element("b");
   const badge = element("span");
+  const open = element("button", "pick", "Timeline");
+  const [earlier, showEarlier] = foldedSteps();
   const steps = element("ol", "steps");
   const end = element("p");
+  const [details, showDetails] = foldedSteps();
   const note = element("p", "hint");
-  return [element("li", "", title, badge, steps, end, note), story => {
+  const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
+  return [node, story => {
     setText(title, `#${story.seq} ${story.title}`);
     setBadge(badge, toneOf(story.outcome), story.outcome);
-    const placed = story.steps.map((step, place) => ({ ...step, place }));
-    showList(steps, placed, step => step.place, stepRow);
-    setText(end, story.end);
+    open.setAttribute("aria-label", `Show story ${story.seq} in the timeline`);
+    open.onclick = () => showStoryInTimeline(story.seq);
+
+    const all = story.steps.map((step, place) => ({ ...step, place }));
+    const happened = all.filter(step => !step.detail);
+    const folded = happened.length > OPEN_STEPS_MAX + 1 ? happened.length - OPEN_STEPS_MAX : 0;
+    showEarlier(counted(folded, "earlier step"), happened.slice(0, folded));
+    showList(steps, happened.slice(folded), step => step.place, stepRow);
+    const left = story.time_left === null ? "" : `; ${Math.ceil(story.time_left)} s left`;
+    setText(end, story.end + left);
+    showDetails("Details", all.filter(step => step.detail));
     setText(note, [
       story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,
       story.no_effect && `But ${story.no_effect}. Try: ${story.suggested_action}`,
@@ -241,11 +256,22 @@ function storyRow() {
   }];
 }
 
+function foldedSteps() {
+  const summary = element("summary", "hint");
+  const list = element("ol");
+  const node = element("details", "steps", summary, list);
+  return [node, (text, steps) => {
+    node.hidden = steps.length === 0;
+    setText(summary, text);
+    showList(list, steps, step => step.place, stepRow);
+  }];
+}
+
 function stepRow() {
   const row = element("li", "hint");
-  return [row, ({ after, caused, text }) => {
+  return [row, ({ after, caused, detail, text }) => {
     const mark = caused ? "→" : "·";
-    setText(row, `+${after.toFixed(1)} s ${mark} ${text}`);
+    setText(row, detail ? text : `+${after.toFixed(1)} s ${mark} ${text}`);
   }];
 }
 

@@ -35,7 +35,8 @@ async function update() {
   const sentToken = token;
   const after = latest?.last_event ?? 0;
   const match = byId("find").value.trim();
-  const answer = await call(`state?${new URLSearchParams({ only: "overview", match, after })}`);
+  const query = new URLSearchParams({ only: "overview", match, after, story: shownStory });
+  const answer = await call(`state?${query}`);
   const overview = answer.body?.overview;
   if (!overview) {
     if (sentToken === token) showFailure(answer);
@@ -45,6 +46,7 @@ async function update() {
   if (latest && overview.run !== latest.run) {
     // Another mock answers now, and its journal has other numbers.
     forgetRun();
+    shownStory = 0;
     Object.assign(overview, { events: [], last_event: 0 });
     catalogue = [];
     isWantedAgain = true;
@@ -94,12 +96,14 @@ function show() {
   if (!latest) return;
   setClass(byId("live"), isLive ? "" : "stale");
   showCluster(latest);
+  showTimeline(latest);
   showChaos();
 }
 
 if (document.body.dataset.mode === "live") {
   buildChaos();
   byId("find").oninput = refresh;
+  byId("timeline-now").onclick = () => showStoryInTimeline(0);
   byId("unlock").onsubmit = event => {
     event.preventDefault();
     keepToken(byId("token").value.trim());

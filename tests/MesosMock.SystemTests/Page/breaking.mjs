@@ -123,3 +123,26 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   await button(page, "Run it").click();
   await sees(page, "#agents li", /S0\s*gone/);
 });
+
+test("the timeline shows missing work, and a long story is folded", async t => {
+  const mock = await startMock(t);
+  const ids = Array.from({ length: 40 }, (_, number) => `web-${number}`);
+  await launch(mock, "shop", ids);
+  const page = await open(t, mock.url);
+  await sees(page, "#timeline li", /40 tasks[^]*no trouble/);
+
+  await mock.act("tasks force task(web-0) FAILED");
+  await sees(page, "#timeline li", /web-0[^]*✖[^]*missing for/);
+  await sees(page, "#timeline .mark", "force FAILED");
+  await sees(page, "#stories p", /still missing[^]*s left/);
+  await page.getByRole("button", { name: /^Show story/ }).click();
+  await sees(page, "#timeline-time", /^story #\d+/);
+  await assertAccessible(page);
+
+  await mock.act("ratio set task_failed=0.1 --every 5s");
+  await mock.act("time step 100s");
+  await sees(page, "#stories summary", /\d+ earlier steps/);
+  await button(page, "Show the present").click();
+  await sees(page, "#timeline li", /\d+ with trouble/);
+  assert.deepEqual(page.errors, []);
+});

@@ -1,0 +1,78 @@
+// Draws the picture of time. The mock sends the console's rows, with times as shares of the width.
+
+const BAR_TONES = { running: "good", changing: "busy", away: "warn", missing: "bad", twice: "bad" };
+
+// A failure's text needs this share of the width before the next failure.
+const MARK_TEXT_SHARE_MIN = 0.08;
+
+/** The number of the story whose time the picture shows; 0 for the present. */
+let shownStory = 0;
+let drawnTimeline = "";
+
+function showStoryInTimeline(seq) {
+  shownStory = seq;
+  if (seq > 0) byId("timeline-panel").scrollIntoView({ block: "nearest" });
+  refresh();
+}
+
+function showTimeline({ timeline, timeline_story: story }) {
+  byId("timeline-panel").hidden = !timeline || timeline.rows.length === 0;
+  setText(byId("timeline-time"), story ? `story #${story}` : "the last minutes");
+  byId("timeline-now").hidden = !story;
+
+  // Elements stay while the picture is the same, so that a tooltip stays open.
+  const text = JSON.stringify(timeline);
+  if (!timeline || text === drawnTimeline) return;
+  drawnTimeline = text;
+  byId("timeline").replaceChildren(
+    timelineRow("", markNodes(timeline.marks), element("span")),
+    ...timeline.rows.map(row => laneRow(row, timeline.marks)),
+    timelineRow("", timeline.ticks.map(tickNode), element("span")));
+}
+
+function timelineRow(label, parts, note) {
+  const name = element("b", "", shorten(label));
+  name.title = label;
+  return element("li", "", name, element("div", "track", ...parts), note);
+}
+
+function laneRow({ label, note, trouble, bars, ends }, marks) {
+  const rules = marks.map(mark => placed(element("i", "rule"), mark.at));
+  const parts = [...bars.map(barNode), ...rules, ...ends.map(endNode)];
+  const tone = trouble ? `trouble ${BAR_TONES[trouble]}` : "hint";
+  const row = timelineRow(label, parts, element("span", tone, note));
+  row.children[1].setAttribute("aria-hidden", "true");
+  return row;
+}
+
+function placed(node, from, to) {
+  node.style.left = `${100 * from}%`;
+  if (to !== undefined) node.style.width = `${100 * (to - from)}%`;
+  return node;
+}
+
+function barNode({ from, to, kind, copies }) {
+  const node = element("i", `bar ${kind}`, kind === "twice" ? `${copies} copies` : "");
+  node.title = kind;
+  return placed(node, from, to);
+}
+
+function endNode({ at, state, failure }) {
+  const node = element("i", failure ? "end bad" : "end over", failure ? "✖" : "◌");
+  node.title = state;
+  return placed(node, at);
+}
+
+function markNodes(marks) {
+  return marks.map(({ at, text }, place) => {
+    const next = marks[place + 1]?.at;
+    const hasRoom = next === undefined || next - at >= MARK_TEXT_SHARE_MIN;
+    const node = element("span", "mark", hasRoom ? `▼${shorten(text)}` : "▼");
+    node.title = text;
+    return placed(node, at, hasRoom ? next : undefined);
+  });
+}
+
+function tickNode({ at, time }) {
+  return placed(element("span", "tick hint", timeOf(time)), at);
+}
