@@ -21,6 +21,10 @@ internal sealed record Settings
     /// <value>A path. Default null: none.</value>
     public string? PortFile { get; init; }
 
+    /// <summary>The file that the run's results are written to. Flag <c>--html</c>.</summary>
+    /// <value>A path. Default null: none.</value>
+    public string? HtmlFile { get; init; }
+
     /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
     public bool PrintsJson { get; init; }
 

@@ -36,6 +36,8 @@ internal sealed class ConsoleCommand
         HelpName = "FILE",
     };
 
+    private readonly Option<string?> _html = ReportOptions.CreateForRun();
+
     private readonly ConsoleFlags _flags = new();
 
     public static Command Create(CommandContext context)
@@ -54,6 +56,7 @@ internal sealed class ConsoleCommand
         }
 
         command.Add(options._config);
+        command.Add(options._html);
         options._flags.AddTo(command);
         command.SetAction((result, token) => options.RunAsync(result, context, token));
         return command;
@@ -72,6 +75,7 @@ internal sealed class ConsoleCommand
         }
 
         problem ??= MockAddress.FindTokenProblem(access.Token);
+        problem ??= ReportOptions.FindProblem(result, _html);
         if (problem is not null)
         {
             loaded = loaded.WithProblems($"{CommandLineProgram.Name}: {problem}");
@@ -85,7 +89,7 @@ internal sealed class ConsoleCommand
 
         ConfigCommands.WriteLines(context.Error, loaded.Warnings);
         return await RemoteConsole.RunAsync(
-            settings.Console,
+            settings with { HtmlFile = result.GetValue(_html) },
             address!, // an invalid address was reported as a problem
             access,
             context.Error,

@@ -15,11 +15,11 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
     /// <summary>Runs all checks of <c>doctor</c>.</summary>
     /// <param name="loaded">The loaded configuration.</param>
     /// <param name="file">The configuration file; null if there is none.</param>
-    public IReadOnlyList<Finding> Examine(LoadedConfiguration loaded, string? file) =>
+    public IReadOnlyList<DoctorFinding> Examine(LoadedConfiguration loaded, string? file) =>
         [
-            Finding.Ok("program", ProgramBuild.Text),
-            Finding.Ok("runtime", RuntimeInformation.FrameworkDescription),
-            Finding.Ok(
+            DoctorFinding.Ok("program", ProgramBuild.Text),
+            DoctorFinding.Ok("runtime", RuntimeInformation.FrameworkDescription),
+            DoctorFinding.Ok(
                 "system",
                 $"{RuntimeInformation.OSDescription} ({RuntimeInformation.OSArchitecture})"),
             .. ExamineConfiguration(loaded, file),
@@ -29,26 +29,26 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
             .. new TerminalChecks(readVariable).Examine(),
         ];
 
-    private static Finding[] ExamineConfiguration(
+    private static DoctorFinding[] ExamineConfiguration(
         LoadedConfiguration loaded, string? file)
     {
         var startProblems = loaded.Settings is null
             ? []
             : StartChecks.FindProblems(loaded.Settings);
         var problems = loaded.Problems.Concat(startProblems)
-            .Select(line => Finding.Problem("config", line));
-        var warnings = loaded.Warnings.Select(line => Finding.Warn("config", line));
-        Finding[] found = [.. problems, .. warnings];
+            .Select(line => DoctorFinding.Problem("config", line));
+        var warnings = loaded.Warnings.Select(line => DoctorFinding.Warn("config", line));
+        DoctorFinding[] found = [.. problems, .. warnings];
         if (found.Length > 0)
         {
             return found;
         }
 
         var text = file is null ? "no file, only defaults" : $"{file} is valid";
-        return [Finding.Ok("config", text)];
+        return [DoctorFinding.Ok("config", text)];
     }
 
-    private static IEnumerable<Finding> ExaminePorts(MasterServerOptions? server)
+    private static IEnumerable<DoctorFinding> ExaminePorts(MasterServerOptions? server)
     {
         if (server is null)
         {
@@ -71,44 +71,44 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
 
     /// <summary>Checks the environment variables of ctl and console. A mistake there does not keep
     /// the mock from starting.</summary>
-    private static IEnumerable<Finding> ExamineAccess() =>
+    private static IEnumerable<DoctorFinding> ExamineAccess() =>
         AccessFlags.Read(valueOf: _ => null, isInsecure: false).FindProblems()
-            .Select(problem => Finding.Warn("ctl, console", problem));
+            .Select(problem => DoctorFinding.Warn("ctl, console", problem));
 
-    private static Finding ExaminePort(string subject, IPAddress ip, int port, string key)
+    private static DoctorFinding ExaminePort(string subject, IPAddress ip, int port, string key)
     {
         try
         {
             using var socket = new Socket(
                 ip.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
             socket.Bind(new IPEndPoint(ip, port));
-            return Finding.Ok(
+            return DoctorFinding.Ok(
                 subject, port == 0 ? $"{ip}: any free port" : $"{ip}:{port} is free");
         }
         catch (SocketException error)
         {
-            return Finding.Problem(
+            return DoctorFinding.Problem(
                 subject,
                 $"{ip}:{port}: {error.Message}; choose another with {key}; 0 picks a free one");
         }
     }
 
-    private static Finding ExamineFiles()
+    private static DoctorFinding ExamineFiles()
     {
         if (!File.Exists(AddressSpace.Limits))
         {
-            return Finding.Ok("open files", "unknown limit on this system");
+            return DoctorFinding.Ok("open files", "unknown limit on this system");
         }
 
         var word = AddressSpace.SoftLimit(File.ReadLines(AddressSpace.Limits), "Max open files");
         if (int.TryParse(word, CultureInfo.InvariantCulture, out var limit) && limit < FilesWanted)
         {
-            return Finding.Warn(
+            return DoctorFinding.Warn(
                 "open files",
                 $"{limit}; streams and calls need one each; raise it with ulimit -n 65536");
         }
 
-        return Finding.Ok("open files", word ?? "no limit");
+        return DoctorFinding.Ok("open files", word ?? "no limit");
     }
 }
 
@@ -120,13 +120,13 @@ internal sealed class TerminalChecks(Func<string, string?> readVariable)
     private const int HeightWanted = 24;
 
     /// <summary>Checks terminal type, colours, size and characters.</summary>
-    public IReadOnlyList<Finding> Examine()
+    public IReadOnlyList<DoctorFinding> Examine()
     {
         if (TerminalCapabilities.FindProblem(readVariable("TERM")) is { } reason)
         {
             return
             [
-                Finding.Warn(
+                DoctorFinding.Warn(
                     "terminal",
                     $"{reason}: runs are headless; the console needs a terminal, "
                         + "such as TERM=xterm-256color"),
@@ -135,50 +135,51 @@ internal sealed class TerminalChecks(Func<string, string?> readVariable)
 
         return
         [
-            Finding.Ok("terminal", $"TERM={readVariable("TERM")}"),
+            DoctorFinding.Ok("terminal", $"TERM={readVariable("TERM")}"),
             ExamineColors(),
             ExamineSize(),
             ExamineCharacters(),
         ];
     }
 
-    private Finding ExamineColors() => TerminalCapabilities.ColorsOf(readVariable) switch
+    private DoctorFinding ExamineColors() => TerminalCapabilities.ColorsOf(readVariable) switch
     {
-        ColorDepth.Mono => Finding.Warn(
+        ColorDepth.Mono => DoctorFinding.Warn(
             "colours", "none; if the terminal supports them, set TERM=xterm-256color"),
-        ColorDepth.Ansi16 => Finding.Warn(
+        ColorDepth.Ansi16 => DoctorFinding.Warn(
             "colours", "16; if the terminal supports more, set TERM=xterm-256color"),
-        ColorDepth.Indexed256 => Finding.Ok("colours", "256"),
-        _ => Finding.Ok("colours", "24 bit"),
+        ColorDepth.Indexed256 => DoctorFinding.Ok("colours", "256"),
+        _ => DoctorFinding.Ok("colours", "24 bit"),
     };
 
-    private static Finding ExamineSize()
+    private static DoctorFinding ExamineSize()
     {
         var width = System.Console.WindowWidth;
         var height = System.Console.WindowHeight;
         if (width >= WidthWanted && height >= HeightWanted)
         {
-            return Finding.Ok("size", $"{width}x{height}");
+            return DoctorFinding.Ok("size", $"{width}x{height}");
         }
 
-        return Finding.Warn(
+        return DoctorFinding.Warn(
             "size",
             $"{width}x{height}; the console is easier to read from "
                 + $"{WidthWanted}x{HeightWanted}: make the window larger");
     }
 
-    private Finding ExamineCharacters() => TerminalCapabilities.IsAscii(readVariable)
-        ? Finding.Warn("characters", "ASCII only; set LANG=C.UTF-8 for lines and graphs")
-        : Finding.Ok("characters", "UTF-8");
+    private DoctorFinding ExamineCharacters() => TerminalCapabilities.IsAscii(readVariable)
+        ? DoctorFinding.Warn("characters", "ASCII only; set LANG=C.UTF-8 for lines and graphs")
+        : DoctorFinding.Ok("characters", "UTF-8");
 }
 
-internal sealed record Finding(Diagnosis Diagnosis, string Subject, string Text)
+internal sealed record DoctorFinding(Diagnosis Diagnosis, string Subject, string Text)
 {
-    public static Finding Ok(string subject, string text) => new(Diagnosis.Ok, subject, text);
+    public static DoctorFinding Ok(string subject, string text) => new(Diagnosis.Ok, subject, text);
 
-    public static Finding Warn(string subject, string text) => new(Diagnosis.Warn, subject, text);
+    public static DoctorFinding Warn(string subject, string text) =>
+        new(Diagnosis.Warn, subject, text);
 
-    public static Finding Problem(string subject, string text) =>
+    public static DoctorFinding Problem(string subject, string text) =>
         new(Diagnosis.Problem, subject, text);
 }
 

@@ -18,6 +18,26 @@ internal sealed class ReportOptions
 
     public IEnumerable<Option> Options => _kinds.Select(kind => kind.Option);
 
+    /// <summary>The option <c>--html</c> of a run, which writes no other report.</summary>
+    public static Option<string?> CreateForRun() =>
+        FileOption("--html", "Write the run's verdicts and failures as one HTML page.");
+
+    /// <summary>Why an option's file cannot take a report; null if no problem is found.</summary>
+    public static string? FindProblem(ParseResult line, Option<string?> option)
+    {
+        if (line.GetValue(option) is not { } path)
+        {
+            return null;
+        }
+
+        // "--junit *.toml" is an easy mistake, which would overwrite a scenario file with the
+        // report.
+        var problem = path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase)
+            ? $"{path} would be replaced by the report; name another file"
+            : FindProblem(path);
+        return problem is null ? null : $"{option.Name}: {problem}";
+    }
+
     /// <summary>Why a file cannot be written; null if no problem is found.</summary>
     public static string? FindProblem(string path)
     {
@@ -79,16 +99,9 @@ internal sealed class ReportOptions
                 continue;
             }
 
-            if (path.EndsWith(".toml", StringComparison.OrdinalIgnoreCase))
+            if (FindProblem(line, option) is { } problem)
             {
-                // "--junit *.toml" is an easy mistake, which would overwrite a scenario file with
-                // the report.
-                yield return
-                    $"{option.Name}: {path} would be replaced by the report; name another file";
-            }
-            else if (FindProblem(path) is { } problem)
-            {
-                yield return $"{option.Name}: {problem}";
+                yield return problem;
             }
             else if (!taken.Add(Path.GetFullPath(path)))
             {

@@ -28,6 +28,8 @@ internal sealed class RunOptions(Func<Stream> openInput)
         HelpName = "FILE",
     };
 
+    private readonly Option<string?> _html = ReportOptions.CreateForRun();
+
     private readonly Option<string?> _portFile = new("--port-file")
     {
         Description = "Write the port to a file once the mock listens; remove it at the end.",
@@ -142,6 +144,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         command.Add(_exitWith);
         command.Add(_failOn);
         command.Add(_record);
+        command.Add(_html);
         _console.AddTo(command);
     }
 
@@ -181,6 +184,11 @@ internal sealed class RunOptions(Func<Stream> openInput)
             TextOptions.Read(result, _exitWith, TextTypes.Long(1, int.MaxValue), problems);
         problems.AddRange(FindFailOnProblems(result.GetValue(_failOn), loaded.Settings));
         problems.AddRange(FindEmptyPaths(result));
+        if (ReportOptions.FindProblem(result, _html) is { } htmlProblem)
+        {
+            problems.Add(htmlProblem);
+        }
+
         problems.AddRange(FindScenarioProblems(result, path is not null || state is not null));
         problems.AddRange(FindSharedFiles(result, path, loaded.Settings));
         problems.AddRange(FindRealTaskProblems(result, loaded.Settings?.Server));
@@ -294,6 +302,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         settings = settings with
         {
             IsHeadless = result.GetValue(_headless) || result.GetValue(_json),
+            HtmlFile = result.GetValue(_html),
             PortFile = result.GetValue(_portFile),
             FailOn = Severities.Find(result.GetValue(_failOn)),
             PrintsJson = result.GetValue(_json),
@@ -317,6 +326,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
             ("[journal] file", settings?.Server.JournalFile, IsWritten: true),
             (_portFile.Name, result.GetValue(_portFile), IsWritten: true),
             (_record.Name, result.GetValue(_record), IsWritten: true),
+            (_html.Name, result.GetValue(_html), IsWritten: true),
         ];
         var usesByPath = named
             .Where(file => !string.IsNullOrWhiteSpace(file.Path))

@@ -1,3 +1,4 @@
+using MesosMock.Simulation;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
@@ -13,6 +14,12 @@ internal sealed class ClusterSeries(
     : IAsyncDisposable
 {
     private DemoRun? _demo;
+    private ClusterSummary? _earlierSummary;
+
+    public ResultKeeper Results { get; } = new(settings.HtmlFile, TimeProvider.System);
+
+    /// <summary>The totals of all clusters; only read them after the last command.</summary>
+    public ClusterSummary Summary => RunSummary.Add(_earlierSummary, Current.Server.Summary);
 
     public HostedCluster Current { get; private set; } = first;
 
@@ -33,7 +40,7 @@ internal sealed class ClusterSeries(
         while (true)
         {
             Task?[] reasons = [end, Current.Server.Fault, Current.ReplayAsked];
-            await Task.WhenAny(reasons.OfType<Task>());
+            await FollowResultsAsync(Task.WhenAny(reasons.OfType<Task>()));
             if (Current.Server.Fault.IsCompleted)
             {
                 return await Current.Server.Fault;
@@ -47,6 +54,7 @@ internal sealed class ClusterSeries(
             await using var old = Current;
             var replay = await replayAsked;
             await ReplaceClusterAsync(new ReplayCluster(replay), cancellationToken);
+            _earlierSummary = RunSummary.Add(_earlierSummary, old.Server.Summary);
             Begin(replay);
 
             // Waits for the framework's process to start, since the action that follows a story's
@@ -61,6 +69,24 @@ internal sealed class ClusterSeries(
     {
         EndDemo();
         return Current.DisposeAsync();
+    }
+
+    /// <summary>Keeps the current cluster's results until it is about to end. They are read before
+    /// its framework is ended, which is no failure.</summary>
+    private async Task FollowResultsAsync(Task end)
+    {
+        // A thread that reads an idle cluster may have to run it, so that is left to the pool.
+        var following = Task.Run(() => Results.FollowAsync(Current.Results, end));
+        await end;
+        Current.Server.EndJumps();
+        try
+        {
+            await following;
+        }
+        catch (Exception) when (Current.Server.Fault.IsCompleted)
+        {
+            // The simulator has failed, which the caller reports.
+        }
     }
 
     private void Begin(PlayedScenario? replay)

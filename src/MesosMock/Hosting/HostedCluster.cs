@@ -1,6 +1,7 @@
 using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
+using MesosMock.Simulation.Lint;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
@@ -59,6 +60,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <summary>Completes when a story replay needs a fresh cluster; null unless the mock runs the
     /// framework's process.</summary>
     public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
+
+    /// <summary>The cluster's stories, verdicts and findings.</summary>
+    public ResultSource Results => new(
+        async () => await Server.ReadAsync(ReadResults),
+        async () => await Server.TakeConsoleViewAsync(),
+        Server.Journal);
 
     /// <summary>The options of a fresh cluster at the same addresses. It writes no <c>--record</c>
     /// file and no journal file, which would overwrite those of the original failure.</summary>
@@ -219,6 +226,16 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         _replays?.Answer(IReplayHost.NotStarted);
         await EndChecksAsync();
         await _mock.DisposeAsync();
+    }
+
+    private ClusterResults ReadResults(Cluster cluster)
+    {
+        var observers = cluster.Simulator.Observers;
+        var lint = observers.Linter?.View ?? LintView.Off;
+        return new(cluster.Simulator.Started, observers.Stories.Views, Checks.Runs, lint)
+        {
+            Now = cluster.Now,
+        };
     }
 
     private async Task EndChecksAsync()

@@ -10,14 +10,14 @@ internal static class RemoteConsole
     private const int Unauthorized = 401;
 
     /// <summary>Runs the console until the user quits.</summary>
-    /// <param name="settings">Settings of the console.</param>
+    /// <param name="settings">Has the console's settings, and the file of <c>--html</c>.</param>
     /// <param name="address">Address of the mock.</param>
     /// <param name="access">Credentials and certificates for the mock.</param>
-    /// <param name="errors">Gets one line if no console can be opened.</param>
+    /// <param name="errors">Gets the results, or one line if no console can be opened.</param>
     /// <param name="cancellationToken">Cancelled by SIGINT and SIGTERM.</param>
     /// <returns>The exit code.</returns>
     public static async Task<int> RunAsync(
-        ConsoleSettings settings,
+        Settings settings,
         Uri address,
         ClientAccess access,
         TextWriter errors,
@@ -41,12 +41,17 @@ internal static class RemoteConsole
         {
             // Report a wrong address or credential here, before the console opens.
             var seed = await ReadSeedAsync(client, cancellationToken);
-            var facts = ConsoleSession.FactsOf(settings, seed) with { IsRemote = true };
-            var fault =
-                await OpenAsync(settings, facts, client, (address, access), cancellationToken);
+            var facts = ConsoleSession.FactsOf(settings.Console, seed) with { IsRemote = true };
+            var results = new ResultKeeper(settings.HtmlFile, TimeProvider.System);
+            await using var cluster = new RemoteCluster(address, access, TimeProvider.System);
+            var opening = OpenAsync(
+                settings.Console, facts, client, (address, cluster), cancellationToken);
+            await Task.Run(() => results.FollowAsync(SourceOf(cluster), opening), default);
+            var fault = await opening;
+            results.Finish(listed: []).ForEach(errors.WriteLine);
             if (fault is null)
             {
-                return ExitCodes.Good;
+                return results.Problem is null ? ExitCodes.Good : ExitCodes.Refused;
             }
 
             errors.WriteLine(
@@ -71,6 +76,16 @@ internal static class RemoteConsole
         }
     }
 
+    private static ResultSource SourceOf(RemoteCluster cluster)
+    {
+        return new(
+            () => Task.FromResult(Read()), () => Task.FromResult(cluster.Newest), cluster.Journal);
+
+        ClusterResults? Read() => cluster.Newest is { } view
+            ? new(view.StartedAt, view.Stories, cluster.Checks.Runs, view.Lint) { Now = view.Now }
+            : null;
+    }
+
     /// <exception cref="ControlException">The mock refuses the credential.</exception>
     private static async Task<ulong> ReadSeedAsync(
         ControlClient client, CancellationToken cancellationToken)
@@ -92,11 +107,11 @@ internal static class RemoteConsole
         ConsoleSettings settings,
         ConsoleFacts facts,
         ControlClient client,
-        (Uri Address, ClientAccess Access) mock,
+        (Uri Address, RemoteCluster Cluster) mock,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var cluster = new RemoteCluster(mock.Address, mock.Access, TimeProvider.System);
+        var cluster = mock.Cluster;
         using var console = ConsoleSession.Open(settings, facts);
         using var signals = OperatingSystem.IsLinux()
             ? new ConsoleSignals(console, stop.Cancel)

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using MesosMock.Scenarios.Processes;
 using MesosMock.Server.Processes;
+using MesosMock.Simulation.Lint;
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
 using Serilog.Extensions.Logging;
@@ -222,14 +223,22 @@ internal static class RunCommand
         $"stopped by an internal error: {error.GetType().Name}: "
         + error.Message.ReplaceLineEndings(" ");
 
-    /// <returns>The exit code, and the last lines: failing findings, then the summary.</returns>
+    /// <returns>The exit code, and the last lines: the results, failing findings, then the summary.
+    /// </returns>
     private static (int ExitCode, string LastLines) Conclude(
         ClusterSeries clusters, TimeSpan uptime, Settings settings, RunLoggers loggers)
     {
-        var server = clusters.Current.Server;
-        var summary = RunSummary.Describe(uptime, server.Summary);
-        var lint = server.Findings;
-        if (lint.Findings.Count > 0)
+        var ofLast = clusters.Current.Server.Findings;
+        List<Finding> failures = settings.FailOn is { } least ? [.. ofLast.From(least)] : [];
+        var lines = clusters.Results.Finish(listed: failures);
+        foreach (var finding in failures)
+        {
+            var severity = Severities.NameOf(finding.Severity);
+            lines.Add(SafeText.Of($"{severity} {finding.Rule}: {finding.Message}"));
+        }
+
+        var summary = RunSummary.Describe(uptime, clusters.Summary);
+        if (clusters.Results.Results.Lint is { Findings.Count: > 0 } lint)
         {
             summary += $"; lint: {lint.Summarize()}";
         }
@@ -240,18 +249,9 @@ internal static class RunCommand
             summary += "; a file is incomplete, see the log";
         }
 
-        List<string> failures = [];
-        if (settings.FailOn is { } least)
-        {
-            foreach (var finding in lint.From(least))
-            {
-                var severity = Severities.NameOf(finding.Severity);
-                failures.Add(SafeText.Of($"{severity} {finding.Rule}: {finding.Message}"));
-            }
-        }
-
-        var exitCode = hasBrokenFile || failures.Count > 0 ? ExitCodes.Refused : ExitCodes.Good;
-        return (exitCode, string.Join(Environment.NewLine, [.. failures, summary]));
+        var isGood = !hasBrokenFile && failures is [] && clusters.Results.Problem is null;
+        var exitCode = isGood ? ExitCodes.Good : ExitCodes.Refused;
+        return (exitCode, string.Join(Environment.NewLine, [.. lines, summary]));
     }
 
     /// <returns>Null without an id, or if there is no such process.</returns>

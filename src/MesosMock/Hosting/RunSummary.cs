@@ -6,6 +6,29 @@ namespace MesosMock.Hosting;
 /// <summary>The summary line that the mock prints when it ends.</summary>
 internal static class RunSummary
 {
+    /// <summary>The totals of two clusters in which the same frameworks have run.</summary>
+    /// <param name="earlier">The totals so far; null for none.</param>
+    /// <param name="later">Those of the next cluster.</param>
+    public static ClusterSummary Add(ClusterSummary? earlier, ClusterSummary later)
+    {
+        if (earlier is null)
+        {
+            return later;
+        }
+
+        var ends = earlier.TasksByEnd.Concat(later.TasksByEnd)
+            .AggregateBy(end => end.Key, 0L, (sum, end) => sum + end.Value);
+        return later with
+        {
+            FrameworksSeen = Math.Max(earlier.FrameworksSeen, later.FrameworksSeen),
+            TasksLaunched = earlier.TasksLaunched + later.TasksLaunched,
+            TasksByEnd = [.. ends.OrderBy(end => end.Key)],
+            TasksRefused = earlier.TasksRefused + later.TasksRefused,
+            FaultsFired = earlier.FaultsFired + later.FaultsFired,
+            Actions = earlier.Actions + later.Actions,
+        };
+    }
+
     /// <summary>Formats the statistics that the mock prints when it ends.</summary>
     /// <param name="uptime">Duration in real time.</param>
     /// <param name="summary">What happened in the cluster.</param>

@@ -1,0 +1,104 @@
+using MesosMock.Simulation.Lint;
+
+namespace MesosMock.Hosting;
+
+/// <summary>A cluster whose results are kept, in this process or in another.</summary>
+/// <param name="ReadAsync">Reads the results at little cost; null if there are none yet.</param>
+/// <param name="TakeViewAsync">Takes a snapshot with the timeline.</param>
+/// <param name="Journal">The cluster's journal.</param>
+internal sealed record ResultSource(
+    Func<Task<ClusterResults?>> ReadAsync,
+    Func<Task<ClusterView?>> TakeViewAsync,
+    IClusterJournal Journal);
+
+/// <summary>Collects the results of a run while it goes on, and keeps the page of <c>--html</c> up
+/// to date, so that a killed run leaves what it had found.</summary>
+/// <param name="path">The file of <c>--html</c>; null for none.</param>
+/// <param name="time">Real time.</param>
+internal sealed class ResultKeeper(string? path, TimeProvider time)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    // The pause after an update, as a multiple of its duration, so that a large cluster's page
+    // takes a small part of a processor.
+    private const int PausePerCost = 20;
+
+    public RunResults Results { get; } = new();
+
+    /// <summary>Why the page could not be written the last time; null if it could.</summary>
+    public string? Problem { get; private set; }
+
+    private ResultsPage Page => field ??= new(Results);
+
+    /// <summary>Follows a cluster, and reads it a last time when it is about to end.</summary>
+    /// <param name="source">The cluster.</param>
+    /// <param name="end">Completes when the cluster is about to end.</param>
+    public async Task FollowAsync(ResultSource source, Task end)
+    {
+        while (!end.IsCompleted)
+        {
+            var start = time.GetTimestamp();
+            await UpdateAsync(source, isLast: false);
+            var pause = Durations.Max(Interval, time.GetElapsedTime(start) * PausePerCost);
+            await end.WaitAsync(pause, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        await UpdateAsync(source, isLast: true);
+    }
+
+    /// <summary>Writes the page for the last time. A pipe or a device gets only this one.</summary>
+    /// <param name="listed">Findings that the caller prints itself.</param>
+    /// <returns>The lines for the terminal.</returns>
+    public List<string> Finish(IEnumerable<Finding> listed)
+    {
+        List<string> lines = [.. Results.Describe(listed)];
+        if (path is not null)
+        {
+            Write(path);
+            lines.Add(Problem ?? SafeText.Of($"report: {path}"));
+        }
+
+        return lines;
+    }
+
+    private async Task UpdateAsync(ResultSource source, bool isLast)
+    {
+        if (await source.ReadAsync() is not { } cluster)
+        {
+            return;
+        }
+
+        var hasChanged = Results.Update(cluster);
+        if (path is null || !(hasChanged || isLast))
+        {
+            return;
+        }
+
+        // A remote mock may have started a fresh cluster in between.
+        if (await source.TakeViewAsync() is { } view && view.StartedAt == cluster.StartedAt)
+        {
+            Page.Update(view, source.Journal, isLast);
+        }
+
+        if (!UserFile.IsDevice(path))
+        {
+            Write(path);
+        }
+    }
+
+    private void Write(string file)
+    {
+        try
+        {
+            using var content = new MemoryStream();
+            Page.Write(content);
+            UserFile.Write(file, content.ToArray());
+            Problem = null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The run goes on without its page, and says so when it ends.
+            Problem = SafeText.Of($"{file}: cannot be written: {error.Message}");
+        }
+    }
+}

@@ -1,0 +1,222 @@
+using MesosMock.Simulation.Judging;
+using MesosMock.Simulation.Lint;
+using MesosMock.Simulation.Stories;
+using MesosMock.Simulation.Time;
+
+namespace MesosMock.Hosting;
+
+/// <summary>What one cluster has found so far.</summary>
+/// <param name="StartedAt">Tells the cluster from the others of the run.</param>
+/// <param name="Stories">Its newest stories.</param>
+/// <param name="Checks">Its replay and its checks.</param>
+/// <param name="Lint">The linter's findings.</param>
+internal sealed record ClusterResults(
+    Instant StartedAt,
+    IReadOnlyList<ActionStory> Stories,
+    IReadOnlyList<CheckRun> Checks,
+    LintView Lint)
+{
+    public Instant Now { get; init; } = StartedAt;
+}
+
+/// <summary>The verdict on a story, a check or a replay.</summary>
+/// <param name="Name">Names it, with its cluster if that is not the first.</param>
+/// <param name="Verdict">Open if the cluster ended before there was one.</param>
+/// <param name="Sentence">The reason for the verdict.</param>
+internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
+{
+    /// <summary>Whether the framework has failed, was weak, or had a problem at the end.</summary>
+    public bool HasGoneWrong { get; init; }
+
+    /// <summary>The story; for a check, its stories as one. Null if it ran no action.</summary>
+    public ActionStory? Story { get; init; }
+
+    /// <summary>The simulated time from the failure to the verdict, or until now.</summary>
+    public TimeSpan Duration { get; init; }
+
+    /// <summary>The story whose export repeats the test.</summary>
+    public long Exported { get; init; }
+
+    /// <summary>What the page keeps of a test that has gone wrong; null for nothing.</summary>
+    public FailureEvidence? Evidence { get; set; }
+
+    public string Word => TextTypes.WordOf(Verdict);
+}
+
+/// <summary>The verdicts and lint findings of a run, over all its clusters. A cluster keeps only
+/// its newest stories, so this class keeps those that it has dropped.</summary>
+internal sealed class RunResults
+{
+    /// <summary>The most results that are kept beside those of the newest cluster. Good ones are
+    /// dropped first, and all stay counted.</summary>
+    public const int EarlierMax = 500;
+
+    private static readonly Verdict[] CountedVerdicts =
+        [Verdict.Pass, Verdict.Weak, Verdict.Fail, Verdict.Unclear, Verdict.Open];
+
+    private readonly List<RunResult> _earlier = [];
+    private readonly Dictionary<Verdict, int> _dropped = [];
+    private OrderedDictionary<(bool IsCheck, long Number), RunResult> _current = [];
+    private IReadOnlyList<Finding> _earlierFindings = [];
+    private ClusterResults? _cluster;
+
+    /// <summary>The number of the newest cluster, from 1; 0 before the first.</summary>
+    public int Clusters { get; private set; }
+
+    public IEnumerable<RunResult> All => _earlier.Concat(Current);
+
+    /// <summary>The results that the newest cluster still has.</summary>
+    public IEnumerable<RunResult> Current => _current.Values;
+
+    /// <summary>The findings of all clusters, the worst first.</summary>
+    public LintView Lint => new(
+        [
+            .. _earlierFindings.Concat(_cluster?.Lint.Findings ?? [])
+                .OrderBy(finding => finding.IsIgnored)
+                .ThenByDescending(finding => finding.Severity)
+                .Take(LintView.FindingsMax),
+        ],
+        Dropped: 0,
+        IsEnabled: true);
+
+    /// <returns>Whether a verdict, its reason or a finding has changed.</returns>
+    public bool Update(ClusterResults cluster)
+    {
+        var isNew = cluster.StartedAt != _cluster?.StartedAt;
+        if (isNew)
+        {
+            _earlierFindings = Lint.Findings;
+            Keep(_current.Values);
+            _current = [];
+            Clusters++;
+        }
+
+        var before = _current;
+        var hasNewFinding = cluster.Lint.Summarize() != _cluster?.Lint.Summarize();
+        _cluster = cluster;
+        _current = new(ResultsOf(cluster));
+        var hasChanged = isNew || hasNewFinding || before.Count != _current.Count;
+        foreach (var (key, result) in _current)
+        {
+            var old = before.GetValueOrDefault(key);
+            result.Evidence = old?.Evidence;
+            hasChanged |= old?.Verdict != result.Verdict || old.Sentence != result.Sentence;
+        }
+
+        // Below these limits a story only vanishes if the next move of a slider replaces it.
+        var isFull = cluster.Stories.Count >= StoryRecorder.StoriesMax
+            || cluster.Checks.Count >= CheckRun.KeptMax;
+        if (isFull)
+        {
+            Keep(before.Where(old => !_current.ContainsKey(old.Key)).Select(old => old.Value));
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>Such as <c>5 verdicts: 3 pass, 2 fail</c>.</summary>
+    public string Count()
+    {
+        var counts = CountedVerdicts
+            .Select(verdict => (Verdict: verdict, Count: CountOf(verdict)))
+            .Where(one => one.Count > 0)
+            .ToList();
+        var parts = counts.Select(one => $"{one.Count} {TextTypes.WordOf(one.Verdict)}");
+        return counts is []
+            ? "no verdict"
+            : $"{Counts.Of(counts.Sum(one => one.Count), "verdict")}: {string.Join(", ", parts)}";
+    }
+
+    /// <summary>The lines for the terminal; none if nothing was judged or found.</summary>
+    /// <param name="listed">Findings that the caller prints itself.</param>
+    public IEnumerable<string> Describe(IEnumerable<Finding> listed)
+    {
+        List<string> lines = All.Any() ? [Count()] : [];
+        lines.AddRange(All.Where(result => result.HasGoneWrong)
+            .Select(result => $"{result.Word} {result.Name}: {result.Sentence}"));
+
+        var listedRules = listed.Select(finding => finding.Rule).ToHashSet();
+        var errors = Lint.From(Severity.Error).Where(error => !listedRules.Contains(error.Rule));
+        foreach (var rule in errors.GroupBy(finding => finding.Rule))
+        {
+            var count = rule.Sum(finding => finding.Count);
+            var times = count > 1 ? $" ({count} times)" : "";
+            lines.Add($"error {rule.Key}: {rule.First().Message}{times}");
+        }
+
+        return lines.Select(SafeText.Of);
+    }
+
+    private static Verdict VerdictOf(CheckState state) => state switch
+    {
+        CheckState.Pass => Verdict.Pass,
+        CheckState.Weak => Verdict.Weak,
+        CheckState.Fail => Verdict.Fail,
+        CheckState.Unclear => Verdict.Unclear,
+        _ => Verdict.Open,
+    };
+
+    private static TimeSpan DurationOf(ActionStory story, ClusterResults cluster) =>
+        (story.EndedAt ?? cluster.Now) - story.FailedAt;
+
+    private int CountOf(Verdict verdict) =>
+        _dropped.GetValueOrDefault(verdict) + All.Count(result => result.Verdict == verdict);
+
+    /// <summary>The actions of a check or a replay have no verdicts of their own.</summary>
+    private IEnumerable<KeyValuePair<(bool, long), RunResult>> ResultsOf(ClusterResults cluster)
+    {
+        var stories = cluster.Stories
+            .Where(story => !cluster.Checks.Any(run => run.Owns(story.Sequence)))
+            .Select(one => KeyValuePair.Create((false, one.Sequence), ResultOf(one, cluster)));
+        var checks = cluster.Checks.Where(run => run.State != CheckState.NotApplicable)
+            .Select(run => KeyValuePair.Create((true, run.Number), ResultOf(run, cluster)));
+        return stories.Concat(checks).OrderBy(one => one.Value.Exported);
+    }
+
+    private string InCluster(string name) => Clusters > 1 ? $"{name} (cluster {Clusters})" : name;
+
+    private RunResult ResultOf(ActionStory story, ClusterResults cluster)
+    {
+        var verdict = story.Judgement?.Verdict ?? Verdict.Open;
+        return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, story.End)
+        {
+            HasGoneWrong = verdict == Verdict.Weak || StoryChoice.HasGoneWrong(story),
+            Story = story,
+            Duration = DurationOf(story, cluster),
+            Exported = story.Sequence,
+        };
+    }
+
+    private RunResult ResultOf(CheckRun run, ClusterResults cluster)
+    {
+        var verdict = VerdictOf(run.State);
+        var failure = CheckStory.FindFailure(run, cluster.Stories);
+        var name = CheckText.NameOf(run.Entry);
+        var title = run.Entry.IsReplay ? $"{name} of {run.Entry.Description}" : name;
+        var isOpen = verdict == Verdict.Open;
+        var sentence = isOpen ? failure?.End ?? "it ended before its failure" : run.Sentence;
+        var hasProblem = isOpen && failure is not null && StoryChoice.HasGoneWrong(failure);
+        var story = CheckStory.Of(run, cluster.Stories);
+        return new(InCluster(title), verdict, sentence)
+        {
+            HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem,
+            Story = story is null
+                ? null
+                : story with { Judgement = failure?.Judgement, EndedAt = failure?.EndedAt },
+            Duration = failure is null ? TimeSpan.Zero : DurationOf(failure, cluster),
+            Exported = failure?.Sequence ?? run.StartEntry,
+        };
+    }
+
+    private void Keep(IEnumerable<RunResult> results)
+    {
+        _earlier.AddRange(results);
+        while (_earlier.Count > EarlierMax)
+        {
+            var place = Math.Max(0, _earlier.FindIndex(result => !result.HasGoneWrong));
+            var verdict = _earlier[place].Verdict;
+            _dropped[verdict] = _dropped.GetValueOrDefault(verdict) + 1;
+            _earlier.RemoveAt(place);
+        }
+    }
+}

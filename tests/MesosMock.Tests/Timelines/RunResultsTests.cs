@@ -1,0 +1,123 @@
+using System.Net;
+using System.Text;
+using System.Text.RegularExpressions;
+using MesosMock.Simulation.Lint;
+using MesosMock.Tests.Console;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Timelines;
+
+/// <summary>The results with which a run ends, in the terminal and on its page.</summary>
+public sealed class RunResultsTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+
+    private readonly RunResults _results = new();
+
+    [Fact]
+    public void A_run_without_a_failure_prints_nothing()
+    {
+        Update(new HandRun());
+
+        Assert.Empty(_results.Describe(listed: []));
+    }
+
+    [Fact]
+    public void A_correct_framework_gets_only_the_count_of_its_verdicts()
+    {
+        var run = new HandRun();
+        run.Act(Fail, 30);
+        Update(run);
+        run.Act("master failover", 60);
+
+        Update(run);
+
+        Assert.Equal(["2 verdicts: 2 pass"], _results.Describe(listed: []));
+    }
+
+    [Fact]
+    public void Failures_and_lint_errors_of_earlier_clusters_are_listed()
+    {
+        var (first, second, third) = (new HandRun(Bug.IgnoresFailed), new HandRun(), new HandRun());
+        first.Act(Fail, 130);
+        third.Act(Fail, 30);
+
+        Update(first);
+        Update(new HandRun(new FrameworkTraits(Bug.NeverAcknowledges), seconds: 90), cluster: 2);
+        Update(second, cluster: 3);
+        Update(third, cluster: 4);
+
+        var lines = _results.Describe(listed: []).ToList();
+        Assert.Equal("2 verdicts: 1 pass, 1 fail", lines[0]);
+        Assert.Matches(@"^fail #\d+ force FAILED on task .*: 1 task still missing", lines[1]);
+        Assert.StartsWith("error ACK-MISSING: ", lines[2]);
+    }
+
+    [Fact]
+    public void A_problem_that_has_no_verdict_yet_is_listed_as_open()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act(Fail, 20);
+
+        Update(run);
+
+        Assert.Matches("^open #.*still missing after 20 s", _results.Describe(listed: []).Last());
+    }
+
+    [Fact]
+    public void A_failure_outlasts_the_stories_that_the_cluster_keeps()
+    {
+        var failed = new HandRun(Bug.IgnoresFailed).Act(Fail, 130);
+        var passed = new HandRun().Act(Fail, 30);
+        var stories = Enumerable.Range(1_000, 710).Select(one => passed with { Sequence = one })
+            .Prepend(failed)
+            .ToList();
+
+        for (var count = 1; count <= stories.Count; count += 10)
+        {
+            var kept = stories.Take(count).TakeLast(StoryRecorder.StoriesMax);
+            _results.Update(new(Instant.Epoch, [.. kept], Checks: [], LintView.Off));
+        }
+
+        var lines = _results.Describe(listed: []).ToList();
+        Assert.Equal("711 verdicts: 710 pass, 1 fail", lines[0]);
+        Assert.Matches(@"^fail #\d+ force FAILED", lines[1]);
+        Assert.Equal(StoryRecorder.StoriesMax + RunResults.EarlierMax, _results.All.Count());
+    }
+
+    [Fact]
+    public void The_page_has_the_picture_the_seed_and_a_scenario_that_repeats_the_failure()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act(Fail, 130);
+        var moment = new ClusterMoment(run.Stories[0].Time, run.Stories[0].Sequence);
+        run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
+        {
+            Output = [new(1, OutputSource.Stdout, "<script>alert(1)</script>") { At = moment }],
+        });
+        var page = new ResultsPage(_results);
+        Update(run);
+        using var stream = new MemoryStream();
+
+        page.Update(run.Cluster.ViewForConsole(), run.Journal, isLast: true);
+        page.Write(stream);
+
+        var html = Encoding.UTF8.GetString(stream.ToArray());
+        var text = WebUtility.HtmlDecode(html);
+        Assert.Contains($"Seed {run.Cluster.View.Options.Seed}", text);
+        Assert.Contains("""<rect class="damage" x=""", html[html.IndexOf("<section")..]);
+        Assert.Matches(@"Again: <code>\s*mesosmock scenario run failure-1-\d+.toml -- ./fw", text);
+        Assert.Contains("<script>alert(1)</script>", text);
+        Assert.DoesNotContain("<script", html);
+        var scenario = Regex.Match(text, "(?s)<pre>\n(# Exported.*?)</pre>").Groups[1].Value;
+        Assert.Empty(ScenarioReader.Read("a.toml", scenario, ScenarioOverrides.None).Problems);
+        Assert.Contains("do = \"tasks force", scenario);
+    }
+
+    private void Update(HandRun run, int cluster = 1)
+    {
+        var view = run.Cluster.View;
+        _results.Update(new(new Instant(cluster), view.Stories, Checks: [], view.Lint));
+    }
+}
