@@ -28,13 +28,17 @@ public sealed class ReplayTerminalTests
         await ShootAsync(screen, "▸● web", CommandOfManual);
         await screen.PressAsync("f", "d");
         await ShootAsync(screen, CrashesAtDrop.Symptom, "f d drops a task: the framework crashes");
+        await screen.PressAsync("8");
+        await ShootAsync(screen, "✖··········", "8 shows the gap in the Timeline");
         await screen.PressAsync(".");
         await screen.WaitForAsync("replay, fail: the process has exited with code 1");
         File.Move(framework, $"{framework}.broken");
         await File.WriteAllTextAsync(framework, Recipe.TextOf(CrashesAtDrop.Sample));
         await screen.PressAsync(".");
         await ShootAsync(screen, "replay, playing", "Fix the code; . plays the story again");
-        await ShootAsync(screen, "replay, pass", "The fixed framework recovers");
+        await screen.WaitForAsync("replay, pass");
+        await screen.PressAsync("8");
+        await ShootAsync(screen, "back after", "The fixed framework recovers");
         await screen.PressAsync("E", "Enter");
         await ShootAsync(screen, "scenario.toml -- python3 framework.py", "E keeps it as a test");
 

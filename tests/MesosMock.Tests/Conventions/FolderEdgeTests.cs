@@ -10,7 +10,8 @@ public sealed partial class FolderEdgeTests
 {
     private const string Root = "";
 
-    private static readonly string[] ObserverFolders = ["Lint", "Stories", "Judging", "Waits"];
+    private static readonly string[] ObserverFolders =
+        ["Lint", "Stories", "Judging", "Waits", "Timelines"];
 
     [Theory]
     [InlineData("Server", "Loop", "Control")]
