@@ -188,6 +188,9 @@ internal sealed class Observers
     /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnTaskChanged(ClusterTask task) => Timeline?.OnTaskChanged(task);
 
+    /// <summary>The master no longer knows a task, and has sent no update about that.</summary>
+    public void OnTaskUnknown(ClusterTask task) => Timeline?.OnTaskUnknown(task);
+
     /// <summary>An agent's status, outage, drain or activation has changed.</summary>
     public void OnAgentChanged(Agent agent) => Timeline?.OnAgentChanged(agent);
 

@@ -85,7 +85,7 @@ internal sealed class LanePicture(
         line.In(Tone.Away).Add(EndSign).Add(Tone.Dim, " ends  ");
         Explain(BarKind.Missing, "missing");
         Explain(BarKind.Away, "away");
-        Explain(BarKind.Twice, "copies");
+        Explain(BarKind.Twice, "runs twice");
         return line.In(Tone.Key).Add('▲').Add(Tone.Dim, " cursor").Finish();
 
         void Explain(BarKind kind, string word) =>
@@ -97,13 +97,12 @@ internal sealed class LanePicture(
     private TextLine BeginLine(string label) =>
         new TextLine().Add(Tone.Title, pad(IdText.Fit(label, _labelWidth), _labelWidth)).Add(' ');
 
-    /// <summary>Each mark has as much of its text as fits before the next mark.</summary>
+    /// <summary>Each mark has as much of its text as fits before the next mark. The text of an
+    /// action covers the marks of ratios and faults.</summary>
     private ToneText DrawMarks(int width)
     {
         const int TextWidthMin = 5;
-        var marks = timeline.Marks.Where(mark => window.Contains(mark.At))
-            .DistinctBy(mark => CellOf(mark.At))
-            .ToList();
+        var marks = ChooseMarks();
         var line = BeginLine("");
         if (marks is [var first, ..])
         {
@@ -114,11 +113,25 @@ internal sealed class LanePicture(
         foreach (var (mark, end) in marks.Zip(ends))
         {
             var room = end - CellOf(mark.At) - 1;
-            var text = room > TextWidthMin ? $"{pad(SafeText.Of(mark.Text), room - 1)} " : "";
-            line.In(Tone.Accent).Add(MarkSign).Add(text is "" ? new string(' ', room) : text);
+            var text = room > TextWidthMin ? $" {pad(SafeText.Of(mark.Text), room - 2)} " : "";
+            line.In(mark.IsRepeated ? Tone.Changing : Tone.Accent).Add(MarkSign)
+                .Add(text is "" ? new string(' ', room) : text);
         }
 
         return line.Finish();
+    }
+
+    private List<Moment> ChooseMarks()
+    {
+        const int CoveredMax = 20;
+        var byIsRepeated = timeline.Marks.Where(mark => window.Contains(mark.At))
+            .ToLookup(mark => mark.IsRepeated);
+        var actions = byIsRepeated[false].ToList();
+        var marks = actions.Concat(byIsRepeated[true].Where(hit => !IsCovered(CellOf(hit.At))));
+        return [.. marks.DistinctBy(mark => CellOf(mark.At)).OrderBy(mark => mark.At)];
+
+        bool IsCovered(int cell) => actions.Exists(action => cell >= CellOf(action.At)
+            && cell < CellOf(action.At) + Math.Min(action.Text.Length, CoveredMax));
     }
 
     private ToneText DrawRow(PictureRow row)
@@ -170,22 +183,22 @@ internal sealed class LanePicture(
     private ToneText DrawAxis(Instant? cursor)
     {
         var labels = window.FindTicks(view.StartedAt, _cells / TickWidth)
-            .Select(time => (Cell: CellOf(TimeWindow.SecondsOf(time, view)), Sign: '└', Time: time))
+            .Select(time => (Cell: CellOf(TimeWindow.SecondsOf(time, view)), Time: time))
+            .Select(tick => (tick.Cell, Sign: '└', Tone: Tone.Dim, tick.Time))
             .ToList();
         if (cursor is { } moment)
         {
             var at = TimeWindow.SecondsOf(moment, view);
             var cell = CellOf(at);
             labels.RemoveAll(label => Math.Abs(label.Cell - cell) <= TimeFormat.Length + 1);
-            labels.Add((cell, at < window.From ? '◀' : '▲', moment));
+            labels.Add((cell, at < window.From ? '◀' : '▲', Tone.Key, moment));
         }
 
         var line = BeginLine("");
         var start = line.Span.Length;
-        foreach (var (cell, sign, time) in labels.OrderBy(label => label.Cell))
+        foreach (var (cell, sign, tone, time) in labels.OrderBy(label => label.Cell))
         {
-            line.PadTo(start + cell).In(sign == '└' ? Tone.Dim : Tone.Key).Add(sign)
-                .Add(JournalTrail.TimeOf(time), TimeFormat);
+            line.PadTo(start + cell).In(tone).Add(sign).Add(JournalTrail.TimeOf(time), TimeFormat);
         }
 
         return line.Finish();

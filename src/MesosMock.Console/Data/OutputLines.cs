@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Master;
+
 namespace MesosMock.Console.Data;
 
 /// <summary>Relates the lines of the framework's output to the cluster.</summary>
@@ -21,9 +23,13 @@ internal static class OutputLines
     {
         var name = task.Info.Name;
         var others = view.FindFramework(task.FrameworkId)?.Tasks ?? default;
-        var hasOwnName = name is not "" && !others.Any(other => other.Info.Name == name
+
+        // The replacement of an ended task may have its name; a sibling makes the name useless.
+        var hasEnded = task.State.IsTerminal();
+        var hasOwnName = !others.Any(other => other.Info.Name == name
             && other.Id != task.Id
-            && other.LaunchedAt <= task.LaunchedAt);
+            && !other.State.IsTerminal()
+            && (!hasEnded || other.LaunchedAt <= task.LaunchedAt));
         var lines = (view.Scheduler?.Output ?? []).Where(line =>
             HasWord(line.Text, task.Id.Value) || (hasOwnName && HasWord(line.Text, name)));
         return lines.TakeLast(NamingMax)
@@ -47,8 +53,9 @@ internal static class OutputLines
 
         return false;
 
-        bool GoesOn(int at, int step) => char.IsLetterOrDigit(text.ElementAtOrDefault(at))
-            || (text.ElementAtOrDefault(at) is '-' or '_' or '.'
-                && char.IsLetterOrDigit(text.ElementAtOrDefault(at + step)));
+        bool GoesOn(int at, int step) => char.IsLetterOrDigit(CharAt(at))
+            || (CharAt(at) is '-' or '_' or '.' && char.IsLetterOrDigit(CharAt(at + step)));
+
+        char CharAt(int at) => at >= 0 && at < text.Length ? text[at] : ' ';
     }
 }

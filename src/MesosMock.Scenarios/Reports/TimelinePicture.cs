@@ -102,7 +102,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         var (rows, calm, leftOut) = Arrange();
 
         // Below the lanes comes one row for all undisturbed tasks, if any, and one for the calls.
-        var callRows = timeline.Messages.Count > 0 ? 1 : 0;
+        var callRows = timeline.HasMessages ? 1 : 0;
         var extraRows = callRows + (calm > 0 ? 1 : 0);
         var bottom = Top + ((rows.Count + extraRows) * RowHeight);
         var marks = GroupMarks();
@@ -147,11 +147,12 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         var tasks = lanes[LaneKind.Task].GroupBy(lane => lane.Work).SelectMany(ShownOf).ToArray();
         List<Row> rows =
         [
-            .. lanes[LaneKind.Stream].Select(lane => new Row("event stream", [lane])),
+            .. lanes[LaneKind.Stream].Select(lane =>
+                new Row(timeline.HasSeveralStreams ? lane.Name : "event stream", [lane])),
             .. lanes[LaneKind.Agent].Take(AgentsMax)
                 .Select(lane => new Row($"agent {lane.Name}", [lane])),
         ];
-        foreach (var lane in tasks.Take(BarsMax))
+        foreach (var lane in ChooseTasks(tasks))
         {
             // Tasks of one piece of work share a row, unless they ran at the same time.
             var free = rows.Find(row => CanAppend(row, lane));
@@ -170,6 +171,15 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         var agentsLeftOut = Math.Max(0, lanes[LaneKind.Agent].Count() - AgentsMax);
         return (rows, calm, tasksLeftOut + agentsLeftOut);
     }
+
+    /// <summary>Of too many tasks, the damaged ones and the newest are kept, in their order.
+    /// </summary>
+    private IEnumerable<Lane> ChooseTasks(Lane[] tasks) => tasks.Index()
+        .OrderByDescending(task => task.Item.Damage is not null)
+        .ThenByDescending(task => task.Item.Stretches[^1].From)
+        .Take(BarsMax)
+        .OrderBy(task => task.Index)
+        .Select(task => task.Item);
 
     /// <summary>The tasks of one piece of work that the timeline shows. An undisturbed task appears
     /// only if another task did the same work.</summary>
@@ -321,7 +331,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
     private List<List<Moment>> GroupMarks()
     {
         var groups = new List<List<Moment>>();
-        foreach (var mark in timeline.Marks.Take(MarksMax))
+        var shown = timeline.Marks.OrderBy(mark => mark.IsRepeated).Take(MarksMax);
+        foreach (var mark in shown.OrderBy(mark => mark.At))
         {
             if (groups.Count == 0 || IsClearOf(groups[^1], mark))
             {
@@ -379,7 +390,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
             .Where(call => call.Text != Timeline.Offers)
             .CountBy(call => call.Text)
             .Select(type => $"{type.Value} {type.Key}");
-        if (timeline.Messages.Count > 0)
+        if (timeline.HasMessages)
         {
             html.Add($"<li>calls: {string.Join(", ", calls.DefaultIfEmpty("none"))}");
         }

@@ -44,7 +44,12 @@ function cutAroundNumber(id) {
   const end = Math.max(12, longest.index + longest[0].length);
   const start = Math.max(12, longest.index, end - 10);
   const tail = Math.max(end, id.length - 6);
-  const beforeNumber = start > 12 ? "…" : "";
+  let beforeNumber = start > 12 ? "…" : "";
+  if (end === id.length && longest.index - 6 > 12) {
+    const word = id.slice(longest.index - 6, longest.index);
+    beforeNumber = start > longest.index ? `…${word}…` : `…${word}`;
+  }
+
   const afterNumber = tail > end ? "…" : "";
   return id.slice(0, 12) + beforeNumber + id.slice(start, end) + afterNumber + id.slice(tail);
 }

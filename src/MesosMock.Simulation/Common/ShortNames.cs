@@ -124,6 +124,13 @@ internal static partial class ShortNames
         var start = Math.Max(HeadLength, Math.Max(number.Index, end - NumberLength));
         var tail = Math.Max(end, id.Length - TailLength);
         var beforeNumber = start > HeadLength ? "…" : "";
+        if (end == id.Length && number.Index - TailLength > HeadLength)
+        {
+            // Tasks that were launched together may differ only in the word before their time.
+            var word = id.Substring(number.Index - TailLength, TailLength);
+            beforeNumber = start > number.Index ? $"…{word}…" : $"…{word}";
+        }
+
         var afterNumber = tail > end ? "…" : "";
         return $"{id[..HeadLength]}{beforeNumber}{id[start..end]}{afterNumber}{id[tail..]}";
     }

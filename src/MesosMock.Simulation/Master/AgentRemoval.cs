@@ -110,6 +110,11 @@ internal sealed class AgentRemoval(Simulator simulator)
         agent.Status = AgentStatus.Unreachable;
         agent.UnreachableAt = simulator.Now;
         simulator.Note(agent, AgentChange.NotReregistered);
+        foreach (var task in agent.Tasks)
+        {
+            simulator.Observers.OnTaskUnknown(task);
+        }
+
         simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonUnhealthy);
         SendFailure(agent);
     }

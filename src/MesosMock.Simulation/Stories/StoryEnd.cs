@@ -29,7 +29,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     // When the present problem began, and the user's last action since then.
     private Instant _harmedAt;
-    private (Instant At, string Name)? _actionDuringProblem;
+    private (Instant At, bool IsRepair)? _actionDuringProblem;
 
     // Since when the framework has been to blame for its problem, and for how much real time.
     private (Instant At, TimeSpan RealTime)? _blamedSince;
@@ -103,7 +103,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _repair = Repair;
         _isRepairNewest = false;
         _isRecoveryOvertaken = _recovery is not null;
-        _actionDuringProblem = _isHarmed ? (simulator.Now, "the next action") : null;
+        _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
     }
 
     /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
@@ -124,7 +124,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         _repair = new StoryRepair(action, simulator.Now, Unmended: null);
         _isRepairNewest = true;
-        _actionDuringProblem = _isHarmed ? (simulator.Now, "the repair") : null;
+        _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: true) : null;
         _blamedSince = null;
     }
 
@@ -383,11 +383,21 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private string DescribeNewest(Comeback recovery) =>
         _firstRecovery is null ? After(recovery) : Within(recovery);
 
-    /// <summary>The time from the failure to a recovery. If the user has acted in between, only the
-    /// time since then is the framework's.</summary>
-    private string After(Comeback recovery) => recovery.Action is { } action
-        ? $"{Seconds(recovery.At - action.At)} after {action.Name}"
-        : $"after {Seconds(recovery.At - (FailedAt ?? start))}";
+    /// <summary>The time from the failure to a recovery. The time until a repair is the user's.
+    /// Another action may or may not have delayed the recovery, so both times are given.</summary>
+    private string After(Comeback recovery)
+    {
+        var sinceFailure = $"after {Seconds(recovery.At - (FailedAt ?? start))}";
+        if (recovery.Action is not { } action)
+        {
+            return sinceFailure;
+        }
+
+        var sinceAction = Seconds(recovery.At - action.At);
+        return action.IsRepair
+            ? $"{sinceAction} after the repair"
+            : $"{sinceFailure} ({sinceAction} after the next action)";
+    }
 
     /// <summary>The time that a later problem has lasted, whenever it began.</summary>
     private static string Within(Comeback recovery) =>
@@ -400,5 +410,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="At">When the problem ended.</param>
     /// <param name="HarmedAt">When it began.</param>
     /// <param name="Action">The user's last action while it lasted; null for none.</param>
-    private sealed record Comeback(Instant At, Instant HarmedAt, (Instant At, string Name)? Action);
+    private sealed record Comeback(
+        Instant At, Instant HarmedAt, (Instant At, bool IsRepair)? Action);
 }

@@ -41,7 +41,12 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             .. agents.Take(agentRows).Select(one => Draw($"agent {one[0].Name}", one)),
             .. troubled.Take(workRows).Select(work => Draw(work[0].Work, work)),
         ];
-        Lane[][] hidden = [.. agents.Skip(agentRows), .. troubled.Skip(workRows)];
+        Lane[][] hidden =
+        [
+            .. streams.Skip(streamRows).Where(one => LastTroubleOf(one) > 0 && IsTroubled(one)),
+            .. agents.Skip(agentRows),
+            .. troubled.Skip(workRows),
+        ];
         if (quiet > 0 || hidden.Length > 0)
         {
             rows.Add(DrawRest(quiet, hidden, isAlone: agentRows + workRows == 0));
@@ -112,10 +117,12 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
     {
         var bars = BarsOf(lanes).FindAll(bar => bar.To >= window.From);
         var ends = EndsOf(lanes).ToList();
-        var now = At(lanes, _end) is null ? null : bars[^1];
+        var now = At(lanes, _end) is null ? null : bars.LastOrDefault();
+        var hasNewId = StretchAt(lanes[^1], _end)?.State == LaneStates.NewId;
+        var trouble = hasNewId ? BarKind.Missing : now?.Kind;
         return new(label, bars, ends, Describe(lanes, bars, ends, now))
         {
-            Trouble = now?.Kind > BarKind.Running ? now.Kind : null,
+            Trouble = trouble > BarKind.Running ? trouble : null,
         };
     }
 
@@ -175,7 +182,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             BarKind.Away or BarKind.Changing => $"{state} for {length}",
             BarKind.Running when state == LaneStates.NewId => "back with a new id",
             BarKind.Running => DescribeRunning(lanes[0].Kind, bars),
-            _ when lanes[^1].WasKilled => "killed by a KILL",
+            _ when lanes[^1].WasKilled => "killed on request",
             _ when ends is [.., { IsFailure: false }] => "finished",
             _ => $"{state}, no retry",
         };
@@ -220,7 +227,9 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             .Min(lane => (double?)lane.Stretches[0].From);
         Bar[] bars = quiet > 0 ? [new(Math.Min(start ?? 0, _end), _end, BarKind.Running)] : [];
         TaskEnd[] ends = [.. hidden.SelectMany(EndsOf).OrderBy(end => end.At)];
-        var note = timeline.IsIncomplete ? "not all are recorded" : "no trouble";
-        return new(label, bars, ends, hidden is [] ? note : $"{hidden.Length:N0} with trouble");
+        var isIncomplete = timeline.IncompleteUntil >= window.From;
+        var note = isIncomplete ? "not all are recorded" : "ran on";
+        var troubled = isIncomplete ? $"{hidden.Length:N0}+" : $"{hidden.Length:N0}";
+        return new(label, bars, ends, hidden is [] ? note : $"{troubled} with trouble");
     }
 }

@@ -7,6 +7,7 @@ internal readonly record struct TimeWindow(double From, double To)
     // These lengths are in real seconds, so they grow with the speed of simulated time.
     private const double LengthMin = 20;
     private const double RecentLength = 120;
+    private const double StoryLengthMax = 2 * RecentLength;
     private const double MarginMin = 3;
 
     // The share of a story's length that its window adds at each end.
@@ -20,8 +21,8 @@ internal readonly record struct TimeWindow(double From, double To)
     public static double SecondsOf(Instant time, ClusterView view) =>
         Math.Max(0, (time - view.StartedAt).TotalSeconds);
 
-    /// <summary>The last two minutes, or more if a story that began earlier is still open. It
-    /// begins shortly before the first story in that time.</summary>
+    /// <summary>The last two minutes, from shortly before their first story. The newest story is
+    /// shown from its start for up to four minutes.</summary>
     public static TimeWindow Recent(ClusterView view)
     {
         var now = SecondsOf(view.Now, view);
@@ -32,7 +33,12 @@ internal readonly record struct TimeWindow(double From, double To)
             .ToList();
         if (stories.Count > 0)
         {
-            from = Math.Min(stories[^1].From, Math.Max(from, stories.Min(window => window.From)));
+            from = Math.Max(from, stories.Min(window => window.From));
+        }
+
+        if (stories is [.., var newest] && now - newest.From <= StoryLengthMax * SpeedOf(view))
+        {
+            from = Math.Min(from, newest.From);
         }
 
         return Create(from, now, view);
@@ -49,17 +55,19 @@ internal readonly record struct TimeWindow(double From, double To)
     }
 
     /// <summary>The window for an earlier moment: that of the newest story that had begun and not
-    /// ended then, else a fixed part of the run.</summary>
+    /// ended then, unless that is too long for its details; else a fixed part of the run.</summary>
     public static TimeWindow Around(Instant moment, ClusterView view)
     {
         var story = view.Stories.LastOrDefault(
             story => story.HasFailure && story.FailedAt <= moment && !(story.EndedAt < moment));
-        if (story is not null)
+        if (story is not null && Of(story, view) is var own
+            && own.Length <= StoryLengthMax * SpeedOf(view))
         {
-            return Of(story, view);
+            return own;
         }
 
-        var at = SecondsOf(moment, view);
+        // The journal may be ahead of the snapshot.
+        var at = Math.Min(SecondsOf(moment, view), SecondsOf(view.Now, view));
         var recent = Recent(view);
         if (recent.Contains(at))
         {

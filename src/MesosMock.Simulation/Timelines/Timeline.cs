@@ -22,6 +22,13 @@ internal sealed record Timeline(
     /// </summary>
     public int QuietTasks { get; init; }
 
+    /// <summary>The last time for which a running cluster's timeline lacks lanes; null for none.
+    /// </summary>
+    public double? IncompleteUntil { get; init; }
+
+    /// <summary>Whether calls were recorded. A running cluster has them in its journal.</summary>
+    public bool HasMessages { get; init; } = true;
+
     /// <summary>The tasks that were launched after the first action.</summary>
     public IEnumerable<Lane> Launches =>
         Lanes.Where(lane => lane.IsLaunch && lane.Stretches[0].From >= FirstMark);
@@ -33,6 +40,8 @@ internal sealed record Timeline(
     /// running.</summary>
     public IEnumerable<Lane> WithdrawnCopies =>
         Lanes.Where(lane => lane.WasKilled && HasOlderCopy(lane));
+
+    public bool HasSeveralStreams => Lanes.Count(lane => lane.Kind == LaneKind.Stream) > 1;
 
     private double FirstMark => Marks is [var first, ..] ? first.At : double.MaxValue;
 
@@ -68,11 +77,12 @@ internal sealed record Timeline(
             Seconds = part.Length,
             Lanes = [.. Lanes.Select(lane => Crop(lane, part)).Where(IsWorthShowing)],
             Marks = [.. marks],
+            IsIncomplete = IncompleteUntil >= part.From,
         };
     }
 
-    private static bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
-        ? lane.Kind == LaneKind.Stream
+    private bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
+        ? lane.Kind == LaneKind.Stream && (!HasSeveralStreams || lane.Name == problem.Framework)
         : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
 
     private static Lane Crop(Lane lane, TimeWindow part)
@@ -140,8 +150,7 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     public bool GotKillWhileLive { get; set; }
 }
 
-/// <summary>Snapshots store the enums in this file by number, so add new values at the end.
-/// </summary>
+// Snapshots store this enum and the next by number, so add new values at the end.
 internal enum LaneKind
 {
     Stream,
@@ -174,4 +183,8 @@ internal sealed record Moment(double At, string Text)
 {
     /// <summary>Whether the event is the command of <c>--work</c>, which breaks nothing.</summary>
     public bool GivesWork { get; init; }
+
+    /// <summary>Whether a ratio, a rule or a fault has hit. Such marks give way to actions.
+    /// </summary>
+    public bool IsRepeated { get; init; }
 }

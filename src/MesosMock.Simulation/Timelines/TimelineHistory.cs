@@ -26,8 +26,10 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private readonly LinkedDictionary<string, Lane> _agents = new();
     private readonly Queue<Moment> _hits = new();
     private readonly WorkLanes _work = new(simulator);
-    private Moment? _lastHit;
-    private bool _hasDroppedLane;
+    private readonly Dictionary<string, double> _lastHitsBySource = [];
+    private StoryDraft? _openStory;
+    private Problem? _lastProblem;
+    private double? _laneDroppedAt;
 
     private double Now => SecondsOf(simulator.Now);
 
@@ -62,13 +64,6 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     public Timeline Read()
     {
         EndTurn();
-        var twice = stories.Drafts.Select(story => story.End.Problem)
-            .LastOrDefault(problem => problem is { Damage: Damage.Twice, Tasks.Count: > 0 });
-        if (twice is not null)
-        {
-            _work.Join(FindTasks(twice));
-        }
-
         Lane[] tasks = [.. _work.All];
         var living = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
             .Sum(framework => framework.TaskCounts.Living);
@@ -76,8 +71,11 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
             tasks.Count(lane => lane.Stretches[^1].Phase is Phase.Well or Phase.Changing);
         Lane[] lanes = [.. _streams.Select(stream => stream.Lane), .. _agents, .. tasks];
         var marks = stories.Drafts.SelectMany(MarksOf).Concat(_hits).OrderBy(mark => mark.At);
-        return new(Now, lanes, [.. marks], Messages: [], _hasDroppedLane || _work.IsIncomplete)
+        var incompleteUntil = new[] { _laneDroppedAt, _work.IncompleteUntil }.Max();
+        return new(Now, lanes, [.. marks], Messages: [], IsIncomplete: incompleteUntil is not null)
         {
+            IncompleteUntil = incompleteUntil,
+            HasMessages = false,
             QuietTasks = Math.Max(0, living - livingWithLane),
         };
     }
@@ -130,12 +128,14 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         if (_agents.Count > AgentsMax && _agents.First is { } oldest)
         {
             _agents.Remove(oldest.Name);
-            _hasDroppedLane = true;
+            _laneDroppedAt = Math.Max(_laneDroppedAt ?? 0, oldest.Stretches[^1].From);
         }
     }
 
     public void OnTaskChanged(ClusterTask task) =>
         _work.OnChange(task, followsFailure: stories.NeedsTurns);
+
+    public void OnTaskUnknown(ClusterTask task) => _work.OnUnknown(task);
 
     public void OnFailureDue(FailureHit hit)
     {
@@ -145,23 +145,26 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         }
 
         var text = hit.Fault?.Definition.Id ?? hit.Ratio?.Name ?? "rule";
-        if (_lastHit is { } last && last.Text == text && Now - last.At < HitInterval)
+        if (_lastHitsBySource.TryGetValue(text, out var last) && Now - last < HitInterval)
         {
             return;
         }
 
-        _lastHit = new Moment(Now, text);
-        _hits.Enqueue(_lastHit);
+        _lastHitsBySource[text] = Now;
+        _hits.Enqueue(new Moment(Now, text) { IsRepeated = true });
         if (_hits.Count > HitsMax)
         {
             _hits.Dequeue();
         }
     }
 
-    /// <summary>Notices that a stream has ended, or that its framework's process stands still.
-    /// </summary>
+    /// <summary>Notices that a stream has ended, that its framework's process stands still, or that
+    /// the judge has found copies.</summary>
     public void EndTurn()
     {
+        // The story may have got its verdict in this turn, so it is replaced only afterwards.
+        JoinCopies(_openStory?.End.Problem);
+        _openStory = stories.NeedsTurns ? FindOpenStory() : null;
         foreach (var stream in _streams)
         {
             var outage = FindOutage(stream);
@@ -174,6 +177,29 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     }
 
     private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
+
+    /// <summary>The newest story that goes on; all such stories have the same judgement.</summary>
+    private StoryDraft FindOpenStory()
+    {
+        var drafts = stories.Drafts;
+        var newest = drafts.Count - 1;
+        while (newest > 0 && !drafts[newest].IsFollowed)
+        {
+            newest--;
+        }
+
+        return drafts[newest];
+    }
+
+    private void JoinCopies(Problem? problem)
+    {
+        var isNew = !ReferenceEquals(problem, _lastProblem);
+        _lastProblem = problem;
+        if (isNew && problem is { Damage: Damage.Twice })
+        {
+            _work.Join(FindTasks(problem));
+        }
+    }
 
     /// <returns>Null while the framework can get its events.</returns>
     private string? FindOutage(WatchedStream stream)
@@ -194,7 +220,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     {
         if (_streams.Count == StreamsMax)
         {
-            _hasDroppedLane = true;
+            _laneDroppedAt = Now;
             if (_streams.Find(known => !known.IsConnected) is not { } gone)
             {
                 return;

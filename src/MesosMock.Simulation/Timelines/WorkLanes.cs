@@ -28,7 +28,8 @@ internal sealed class WorkLanes(Simulator simulator)
     private long _second;
     private int _newInSecond;
 
-    public bool IsIncomplete { get; private set; }
+    /// <inheritdoc cref="Timeline.IncompleteUntil"/>
+    public double? IncompleteUntil { get; private set; }
 
     public IEnumerable<Lane> All =>
         _services.Works.Concat(_jobs.Works).SelectMany(work => work.Lanes);
@@ -63,6 +64,17 @@ internal sealed class WorkLanes(Simulator simulator)
         if ((FindWork(task) ?? TryAddWork(task)) is { } work)
         {
             Record(task, work, Phase.Ended, TaskState.Error);
+        }
+    }
+
+    /// <summary>The master has forgotten a task, which runs on only if its agent is away.</summary>
+    public void OnUnknown(ClusterTask task)
+    {
+        var isLive = !task.State.IsTerminal() && !task.Framework.IsPhantom;
+        if (isLive && (FindWork(task) ?? TryAddWork(task)) is { } work)
+        {
+            var phase = task.Agent.IsConnected ? Phase.Ended : Phase.Away;
+            Record(task, work, phase, TaskState.Unknown);
         }
     }
 
@@ -126,7 +138,7 @@ internal sealed class WorkLanes(Simulator simulator)
         _second = second;
         if (_newInSecond > NewWorkPerSecondMax)
         {
-            IsIncomplete = true;
+            IncompleteUntil = Now;
             return null;
         }
 
@@ -163,7 +175,8 @@ internal sealed class WorkLanes(Simulator simulator)
         var lane = place < 0 ? CreateLane(task, work) : work.Lanes[place];
         var next = new Stretch(Now, phase, EnumNames<TaskState>.Name(state));
         var changed = TimelineHistory.Continue(lane, next, StretchesMax);
-        if (task.IsKillAsked && state == TaskState.Killed)
+        var isWanted = task.IsKillAsked || task.Framework.HasLeft;
+        if (isWanted && phase == Phase.Ended && state is TaskState.Killed or TaskState.Unknown)
         {
             changed = changed with { WasKilled = true };
         }
@@ -223,18 +236,22 @@ internal sealed class WorkLanes(Simulator simulator)
         pool.Works.Add(work, work);
         if (work.Lanes.Count > TasksPerWorkMax)
         {
+            NoteDropped(work.Lanes[0]);
             work.Lanes.RemoveAt(0);
             pool.Tasks--;
-            IsIncomplete = true;
         }
 
         while (pool.Tasks > TasksMax)
         {
             var oldest = pool.Works.Where(other => other != work).Take(CandidatesMax).ToList();
-            Remove(oldest.Find(other => !other.IsOpen) ?? oldest[0]);
-            IsIncomplete = true;
+            var dropped = oldest.Find(other => !other.IsOpen) ?? oldest[0];
+            dropped.Lanes.ForEach(NoteDropped);
+            Remove(dropped);
         }
     }
+
+    private void NoteDropped(Lane lane) =>
+        IncompleteUntil = Math.Max(IncompleteUntil ?? 0, lane.Stretches[^1].From);
 
     private void Remove(Work work)
     {

@@ -11,6 +11,8 @@ internal static class TimelineCopies
         codec.Flag(source?.IsIncomplete))
     {
         QuietTasks = codec.Number(source?.QuietTasks),
+        IncompleteUntil = codec.RealsOrNull(source?.IncompleteUntil is { } at ? [at] : null)?[0],
+        HasMessages = false,
     };
 
     public static Lane CopyLane(ViewCodec codec, Lane? source) => new(
@@ -32,5 +34,8 @@ internal static class TimelineCopies
         codec.Text(source?.State));
 
     private static Moment CopyMark(ViewCodec codec, Moment? source) =>
-        new(codec.Real(source?.At), codec.Text(source?.Text));
+        new(codec.Real(source?.At), codec.Text(source?.Text))
+        {
+            IsRepeated = codec.Flag(source?.IsRepeated),
+        };
 }

@@ -9,14 +9,17 @@ namespace MesosMock.Hosting;
 /// <param name="settings">The configuration of the run.</param>
 /// <param name="console">Shows the current cluster; null in a headless run.</param>
 /// <param name="loggers">Creates the loggers.</param>
+/// <param name="keeper">Gets the results of each cluster.</param>
 internal sealed class ClusterSeries(
-    HostedCluster first, Settings settings, ConsoleHost? console, ILoggerFactory loggers)
+    HostedCluster first,
+    Settings settings,
+    ConsoleHost? console,
+    ILoggerFactory loggers,
+    ResultKeeper keeper)
     : IAsyncDisposable
 {
     private DemoRun? _demo;
     private ClusterSummary? _earlierSummary;
-
-    public ResultKeeper Results { get; } = new(settings.HtmlFile, TimeProvider.System);
 
     /// <summary>The totals of all clusters; only read them after the last command.</summary>
     public ClusterSummary Summary => RunSummary.Add(_earlierSummary, Current.Server.Summary);
@@ -76,7 +79,7 @@ internal sealed class ClusterSeries(
     private async Task FollowResultsAsync(Task end)
     {
         // A thread that reads an idle cluster may have to run it, so that is left to the pool.
-        var following = Task.Run(() => Results.FollowAsync(Current.Results, end));
+        var following = Task.Run(() => keeper.FollowAsync(Current.Results, end));
         await end;
         Current.Server.EndJumps();
         try

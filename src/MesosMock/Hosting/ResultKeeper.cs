@@ -23,6 +23,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     // takes a small part of a processor.
     private const int PausePerCost = 20;
 
+    private Exception? _internalError;
+
     public RunResults Results { get; } = new();
 
     /// <summary>Why the page could not be written the last time; null if it could.</summary>
@@ -58,6 +60,11 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
             lines.Add(Problem ?? SafeText.Of($"report: {path}"));
         }
 
+        if (_internalError is { } error)
+        {
+            lines.Add(SafeText.Of($"the report is incomplete: {error.GetType().Name}"));
+        }
+
         return lines;
     }
 
@@ -77,12 +84,25 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         // A remote mock may have started a fresh cluster in between.
         if (await source.TakeViewAsync() is { } view && view.StartedAt == cluster.StartedAt)
         {
-            Page.Update(view, source.Journal, isLast);
+            UpdatePage(view, source.Journal, isLast);
         }
 
         if (!UserFile.IsDevice(path))
         {
             Write(path);
+        }
+    }
+
+    private void UpdatePage(ClusterView view, IClusterJournal journal, bool isLast)
+    {
+        try
+        {
+            Page.Update(view, journal, isLast);
+        }
+        catch (Exception error)
+        {
+            // A mistake in an export must not end the run or lose its verdicts; the end reports it.
+            _internalError = error;
         }
     }
 

@@ -2,23 +2,29 @@ using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Judging;
 using MesosMock.Simulation.Lint;
 using MesosMock.Simulation.Stories;
+using MesosMock.Simulation.Time;
 using MesosMock.Simulation.Timelines;
 
 namespace MesosMock.Hosting;
 
 /// <summary>What the page of a run keeps of a test that has gone wrong. It is taken while the
 /// cluster still has it.</summary>
-/// <param name="Verdict">The verdict at that time.</param>
-/// <param name="Timeline">The time of the test's story.</param>
-/// <param name="Output">The framework's output in that time.</param>
-/// <param name="Scenario">The scenario file that repeats the test; null if none can.</param>
-/// <param name="Note">Where to save the scenario, or why there is none.</param>
-internal sealed record FailureEvidence(
-    Verdict Verdict,
-    Timeline Timeline,
-    IReadOnlyList<string> Output,
-    ScenarioText? Scenario,
-    string Note);
+/// <param name="Verdict">The verdict when the scenario was exported.</param>
+/// <param name="Scenario">How to repeat the test.</param>
+internal sealed record FailureEvidence(Verdict Verdict, HtmlScenario Scenario)
+{
+    /// <summary>When the story had ended as the evidence was taken; null if it had not.</summary>
+    public Instant? EndedAt { get; init; }
+
+    /// <summary>What ran during the story.</summary>
+    public Timeline Timeline { get; init; } = Timeline.Empty;
+
+    /// <summary>The first and the last lines of the framework's output in that time.</summary>
+    public IReadOnlyList<OutputLine> Output { get; init; } = [];
+
+    /// <summary>The time at which the picture begins.</summary>
+    public Instant Start { get; init; }
+}
 
 /// <summary>The page that <c>--html</c> writes for a run: all verdicts, the picture of each
 /// cluster, and what a bug report needs of each failure.</summary>
@@ -29,6 +35,9 @@ internal sealed class ResultsPage(RunResults results)
 
     // The page has this many lines from the start of a story, and as many from its end.
     private const int OutputLinesPerEnd = 40;
+
+    private const string Caution =
+        "This page has your framework's commands and output. Check them for secrets.";
 
     private readonly SortedDictionary<int, Timeline> _timelines = [];
     private string _facts = "";
@@ -50,14 +59,23 @@ internal sealed class ResultsPage(RunResults results)
         _facts = $"Seed {view.Options.Seed}{command}";
         foreach (var result in results.Current.Where(result => result.HasGoneWrong))
         {
-            // An export reads the whole journal, so an open story is exported only once.
+            // An export reads the whole journal, so an open story is exported only once more, when
+            // its cluster ends.
             var kept = result.Evidence;
-            var needsExport = kept?.Verdict != result.Verdict
-                || (isLast && result.Verdict != Verdict.Fail);
-            if (needsExport || result.Verdict != Verdict.Fail)
+            var endedAt = result.Story?.EndedAt;
+            if (kept?.Verdict != result.Verdict || (isLast && result.Verdict == Verdict.Open))
             {
-                result.Evidence = TakeEvidence(result, view, journal, needsExport ? null : kept);
+                var scenario = Export(result, view, journal);
+                kept = (kept ?? new(result.Verdict, scenario)) with
+                {
+                    Verdict = result.Verdict,
+                    Scenario = scenario,
+                };
             }
+
+            // The cluster drops old lanes and lines, so an ended story keeps what it has.
+            var isComplete = endedAt is not null && kept.EndedAt == endedAt;
+            result.Evidence = isComplete ? kept : Continue(kept, result.Story, view);
         }
     }
 
@@ -73,7 +91,7 @@ internal sealed class ResultsPage(RunResults results)
         HtmlPage.Write(
             stream,
             "MesosMock: results of a run",
-            [results.Count() + findings, _facts],
+            [results.Count() + findings, _facts, Caution],
             [.. results.All.Select(SectionOf)],
             run);
     }
@@ -88,19 +106,29 @@ internal sealed class ResultsPage(RunResults results)
             Duration = result.Duration,
             Steps = [.. (story?.Steps ?? []).Select(step => StoryText.LineOf(step).Text)],
             Timeline = evidence?.Timeline ?? Timeline.Empty,
-            Output = evidence?.Output ?? [],
-            Scenario = evidence is null ? null : new(evidence.Note, evidence.Scenario),
+            Output = evidence is null ? [] : [.. LinesOf(evidence)],
+            Scenario = evidence?.Scenario,
         };
     }
 
-    /// <param name="result">The test.</param>
-    /// <param name="view">The cluster.</param>
-    /// <param name="journal">Its journal.</param>
-    /// <param name="exported">Earlier evidence whose scenario stays; null to export one.</param>
-    private FailureEvidence TakeEvidence(
-        RunResult result, ClusterView view, IClusterJournal journal, FailureEvidence? exported)
+    private static IEnumerable<string> LinesOf(FailureEvidence evidence)
     {
-        var story = result.Story;
+        long? expected = null;
+        foreach (var line in evidence.Output)
+        {
+            if (line.Number > expected)
+            {
+                yield return $"… {line.Number - expected} more";
+            }
+
+            expected = line.Number + 1;
+            yield return $"{(line.At.Time - evidence.Start).TotalSeconds,6:0.0} s  {line.Text}";
+        }
+    }
+
+    private static FailureEvidence Continue(
+        FailureEvidence kept, ActionStory? story, ClusterView view)
+    {
         var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
         var timeline = (view.Timeline ?? Timeline.Empty).Crop(window);
         if (story?.Judgement is { Doubt: null, Problem: { EndsByItself: false } problem })
@@ -108,12 +136,22 @@ internal sealed class ResultsPage(RunResults results)
             timeline.MarkDamage(problem);
         }
 
-        var output = OutputOf(window, view);
-        if (exported is not null)
+        var lines = kept.Output.UnionBy(view.Scheduler?.Output ?? [], line => line.Number)
+            .Where(line => window.Contains(TimeWindow.SecondsOf(line.At.Time, view)))
+            .OrderBy(line => line.Number)
+            .ToList();
+        var ends = lines.Take(OutputLinesPerEnd).Union(lines.TakeLast(OutputLinesPerEnd));
+        return kept with
         {
-            return exported with { Timeline = timeline, Output = output };
-        }
+            EndedAt = story?.EndedAt,
+            Timeline = timeline,
+            Output = [.. ends],
+            Start = view.StartedAt + TimeSpan.FromSeconds(window.From),
+        };
+    }
 
+    private HtmlScenario Export(RunResult result, ClusterView view, IClusterJournal journal)
+    {
         var file = $"failure-{results.Clusters}-{result.Exported}.toml";
         var source = new ScenarioSource(file, view, journal, Marked: new HashSet<long>())
         {
@@ -121,23 +159,6 @@ internal sealed class ResultsPage(RunResults results)
         };
         var (scenario, refusal) = ScenarioWriter.Write(source);
         var note = scenario is null ? $"No scenario: {refusal}" : $"Save this scenario as {file}";
-        return new(result.Verdict, timeline, output, scenario, note);
-    }
-
-    private static List<string> OutputOf(TimeWindow window, ClusterView view)
-    {
-        var lines = (view.Scheduler?.Output ?? [])
-            .Where(line => window.Contains(TimeWindow.SecondsOf(line.At.Time, view)))
-            .Select(line => $"{TimeWindow.SecondsOf(line.At.Time, view) - window.From,6:0.0} s  "
-                + line.Text)
-            .ToList();
-        var leftOut = lines.Count - (2 * OutputLinesPerEnd);
-        if (leftOut > 1)
-        {
-            lines.RemoveRange(OutputLinesPerEnd, leftOut);
-            lines.Insert(OutputLinesPerEnd, $"… {leftOut} more");
-        }
-
-        return lines;
+        return new(note, scenario);
     }
 }

@@ -46,10 +46,11 @@ internal static class RunCommand
             return ExitCodes.Usage;
         }
 
+        var keeper = new ResultKeeper(settings.HtmlFile, TimeProvider.System);
         try
         {
             var (exitCode, lastLine) =
-                await ServeAsync(settings, production, owner, output, cancellationToken);
+                await ServeAsync(settings, production, owner, output, keeper, cancellationToken);
             output.WriteLine(lastLine);
             return exitCode;
         }
@@ -64,18 +65,28 @@ internal static class RunCommand
         {
             // The error is about the log file, the record file, the theme file, or the command of
             // --reset.
+            WriteResultsSoFar();
             output.WriteLine(error.Message);
             return ExitCodes.Usage;
         }
         catch (OperationCanceledException)
         {
             // A signal has interrupted the command given with --reset.
+            WriteResultsSoFar();
             return ExitCodes.Interrupted;
         }
         catch (CryptographicException error)
         {
             output.WriteLine($"this system cannot make the keys for TLS: {error.Message}");
             return ExitCodes.Usage;
+        }
+
+        void WriteResultsSoFar()
+        {
+            if (keeper.Results.Clusters > 0)
+            {
+                keeper.Finish(listed: []).ForEach(output.WriteLine);
+            }
         }
     }
 
@@ -95,6 +106,7 @@ internal static class RunCommand
         ProductionDemo? production,
         Process? owner,
         TextWriter output,
+        ResultKeeper keeper,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -121,7 +133,7 @@ internal static class RunCommand
             RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
         };
         var first = await HostedCluster.StartAsync(options, settings, loggers, stop.Token);
-        await using var clusters = new ClusterSeries(first, settings, console, loggers);
+        await using var clusters = new ClusterSeries(first, settings, console, loggers, keeper);
         var server = first.Server;
         using var announcement =
             new Announcement(settings with { Server = options }, server, first.Setup, production);
@@ -143,11 +155,12 @@ internal static class RunCommand
         Task?[] ends = [stopped, quit, ownerEnd, asked.Task];
         if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>()), stop.Token) is { } fault)
         {
-            return (ExitCodes.Internal, DescribeInternalError(fault));
+            string[] lines = [.. keeper.Finish(listed: []), DescribeInternalError(fault)];
+            return (ExitCodes.Internal, string.Join(Environment.NewLine, lines));
         }
 
         await clusters.DisposeAsync();
-        return Conclude(clusters, time.GetElapsedTime(start), settings, loggers);
+        return Conclude(clusters, keeper, time.GetElapsedTime(start), settings, loggers);
 
         void GoOnHeadless(Exception error)
         {
@@ -226,11 +239,15 @@ internal static class RunCommand
     /// <returns>The exit code, and the last lines: the results, failing findings, then the summary.
     /// </returns>
     private static (int ExitCode, string LastLines) Conclude(
-        ClusterSeries clusters, TimeSpan uptime, Settings settings, RunLoggers loggers)
+        ClusterSeries clusters,
+        ResultKeeper keeper,
+        TimeSpan uptime,
+        Settings settings,
+        RunLoggers loggers)
     {
         var ofLast = clusters.Current.Server.Findings;
         List<Finding> failures = settings.FailOn is { } least ? [.. ofLast.From(least)] : [];
-        var lines = clusters.Results.Finish(listed: failures);
+        var lines = keeper.Finish(listed: failures);
         foreach (var finding in failures)
         {
             var severity = Severities.NameOf(finding.Severity);
@@ -238,7 +255,7 @@ internal static class RunCommand
         }
 
         var summary = RunSummary.Describe(uptime, clusters.Summary);
-        if (clusters.Results.Results.Lint is { Findings.Count: > 0 } lint)
+        if (keeper.Results.Lint is { Findings.Count: > 0 } lint)
         {
             summary += $"; lint: {lint.Summarize()}";
         }
@@ -249,7 +266,7 @@ internal static class RunCommand
             summary += "; a file is incomplete, see the log";
         }
 
-        var isGood = !hasBrokenFile && failures is [] && clusters.Results.Problem is null;
+        var isGood = !hasBrokenFile && failures is [] && keeper.Problem is null;
         var exitCode = isGood ? ExitCodes.Good : ExitCodes.Refused;
         return (exitCode, string.Join(Environment.NewLine, [.. lines, summary]));
     }

@@ -79,7 +79,7 @@ internal sealed class RunResults
         Dropped: 0,
         IsEnabled: true);
 
-    /// <returns>Whether a verdict, its reason or a finding has changed.</returns>
+    /// <returns>Whether a verdict or a finding has changed, or a story has gone on.</returns>
     public bool Update(ClusterResults cluster)
     {
         var isNew = cluster.StartedAt != _cluster?.StartedAt;
@@ -92,7 +92,7 @@ internal sealed class RunResults
         }
 
         var before = _current;
-        var hasNewFinding = cluster.Lint.Summarize() != _cluster?.Lint.Summarize();
+        var hasNewFinding = !cluster.Lint.Findings.SequenceEqual(_cluster?.Lint.Findings ?? []);
         _cluster = cluster;
         _current = new(ResultsOf(cluster));
         var hasChanged = isNew || hasNewFinding || before.Count != _current.Count;
@@ -100,7 +100,7 @@ internal sealed class RunResults
         {
             var old = before.GetValueOrDefault(key);
             result.Evidence = old?.Evidence;
-            hasChanged |= old?.Verdict != result.Verdict || old.Sentence != result.Sentence;
+            hasChanged |= old?.Verdict != result.Verdict || old.Duration != result.Duration;
         }
 
         // Below these limits a story only vanishes if the next move of a slider replaces it.
@@ -180,7 +180,8 @@ internal sealed class RunResults
         var verdict = story.Judgement?.Verdict ?? Verdict.Open;
         return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, story.End)
         {
-            HasGoneWrong = verdict == Verdict.Weak || StoryChoice.HasGoneWrong(story),
+            HasGoneWrong = verdict == Verdict.Weak
+                || (verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story)),
             Story = story,
             Duration = DurationOf(story, cluster),
             Exported = story.Sequence,

@@ -6,7 +6,8 @@ using MesosMock.Load.Targets;
 namespace MesosMock.Load.Commands;
 
 /// <summary>Benchmarks the console's key latency by moving the cursor through the task list, the
-/// board or the Timeline. Alternates with the console of another version, if one is given.</summary>
+/// board or the Timeline. Alternates with the console of another version, if one is given.
+/// </summary>
 internal static class KeysCommand
 {
     private const int Agents = 10_000;

@@ -129,7 +129,7 @@ test("the timeline shows missing work, and a long story is folded", async t => {
   const ids = Array.from({ length: 40 }, (_, number) => `web-${number}`);
   await launch(mock, "shop", ids);
   const page = await open(t, mock.url);
-  await sees(page, "#timeline li", /40 tasks[^]*no trouble/);
+  await sees(page, "#timeline li", /40 tasks[^]*ran on/);
 
   await mock.act("tasks force task(web-0) FAILED");
   await sees(page, "#timeline li", /web-0[^]*✖[^]*missing for/);

@@ -67,7 +67,7 @@ public sealed class LanePictureTests
 
         var screen = console.Wait(0).Press("8").Screen;
 
-        Assert.Matches("connected.*\n.*missing for.*\n.*back after.*\n.*1 more +━+ +no t", screen);
+        Assert.Matches("connected.*\n.*missing.*\n.*back after.*\n.*1 more .* ran on", screen);
     }
 
     [Fact]
@@ -93,7 +93,7 @@ public sealed class LanePictureTests
         var opened = console.Press("1 W Enter").Screen;
 
         Assert.DoesNotMatch("━✖", present);
-        Assert.Matches("▼force FAILED(.*\n){2}.*━✖.*back after", opened);
+        Assert.Matches("▼ force FAILED(.*\n){2}.*━✖.*back after", opened);
         Assert.Matches("▸.* action +tasks force", opened);
     }
 

@@ -44,6 +44,40 @@ public sealed class TimelineHistoryTests
     }
 
     [Fact]
+    public void The_tasks_of_an_agent_that_misses_a_failover_do_not_seem_to_run_on()
+    {
+        var run = new HandRun(Bug.NeverReconciles);
+        run.Act("master failover", 0);
+        run.Act("agents kill all", 20 * 60);
+
+        var tasks = TimelineOf(run.Cluster).Lanes.Where(lane => lane.Kind == LaneKind.Task);
+
+        Assert.Equal(3, tasks.Count(lane => lane.Stretches[^1].Phase != Phase.Well));
+    }
+
+    [Fact]
+    public void A_teardown_is_no_failure_of_its_tasks()
+    {
+        var run = new HandRun(Bug.LeavesAfterReplacing);
+
+        run.Act("tasks force task({task}) FAILED", 60);
+
+        var rows = new PictureRows(TimelineOf(run.Cluster), new(0, 100)).Arrange(countMax: 9);
+        Assert.Equal(3, rows.Count(row => row.Note == "killed on request"));
+        Assert.Single(rows.SelectMany(row => row.Ends), end => end.IsFailure);
+    }
+
+    [Fact]
+    public void A_moment_after_the_snapshot_gets_a_window_that_can_be_drawn()
+    {
+        var view = new HandRun().Cluster.ViewForConsole();
+
+        var window = TimeWindow.Around(view.Now + TimeSpan.FromMinutes(10), view);
+
+        Assert.NotEmpty(new PictureRows(view.Timeline!, window).Arrange(countMax: 5)[0].Bars);
+    }
+
+    [Fact]
     public void A_lane_that_a_reader_has_does_not_change()
     {
         var run = new HandRun(Bug.WaitsForUnreachable);

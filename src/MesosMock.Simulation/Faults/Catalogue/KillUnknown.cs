@@ -51,6 +51,7 @@ internal sealed class KillUnknown : Fault, IKillFault
             Simulator.Tasks.ReleaseResources(task);
             TaskTable.Forget(task);
             Simulator.TaskLifecycle.Discard(task);
+            Simulator.Observers.OnTaskUnknown(task);
         }
 
         if (StatusOf(Value(AgentState)) is { } status)
