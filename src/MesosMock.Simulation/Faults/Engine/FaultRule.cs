@@ -157,7 +157,8 @@ internal sealed class FaultRule
             if (Definition.FollowsSharedNames)
             {
                 var targets = Simulator.Targets.Tasks(Target);
-                NextLaunches.Follow(targets.Where(_successors.HasSharedName));
+                NextLaunches.Follow(targets.Where(task => _successors.HasSharedName(task)
+                    || (task.HasRandomId && !_successors.Contains(task))));
             }
         }
 

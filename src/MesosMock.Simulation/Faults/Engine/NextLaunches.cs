@@ -4,13 +4,15 @@ namespace MesosMock.Simulation.Faults;
 
 /// <summary>
 /// Follows tasks that share their name with others. The replacement of such a task is the first
-/// launch after its end that has its name and, if its id has one, the stem of its id.
+/// launch after its end that has its name and, if its id has one, the stem of its id. If
+/// ids are random, it is the next task of its replica.
 /// </summary>
 internal sealed class NextLaunches
 {
     // For each task that the fault follows, its newest replacement, or the task itself.
     private readonly HashSet<ClusterTask> _newestTasks = [];
     private readonly Dictionary<LaunchKey, List<ClusterTask>> _byKey = [];
+    private readonly Dictionary<(FrameworkId Framework, int Replica), ClusterTask> _byReplica = [];
 
     public bool Contains(ClusterTask task) => _newestTasks.Contains(task);
 
@@ -18,7 +20,16 @@ internal sealed class NextLaunches
     {
         foreach (var task in tasks.Where(task => task.Stage != TaskStage.Ended))
         {
-            if (_newestTasks.Add(task))
+            if (!_newestTasks.Add(task))
+            {
+                continue;
+            }
+
+            if (task.HasRandomId)
+            {
+                _byReplica[ReplicaOf(task)] = task;
+            }
+            else
             {
                 var key = KeyOf(task);
                 _byKey.TryAdd(key, []);
@@ -35,6 +46,14 @@ internal sealed class NextLaunches
             return;
         }
 
+        if (_byReplica.TryGetValue(ReplicaOf(task), out var old) && Continues(task, old))
+        {
+            _newestTasks.Remove(old);
+            _newestTasks.Add(task);
+            _byReplica[ReplicaOf(task)] = task;
+            return;
+        }
+
         if (!_byKey.TryGetValue(KeyOf(task), out var tasks))
         {
             return;
@@ -48,6 +67,15 @@ internal sealed class NextLaunches
             tasks[replacedIndex] = task;
         }
     }
+
+    private static (FrameworkId, int) ReplicaOf(ClusterTask task) =>
+        (task.Framework.Id, task.Replica);
+
+    /// <summary>A task that only has the size of an old one continues its work if that was a
+    /// service without a name of its own.</summary>
+    private static bool Continues(ClusterTask task, ClusterTask old) =>
+        task.Replaces is { IsSameWork: true }
+        || (old.IsKnownAsService && old.Info.Name == old.Id.Value);
 
     private static bool WasOverAt(ClusterTask task, Instant time)
     {

@@ -216,6 +216,30 @@ public sealed class RunningTaskTests
         Assert.Equal((TaskState.Failed, TaskState.Failed), (StateOf("web.2"), StateOf("db.2")));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_crash_loop_follows_a_task_with_random_ids_whose_name_is_shared_or_is_its_id(
+        bool hasSharedName)
+    {
+        string[] ids =
+        [
+            .. Enumerable.Range(1, 3)
+                .Select(one => $"shop.instance-{one}f2a9c1e-7b4d-41ee-b962-0242ac120002._app.1"),
+        ];
+        string NameOf(string id) => hasSharedName ? "shop" : id;
+        Launch(ids[0], NameOf(ids[0]));
+        Launch(ids[1], NameOf(ids[1]));
+        _cluster.Advance(30);
+        _cluster.Act($"tasks crash-loop task({ids[0]})");
+        _cluster.Advance(30);
+
+        Launch(ids[2], NameOf(ids[2]));
+        _cluster.Advance(30);
+
+        Assert.Equal([TaskState.Failed, TaskState.Running, TaskState.Failed], ids.Select(StateOf));
+    }
+
     [Fact]
     public void The_tasks_stick_action_stalls_the_next_launch_with_the_same_task_name()
     {
