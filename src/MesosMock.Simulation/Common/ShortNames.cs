@@ -168,9 +168,10 @@ internal static partial class ShortNames
     [GeneratedRegex("^(.{14}[678].{4}[89abAB]|.{24}00000|00000)")]
     private static partial Regex BeginsAlike();
 
-    /// <summary>Matches at least eight hexadecimal digits, and the short numbers after them.
-    /// </summary>
-    [GeneratedRegex(@"(?=[a-fA-F]*[0-9])[0-9a-fA-F]{8,}([-_.][0-9]{1,4}(?![0-9A-Za-z]))*")]
+    /// <summary>Matches at least eight hexadecimal digits, and the short numbers after them up to
+    /// an IP address.</summary>
+    [GeneratedRegex("(?=[a-fA-F]*[0-9])[0-9a-fA-F]{8,}"
+        + @"([-_.][0-9]{1,4}(?![0-9A-Za-z]|(\.[0-9]{1,3}){3}))*")]
     private static partial Regex LongNumber();
 
     [GeneratedRegex($@"{Uuid}-(?=S[0-9]+\b)")]
