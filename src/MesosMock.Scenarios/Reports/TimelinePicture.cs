@@ -235,8 +235,11 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         }
     }
 
-    private void DrawLabel(string label, int y) => html.Add(
-        $"""<text x="0" y="{y + 12}">{HtmlText.Cut(label, LabelLengthMax)}</text>""");
+    private void DrawLabel(string label, int y)
+    {
+        var shown = HtmlText.Cut(ShortNames.Of(label), LabelLengthMax);
+        html.Add($"""<text x="0" y="{y + 12}">{shown}</text>""");
+    }
 
     private void Draw(Lane lane, int y, Row row)
     {
@@ -266,6 +269,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
             else
             {
                 DrawBar(TextTypes.WordOf(stretch.Phase), (from, to), y, title);
+                DrawOverlaps(lane, stretch.From, until, y);
             }
 
             var shownDamage = stretch == lane.Stretches[^1] ? lane.Damage : null;
@@ -276,6 +280,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
                 if (stretch.Phase == Phase.Ended)
                 {
                     from += GapBeforeDamage;
+                }
+                else if (damage == Damage.Twice && OverlapsOf(lane) is [.., var overlap])
+                {
+                    from = Math.Max(from, X(overlap.From));
                 }
 
                 text = $"{text}: {TextTypes.WordOf(damage)}";
@@ -288,6 +296,30 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
                 var style = stretch.Phase == Phase.Well || shownDamage is not null ? "on" : "in";
                 html.Add($"""<text class="{style}" x="{from + 5}" y="{y + 12}">{text}</text>""");
             }
+        }
+    }
+
+    /// <summary>The periods in which a task ran beside another one for the same work.</summary>
+    private List<TimeWindow> OverlapsOf(Lane lane) =>
+    [
+        .. from other in timeline.Lanes
+           where other.Kind == LaneKind.Task && other.Work == lane.Work && other != lane
+           from theirs in StretchesOf(other).Where(part => part.Stretch.Phase == Phase.Well)
+           from own in StretchesOf(lane).Where(part => part.Stretch.Phase == Phase.Well)
+           let start = Math.Max(own.Stretch.From, theirs.Stretch.From)
+           let end = Math.Min(own.Until, theirs.Until)
+           where start < end
+           orderby start
+           select new TimeWindow(start, end),
+    ];
+
+    /// <summary>Marks where a service ran twice, also if no verdict blames it for that.</summary>
+    private void DrawOverlaps(Lane lane, double from, double until, int y)
+    {
+        var overlaps = lane.IsService ? OverlapsOf(lane) : [];
+        foreach (var overlap in overlaps.Where(one => one.From >= from && one.To <= until))
+        {
+            DrawBar("damage", (X(overlap.From), X(overlap.To)), y, $"{NameOf(lane)}: twice");
         }
     }
 
@@ -406,7 +438,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
 
     private static string NameOf(Lane lane)
     {
-        var name = HtmlText.Cut(lane.Name, NameLengthMax);
+        var name = HtmlText.Cut(ShortNames.Of(lane.Name), NameLengthMax);
         var agent = HtmlText.Cut(lane.Agent, NameLengthMax);
         return agent.Length > 0 ? $"{name} on {agent}" : name;
     }

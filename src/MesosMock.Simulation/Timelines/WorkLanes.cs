@@ -148,14 +148,20 @@ internal sealed class WorkLanes(Simulator simulator)
         return work;
     }
 
-    /// <summary>The task's name; with a number if another piece of work has it.</summary>
+    /// <summary>The task's name. If another piece of work has it, the task's id, which the stories
+    /// use too.</summary>
     private string ChooseName(ClusterTask task)
     {
-        var own = TimelineHistory.Clip(task.Info.Name is "" ? task.Id.Value : task.Info.Name);
-        var name = own;
-        for (var number = Math.Max(2, task.Replica); !_names.Add(name); number++)
+        var id = TimelineHistory.Clip(task.Id.Value);
+        var name = TimelineHistory.Clip(task.Info.Name);
+        if (name is "" || _names.Contains(name))
         {
-            name = $"{own} ({number})";
+            name = id;
+        }
+
+        for (var number = 2; !_names.Add(name); number++)
+        {
+            name = $"{id} ({number})";
         }
 
         return name;
