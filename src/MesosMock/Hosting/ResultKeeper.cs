@@ -19,11 +19,14 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    // The pause after an update, as a multiple of its duration, so that a large cluster's page
-    // takes a small part of a processor.
+    // The pause after the page was written, as a multiple of the time that took, so that a large
+    // cluster's page takes a small part of a processor. A new failure does not wait for it.
     private const int PausePerCost = 20;
 
     private Exception? _internalError;
+    private long _writtenAt;
+    private TimeSpan _pause;
+    private bool _isPageStale;
 
     public RunResults Results { get; } = new();
 
@@ -39,10 +42,9 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     {
         while (!end.IsCompleted)
         {
-            var start = time.GetTimestamp();
             await UpdateAsync(source, isLast: false);
-            var pause = Durations.Max(Interval, time.GetElapsedTime(start) * PausePerCost);
-            await end.WaitAsync(pause, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await end.WaitAsync(Interval, time)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         await UpdateAsync(source, isLast: true);
@@ -68,18 +70,24 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         return lines;
     }
 
-    private async Task UpdateAsync(ResultSource source, bool isLast)
+    /// <summary>Reads the results, and writes the page if that is due.</summary>
+    public async Task UpdateAsync(ResultSource source, bool isLast)
     {
         if (await source.ReadAsync() is not { } cluster)
         {
             return;
         }
 
-        var hasChanged = Results.Update(cluster);
-        if (path is null || !(hasChanged || isLast))
+        _isPageStale |= Results.Update(cluster);
+        var hasNewFailure = Results.Current.Any(
+            result => result.HasGoneWrong && result.Evidence?.Verdict != result.Verdict);
+        var isDue = _isPageStale && (hasNewFailure || time.GetElapsedTime(_writtenAt) >= _pause);
+        if (path is null || !(isDue || isLast))
         {
             return;
         }
+
+        var start = time.GetTimestamp();
 
         // A remote mock may have started a fresh cluster in between.
         if (await source.TakeViewAsync() is { } view && view.StartedAt == cluster.StartedAt)
@@ -91,6 +99,10 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         {
             Write(path);
         }
+
+        _isPageStale = false;
+        _writtenAt = time.GetTimestamp();
+        _pause = time.GetElapsedTime(start) * PausePerCost;
     }
 
     private void UpdatePage(ClusterView view, IClusterJournal journal, bool isLast)

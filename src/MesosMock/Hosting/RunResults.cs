@@ -28,6 +28,8 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
     /// <summary>Whether the framework has failed, was weak, or had a problem at the end.</summary>
     public bool HasGoneWrong { get; init; }
 
+    public bool IsReplay { get; init; }
+
     /// <summary>The story; for a check, its stories as one. Null if it ran no action.</summary>
     public ActionStory? Story { get; init; }
 
@@ -132,8 +134,14 @@ internal sealed class RunResults
     public IEnumerable<string> Describe(IEnumerable<Finding> listed)
     {
         List<string> lines = All.Any() ? [Count()] : [];
-        lines.AddRange(All.Where(result => result.HasGoneWrong)
-            .Select(result => $"{result.Word} {result.Name}: {result.Sentence}"));
+        var shown = All.Where(result => result.HasGoneWrong).ToList();
+        if (shown is not [] && Current.FirstOrDefault(result => result.IsReplay) is { } replay)
+        {
+            // The last replay tells whether the failures before it are mended.
+            shown = [.. shown.Union([replay])];
+        }
+
+        lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Sentence}"));
 
         var listedRules = listed.Select(finding => finding.Rule).ToHashSet();
         var errors = Lint.From(Severity.Error).Where(error => !listedRules.Contains(error.Rule));
@@ -162,11 +170,13 @@ internal sealed class RunResults
     private int CountOf(Verdict verdict) =>
         _dropped.GetValueOrDefault(verdict) + All.Count(result => result.Verdict == verdict);
 
-    /// <summary>The actions of a check or a replay have no verdicts of their own.</summary>
+    /// <summary>The actions of a check or a replay have no verdicts of their own. That the
+    /// configuration has failed nothing counts once, and not again with each replay.</summary>
     private IEnumerable<KeyValuePair<(bool, long), RunResult>> ResultsOf(ClusterResults cluster)
     {
         var stories = cluster.Stories
             .Where(story => !cluster.Checks.Any(run => run.Owns(story.Sequence)))
+            .Where(story => story.HasFailure || Clusters == 1)
             .Select(one => KeyValuePair.Create((false, one.Sequence), ResultOf(one, cluster)));
         var checks = cluster.Checks.Where(run => run.State != CheckState.NotApplicable)
             .Select(run => KeyValuePair.Create((true, run.Number), ResultOf(run, cluster)));
@@ -201,6 +211,7 @@ internal sealed class RunResults
         return new(InCluster(title), verdict, sentence)
         {
             HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem,
+            IsReplay = run.Entry.IsReplay,
             Story = story is null
                 ? null
                 : story with { Judgement = failure?.Judgement, EndedAt = failure?.EndedAt },

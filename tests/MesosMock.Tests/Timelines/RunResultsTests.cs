@@ -5,6 +5,7 @@ using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
+using Microsoft.Extensions.Time.Testing;
 
 namespace MesosMock.Tests.Timelines;
 
@@ -113,6 +114,32 @@ public sealed class RunResultsTests
         var scenario = Regex.Match(text, "(?s)<pre>\n(# Exported.*?)</pre>").Groups[1].Value;
         Assert.Empty(ScenarioReader.Read("a.toml", scenario, ScenarioOverrides.None).Problems);
         Assert.Contains("do = \"tasks force", scenario);
+    }
+
+    [Fact]
+    public async Task A_new_failure_reaches_the_page_at_once_even_if_the_page_is_slow_to_make()
+    {
+        using var folder = new TemporaryFolder();
+        var file = Path.Combine(folder.Path, "run.html");
+        var time = new FakeTimeProvider();
+        var run = new HandRun(Bug.IgnoresFailed);
+        var keeper = new ResultKeeper(file, time);
+        var source = new ResultSource(ReadAsync, TakeViewAsync, run.Journal);
+        await keeper.UpdateAsync(source, isLast: false);
+        run.Act(Fail, 130);
+
+        await keeper.UpdateAsync(source, isLast: false);
+
+        Assert.Contains("1 verdict: 1 fail", await File.ReadAllTextAsync(file));
+
+        Task<ClusterResults?> ReadAsync() => Task.FromResult<ClusterResults?>(
+            new(run.Cluster.View.StartedAt, run.Stories, Checks: [], LintView.Off));
+
+        Task<ClusterView?> TakeViewAsync()
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return Task.FromResult<ClusterView?>(run.Cluster.ViewForConsole());
+        }
     }
 
     private void Update(HandRun run, int cluster = 1)
