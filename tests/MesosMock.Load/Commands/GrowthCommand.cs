@@ -101,10 +101,12 @@ internal sealed class GrowthCommand
         {
             await using var server = await StartAsync(target);
             var figures = await MeasureAsync($"{count} {what}", load(count), server);
+            var hasEvents = figures.Tally.WatcherEvents > 0;
             table.Add(
                 $"{count}", $"{figures.PerSecond(LoadUnit.Task):0}",
-                $"{figures.PerSecond(LoadUnit.Event):0}", Cpu(figures, LoadUnit.Task),
-                figures.PerSecond(LoadUnit.Event) > 0 ? Cpu(figures, LoadUnit.Event) : "",
+                hasEvents ? $"{figures.PerSecond(LoadUnit.Event):0}" : "0",
+                Cpu(figures, LoadUnit.Task),
+                hasEvents ? Cpu(figures, LoadUnit.Event) : "",
                 $"{figures.Times.Last}", Peak(figures));
         }
     }

@@ -26,7 +26,12 @@ internal sealed record LoadFigures(
     /// <summary>The share of one processor that the client used.</summary>
     public double ClientShare => ClientCpuSeconds / Seconds;
 
-    public double PerSecond(LoadUnit unit) => Count(unit) / Seconds;
+    /// <exception cref="TimeoutException">The server has stalled, which is no rate.</exception>
+    public double PerSecond(LoadUnit unit) => Count(unit) > 0
+        ? Count(unit) / Seconds
+        : throw new TimeoutException(
+            $"a server has stalled: no {unit.ToString().ToLowerInvariant()} in {Seconds:0.#} s; "
+            + "try a longer --warm-up");
 
     /// <summary>The server's processor time per unit of load, such as a task, in
     /// microseconds.</summary>
