@@ -69,9 +69,29 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         ? null
         : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
-    // A watchdog script that kills the process group $0 when its stdin closes. That happens when
-    // the mock's process ends, even by SIGKILL.
-    private const string Guard = "read line || kill -9 -$0";
+    // A watchdog script that kills the session $0 and its descendants when its stdin closes. That
+    // happens when the mock's process ends, even by SIGKILL. Each process is stopped first, so that
+    // it starts no other. After the name, /proc/ID/stat has the state, parent, group and session.
+    private const string Guard = """
+        read line && exit
+        exec > /dev/null 2>&1
+        kill -STOP -$0
+        found=" "
+        until [ "$found" = "$before" ]; do
+          before=$found
+          for file in /proc/[0-9]*/stat; do
+            read -r stat < $file || continue
+            id=${stat%% *}
+            set -- ${stat##*) }
+            case $found in *" $id "*) continue ;; esac
+            case $found in *" $2 "* | *" $4 "*) ;; *) [ "$4" = $0 ] || continue ;; esac
+            kill -STOP $id
+            found="$found$id "
+          done
+        done
+        kill -9 $found
+        kill -9 -$0
+        """;
 
     private readonly bool _hasGroup;
     private readonly bool _hasProc;
@@ -295,7 +315,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private void FindDescendants(Process process)
     {
         // The ID of an ended process is not reused while its session has members.
-        var ownsId = !process.HasExited || (_hasGroup && !TrySignal(process.Id, SignalNone));
+        var ownsId = !process.HasExited
+            || (_hasGroup && !TrySignal(process.Id, SignalNone) && MayHaveOrphans(process));
         if (!OperatingSystem.IsWindows() && (ownsId || _descendants.Length > 0))
         {
             int? root = ownsId ? process.Id : null;
@@ -304,13 +325,20 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
     }
 
+    private bool MayHaveOrphans(Process process) =>
+        !_hasProc || ProcessTable.HasSession(process.Id);
+
     private void Kill(Process process)
     {
         FindDescendants(process);
         try
         {
             // The tree is killed first, since it includes processes that have left the group.
-            process.Kill(entireProcessTree: true);
+            // An ended process has no tree, but .NET would still read all processes.
+            if (!process.HasExited)
+            {
+                process.Kill(entireProcessTree: true);
+            }
         }
         catch (Exception error) when (error is AggregateException or Win32Exception)
         {

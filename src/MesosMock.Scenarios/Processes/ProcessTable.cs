@@ -1,11 +1,12 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace MesosMock.Scenarios.Processes;
 
 /// <summary>Lists the running processes on Linux or macOS.</summary>
-internal static class ProcessTable
+internal static partial class ProcessTable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
@@ -30,6 +31,12 @@ internal static class ProcessTable
 
         return [.. found];
     }
+
+    /// <summary>Whether a session has a process, on Linux. This reads no file of a process, so a
+    /// probe can afford it after each run.</summary>
+    public static bool HasSession(int session) => Directory.EnumerateFileSystemEntries("/proc")
+        .Any(path => int.TryParse(Path.GetFileName(path.AsSpan()), out var id)
+            && GetSession(id) == session);
 
     /// <summary>Waits for a process to end. On Linux that includes a zombie that no parent reaps,
     /// as in a container.</summary>
@@ -64,6 +71,9 @@ internal static class ProcessTable
             return [];
         }
     }
+
+    [LibraryImport("libc", EntryPoint = "getsid")]
+    private static partial int GetSession(int process);
 
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
