@@ -30,23 +30,15 @@ public sealed record FrameworkSettings(
     ];
 
     /// <summary>Fills in placeholders such as <c>{ca_file}</c>. Other braces stay, since a command
-    /// may contain JSON.</summary>
-    public string Fill(string text)
-    {
-        foreach (var (name, value) in Values)
-        {
-            text = text.Replace("{" + name + "}", value, StringComparison.Ordinal);
-        }
-
-        return text;
-    }
+    /// may contain JSON, or a shell's <c>${name}</c>.</summary>
+    public string Fill(string text) => Placeholders.Fill(text, Values);
 
     /// <summary>Fills in a text's placeholders, including <c>{address}</c> and
     /// <c>{port}</c>.</summary>
     internal string FillWithAddress(string text)
     {
         var url = new Uri(Masters[0]);
-        return Fill(text).Replace("{address}", $"{url.Host}:{url.Port}", StringComparison.Ordinal)
-            .Replace("{port}", $"{url.Port}", StringComparison.Ordinal);
+        return Placeholders.Fill(
+            text, [.. Values, ("address", $"{url.Host}:{url.Port}"), ("port", $"{url.Port}")]);
     }
 }

@@ -60,8 +60,8 @@ internal static partial class Template
             return valueOf(name.Value) ?? match.Value;
         });
 
-    // Matches a doubled brace, or a name in braces such as {task}.
-    [GeneratedRegex("""\{\{|\}\}|\{(?<name>[^{}]*)\}""")]
+    // Matches a doubled brace, or a name in braces such as {task}, but not a shell's ${name}.
+    [GeneratedRegex("""\{\{|\}\}|(?<!\$)\{(?<name>[^{}]*)\}""")]
     private static partial Regex Placeholder();
 
     [GeneratedRegex("""^[A-Za-z_][A-Za-z0-9_-]*\z""")]

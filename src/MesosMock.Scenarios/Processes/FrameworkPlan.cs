@@ -58,10 +58,10 @@ internal sealed record FrameworkPlan
 
     /// <summary>Whether the framework or one of the shell commands gets a placeholder.</summary>
     public bool Mentions(string placeholder) =>
-        Passes(placeholder) || Flags.ToWords().Any(word => word.Contains(placeholder));
+        Passes(placeholder) || Flags.ToWords().Any(word => Placeholders.IsIn(word, placeholder));
 
     /// <summary>Whether the framework's arguments or variables have a placeholder.</summary>
     public bool Passes(string placeholder) => Variables.Select(variable => variable.Value)
         .Concat(Command ?? [])
-        .Any(word => word.Contains(placeholder));
+        .Any(word => Placeholders.IsIn(word, placeholder));
 }

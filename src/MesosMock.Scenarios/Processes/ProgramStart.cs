@@ -75,7 +75,7 @@ internal static partial class ProgramStart
     }
 
     // Matches a placeholder such as {url}, "$(", ")", or a quote with the backslashes before it.
-    [GeneratedRegex("""\{[a-z_]+\}|\$\(|\)|(?<!\\)\\*['"]""")]
+    [GeneratedRegex(Placeholders.Pattern + """|\$\(|\)|(?<!\\)\\*['"]""")]
     private static partial Regex Token();
 
     [GeneratedRegex(@"^[A-Za-z0-9_./:,=@+-]*\z")]

@@ -58,7 +58,8 @@ internal sealed class FrameworkOptions
 
     /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
     public bool HasSharedReset(ParseResult line) =>
-        _supervisor.Read(line).Reset is { } command && !PerMockPlaceholders.Any(command.Contains);
+        _supervisor.Read(line).Reset is { } command
+        && !PerMockPlaceholders.Any(placeholder => Placeholders.IsIn(command, placeholder));
 
     public RunPlan Read(ParseResult line, string[]? framework, PrivateFolder folder) => new()
     {

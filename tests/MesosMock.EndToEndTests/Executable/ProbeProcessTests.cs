@@ -14,6 +14,7 @@ public sealed class ProbeProcessTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("test $MESOSMOCK_URL = {url}", "^Healthy 0 $")]
     [InlineData(@"seq 9000; printf '\033[31mdown'; exit 3", "^Unhealthy 3 8997,.*,9000,down$")]
+    [InlineData("port=8080; url=u; echo ${port}${url}", "^Healthy 0 8080u$")]
     [InlineData("./no-such-probe", "^NotStarted 127 .*no-such-probe")]
     [InlineData("/dev/null", "^NotStarted 126 ")]
     public async Task The_result_of_a_probe_command_has_its_exit_code_and_last_output_lines(
@@ -44,6 +45,20 @@ public sealed class ProbeProcessTests
         var left = await Programs.RunAsync(new("ps", ["-o", "args=", "-p", child]));
         Assert.DoesNotContain("sleep 600", left.Output);
         Assert.True(first is { State: ProbeState.Pending or ProbeState.TimedOut });
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_probe_that_has_exited_leaves_no_child_even_in_another_group()
+    {
+        using var file = new TemporaryFile("");
+        var child = $"timeout 600 sh -c 'echo $$ >> {file.Path}; exec sleep 600' > /dev/null 2>&1";
+        await using var mock = await StartAsync($"{child} & until [ -s {file.Path} ]; do :; done");
+
+        await Patience.UntilAsync(async () =>
+            await ReadAsync(mock) is { Number: > 0 } ? null : "the probe has no result");
+
+        var first = int.Parse((await File.ReadAllLinesAsync(file.Path))[0]);
+        await RealTasks.RealScheduler.WaitForStateAsync('Z', first);
     }
 
     [Fact]
