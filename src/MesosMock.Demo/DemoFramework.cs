@@ -50,7 +50,7 @@ public sealed class DemoFramework
         {
             Principal = options.Principal ?? AccessFiles.ReadCredential(options.Access)?.Principal,
         };
-        _loop = new EventLoop(time, options.Pace);
+        _loop = new EventLoop(time, options.CurrentPace ?? (() => options.Pace));
         var saved = options.StateDirectory is { } directory ? SavedFramework.Read(directory) : null;
         var workload = new Workload(options, saved);
         _tasks = new TaskTracker(workload, options, _log);

@@ -93,6 +93,9 @@ public sealed record DemoOptions
     /// <value>Above 0. Default 1.</value>
     public double Pace { get; init; } = 1;
 
+    /// <summary>Replaces <see cref="Pace"/> beside a mock, whose speed can change.</summary>
+    internal Func<double>? CurrentPace { get; init; }
+
     /// <summary>A mistake that the framework makes on purpose; null for none.</summary>
     internal DemoBug? Bug { get; init; }
 }

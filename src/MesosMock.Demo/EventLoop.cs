@@ -8,21 +8,35 @@ namespace MesosMock.Demo;
 /// and the number of open calls is limited.
 /// </summary>
 /// <param name="time">Real time.</param>
-/// <param name="pace">Speed of the loop's clock, relative to real time.</param>
-internal sealed class EventLoop(TimeProvider time, double pace)
+/// <param name="readPace">Reads the speed of the loop's clock, relative to real time.</param>
+internal sealed class EventLoop(TimeProvider time, Func<double> readPace)
 {
     private static readonly TimeSpan TickPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan TickPauseMin = TimeSpan.FromMilliseconds(10);
 
     private readonly Channel<Action> _actions = Channel.CreateUnbounded<Action>();
-    private readonly long _start = time.GetTimestamp();
+
+    // Replaced as a whole when the pace changes, since other threads read the time.
+    private volatile Reading _reading = new(TimeSpan.Zero, time.GetTimestamp(), readPace());
 
     /// <summary>The event loop's source of real time.</summary>
     public TimeProvider Time => time;
 
     /// <summary>Time since the start on the event loop's clock, which may run faster than real
     /// time.</summary>
-    public TimeSpan Now => time.GetElapsedTime(_start) * pace;
+    public TimeSpan Now
+    {
+        get
+        {
+            var reading = _reading;
+            return reading.Time + (time.GetElapsedTime(reading.Timestamp) * reading.Pace);
+        }
+    }
+
+    public double Pace => _reading.Pace;
+
+    private TimeSpan TickPeriod =>
+        TickPause / Pace > TickPauseMin ? TickPause / Pace : TickPauseMin;
 
     /// <summary>Queues a callback on the event loop.</summary>
     public void Post(Action action) => _actions.Writer.TryWrite(action);
@@ -42,12 +56,17 @@ internal sealed class EventLoop(TimeProvider time, double pace)
     /// <summary>Runs queued callbacks until cancelled.</summary>
     public async Task RunAsync(Action tick, CancellationToken cancellationToken)
     {
-        var pause = TickPause / pace;
-        using var timer = new PeriodicTimer(pause > TickPauseMin ? pause : TickPauseMin, time);
+        using var timer = new PeriodicTimer(TickPeriod, time);
         var ticking = TickAsync(timer, tick, cancellationToken);
         await foreach (var action in _actions.Reader.ReadAllAsync(cancellationToken)
             .ConfigureAwait(false))
         {
+            if (readPace() is var pace && pace != Pace)
+            {
+                _reading = new(Now, time.GetTimestamp(), pace);
+                timer.Period = TickPeriod;
+            }
+
             action();
         }
 
@@ -62,4 +81,7 @@ internal sealed class EventLoop(TimeProvider time, double pace)
         }
         while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false));
     }
+
+    /// <summary>The loop's time at a timestamp of real time, and its pace from then on.</summary>
+    private sealed record Reading(TimeSpan Time, long Timestamp, double Pace);
 }

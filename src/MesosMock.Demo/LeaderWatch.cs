@@ -8,16 +8,13 @@ namespace MesosMock.Demo;
 /// </summary>
 /// <param name="client">Asks the masters.</param>
 /// <param name="loop">Runs everything in order.</param>
-/// <param name="pace">Speed of the loop's clock.</param>
-internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pace)
+internal sealed class LeaderWatch(MasterClient client, EventLoop loop)
 {
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(5);
 
     // The minimum silence before we doubt the leader. It is in real time, since a fast clock does
     // not make the network faster.
     private static readonly TimeSpan QuietTimeMin = TimeSpan.FromSeconds(0.5);
-
-    private readonly TimeSpan _quietTimeout = Max(QuietTime, QuietTimeMin * pace);
 
     private TimeSpan _quietSince;
     private Uri? _rival;
@@ -35,7 +32,7 @@ internal sealed class LeaderWatch(MasterClient client, EventLoop loop, double pa
     /// <returns>The master that leads instead of ours; null if ours seems to lead.</returns>
     public Uri? PollForSuccessor(Outbox outbox)
     {
-        var wasHeardRecently = loop.Now < _quietSince + _quietTimeout;
+        var wasHeardRecently = loop.Now < _quietSince + Max(QuietTime, QuietTimeMin * loop.Pace);
         if (client.Masters.Known.Count == 1 || _isAsking || wasHeardRecently)
         {
             return null;

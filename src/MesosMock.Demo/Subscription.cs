@@ -50,7 +50,7 @@ internal sealed class Subscription : IDisposable
         _onEvent = received;
         _log = log;
         _master = new MasterClient(http, options);
-        _leader = new LeaderWatch(_master, loop, options.Pace);
+        _leader = new LeaderWatch(_master, loop);
     }
 
     /// <summary>The ID to subscribe with; null for a new framework.</summary>

@@ -100,6 +100,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     internal string? WorkDirectory => _services.Options.Cluster.WorkDirectory;
 
+    /// <summary>How fast simulated time runs now, or would run without a pause.</summary>
+    internal double Speed => _services.Loop.Speed;
+
     /// <summary>See <see cref="MasterServerOptions.SpareControlPort"/>; null for none.</summary>
     internal IPEndPoint? SpareControlEndPoint { get; private set; }
 

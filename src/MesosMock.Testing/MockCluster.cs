@@ -200,7 +200,7 @@ public sealed class MockCluster : IAsyncDisposable
             Access = Access,
             Services = ["web-1", "web-2", "web-3"],
             BatchSlots = 0,
-            Pace = Mock?.Options.Speed ?? 1,
+            CurrentPace = () => Mock?.Server.Speed ?? 1,
         };
         return Keep(new RunningFramework(
             options.Name,

@@ -88,6 +88,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>The simulated time; any thread may read it.</summary>
     public Instant Now => _clock.Now;
 
+    public double Speed => _clock.Speed;
+
     /// <summary>Carries out the simulator's effects that need file I/O; null to ignore
     /// them.</summary>
     public FileEffects? Files { get; init; }

@@ -16,6 +16,8 @@ internal sealed class SimulationClock(TimeProvider time, Instant start, double s
 
     public Instant Now => NowBy(_reading);
 
+    public double Speed => _reading.State.Speed;
+
     public TimeProvider RealTime => time;
 
     /// <summary>Changes the simulated clock's speed, or pauses it. Called by one thread at a
