@@ -3,14 +3,19 @@ namespace MesosMock.Configuration;
 /// <summary>Loads the configuration that the mock starts with.</summary>
 internal static class ConfigurationLoader
 {
+    /// <summary>The path that stands for standard input.</summary>
+    public const string Input = "-";
+
     /// <summary>Loads a file and the flags that override it.</summary>
     /// <param name="path">The file; null for the built-in defaults.</param>
     /// <param name="flags">Flags that override keys.</param>
     /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="readInput">Reads standard input; null if the caller needs it otherwise.</param>
     public static LoadedConfiguration Load(
         string? path,
         IReadOnlyList<FlagValue> flags,
-        IReadOnlyList<AgentGroupOptions>? agents = null)
+        IReadOnlyList<AgentGroupOptions>? agents = null,
+        Func<byte[]>? readInput = null)
     {
         if (path is null)
         {
@@ -22,14 +27,22 @@ internal static class ConfigurationLoader
             return Refused("--config: is empty; allowed: the path of a file");
         }
 
+        var isInput = path == Input;
+        if (isInput && readInput is null)
+        {
+            return Refused("-: this command cannot read standard input; name a file");
+        }
+
+        var name = isInput ? "config" : path;
         try
         {
-            return Read(path, InputFile.Read(path), flags, agents);
+            var bytes = isInput ? readInput!() : InputFile.Read(path); // checked above
+            return Read(name, bytes, flags, agents);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // An unreadable file is an error of the user, not an internal one.
-            return Refused($"{path}: {InputFile.DescribeError(path, error)}");
+            return Refused($"{name}: {InputFile.DescribeError(path, error)}");
         }
     }
 

@@ -259,7 +259,7 @@ internal static class ScenarioReader
         FlagValue[] flags = [seedFlag, capabilitiesFlag, .. overrides.Flags];
         if (overrides.ConfigFile is { } file)
         {
-            return ConfigurationLoader.Load(file, flags);
+            return ConfigurationLoader.Load(file, flags, readInput: overrides.ReadInput);
         }
 
         var table = root.Table("cluster");
@@ -293,6 +293,9 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
     /// <summary>The file of <c>--config</c>, which replaces the scenario's cluster; or null.
     /// </summary>
     public string? ConfigFile { get; init; }
+
+    /// <summary>Reads standard input, if <see cref="ConfigFile"/> names that.</summary>
+    public Func<byte[]>? ReadInput { get; init; }
 
     /// <summary>The cluster's configuration keys that other command-line options
     /// override.</summary>

@@ -8,7 +8,7 @@ namespace MesosMock.Server.Control;
 /// the final verdict. Without an action it only waits.</summary>
 internal sealed class RecoveryHandler(EndpointServices services)
 {
-    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly WaitAnswers _answers = new(services);

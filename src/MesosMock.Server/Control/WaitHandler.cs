@@ -18,7 +18,7 @@ internal sealed class WaitHandler(EndpointServices services)
     // Stands in for the expression of a request that only asks whether the framework has exited.
     private const string AlwaysTrue = "count(agent(*)) >= 0";
 
-    private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan RecoveryTimeDefault =
         TimeoutDefault - FrameworkDesign.CalmTimeDefault;

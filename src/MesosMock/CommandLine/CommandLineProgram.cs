@@ -105,7 +105,7 @@ internal static class CommandLineProgram
     /// <summary>Creates all commands, with their options.</summary>
     internal static RootCommand CreateRoot(CommandContext context, string[]? framework)
     {
-        var options = new RunOptions(context.OpenInput);
+        var options = new RunOptions(context.ReadInput);
         var root = new RootCommand("A mock Apache Mesos master for people who write frameworks.");
         foreach (var option in root.Options.OfType<VersionOption>())
         {
@@ -236,11 +236,17 @@ internal static class CommandLineProgram
 internal sealed record CommandContext(
     Func<Stream> OpenInput, TextWriter Output, TextWriter Error, Runner Run)
 {
+    private readonly Lazy<byte[]> _input = new(() => InputFile.ReadAll(OpenInput()));
+
     /// <summary>Whether standard input is a terminal.</summary>
     public Func<bool> IsInputTerminal { get; init; } = () => false;
 
     /// <summary>Whether standard output is a terminal.</summary>
     public Func<bool> IsOutputTerminal { get; init; } = () => false;
+
+    /// <summary>All of standard input; the same bytes each time.</summary>
+    /// <exception cref="IOException">The input is too large, or cannot be read.</exception>
+    public byte[] ReadInput() => _input.Value;
 }
 
 /// <summary>Runs the mock master until it is stopped.</summary>

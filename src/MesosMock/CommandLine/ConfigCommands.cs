@@ -130,7 +130,8 @@ internal static class ConfigCommands
         {
             // The file argument is never missing here: command-line parsing has already checked it.
             var path = result.GetRequiredValue(file);
-            var loaded = KeyLines.Check(ConfigurationLoader.Load(path, flags: []));
+            var loaded = KeyLines.Check(
+                ConfigurationLoader.Load(path, flags: [], readInput: context.ReadInput));
             var startProblems =
                 loaded.Settings is { } settings ? StartChecks.FindProblems(settings) : [];
             WriteLines(context.Error, [.. loaded.Problems, .. startProblems, .. loaded.Warnings]);

@@ -5,7 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The command-line options that say what <c>grade</c> does. The rerun command of a check
 /// repeats them.</summary>
 /// <param name="name">The command, <c>grade</c> or <c>explore</c>.</param>
-internal sealed class GradeOptions(string name)
+/// <param name="readInput">Reads standard input.</param>
+internal sealed class GradeOptions(string name, Func<byte[]> readInput)
 {
     private const int JobsMax = 256;
 
@@ -144,7 +145,7 @@ internal sealed class GradeOptions(string name)
     public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
     {
         var loaded = GradeCluster.Load(
-            line.GetValue(_cluster.Config), line.GetValue(_seed), _cluster.Read(line));
+            line.GetValue(_cluster.Config), line.GetValue(_seed), _cluster.Read(line), readInput);
         problems.AddRange(loaded.Problems);
         var design = ReadDesign(line, loaded.Settings?.Cluster.Design ?? new(), problems);
         var keepsRunTimes = GradeCluster.KeepsRunTimes(design, Framework.HasProbe(line));

@@ -5,7 +5,7 @@ namespace MesosMock.CommandLine;
 
 /// <summary>The options for starting a mock. Their values are validated by the types of the
 /// matching configuration keys.</summary>
-internal sealed class RunOptions(Func<Stream> openInput)
+internal sealed class RunOptions(Func<byte[]> readInput)
 {
     private const string IpKey = "ip";
     private const string ThemeKey = "console.theme";
@@ -58,9 +58,6 @@ internal sealed class RunOptions(Func<Stream> openInput)
 
     private readonly Option<string?> _scenario = TextOptions.Create(
         "--scenario", "FILE", "Start the cluster of a scenario file, which a test then plays.");
-
-    // Standard input can be read only once.
-    private readonly Lazy<byte[]> _input = new(() => InputFile.ReadAll(openInput()));
 
     private readonly RealTaskFlags _realTasks = new();
 
@@ -165,7 +162,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
         var (state, stateProblem) = _state.Read(result);
         if (path is not null && IsDrivenByTest(result))
         {
-            var usual = TestConfiguration.Fallbacks(path, hasAgents: state is not null);
+            var usual = TestConfiguration.Fallbacks(hasAgents: state is not null);
             flags = [.. flags.UnionBy(usual, flag => flag.Key)];
         }
 
@@ -307,7 +304,7 @@ internal sealed class RunOptions(Func<Stream> openInput)
             FailOn = Severities.Find(result.GetValue(_failOn)),
             PrintsJson = result.GetValue(_json),
             Server = _realTasks.Apply(result, server),
-            File = file == TestConfiguration.Input ? null : file,
+            File = file == ConfigurationLoader.Input ? null : file,
         };
         return IsDrivenByTest(result) ? TestConfiguration.Open(settings) : settings;
     }
@@ -367,14 +364,15 @@ internal sealed class RunOptions(Func<Stream> openInput)
     {
         if (state is null)
         {
-            return KeyLines.Check(Read(path, [.. flags, .. fallbacks], agents: null));
+            FlagValue[] all = [.. flags, .. fallbacks];
+            return KeyLines.Check(ConfigurationLoader.Load(path, all, agents: null, readInput));
         }
 
         var keys = ImportedConfiguration.KeysOf(state)
             .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
         FlagValue[] values = [.. flags, .. keys, .. fallbacks];
         var agents = AgentGroups.Of(state.Agents, withIds: state.KeepsIds);
-        var loaded = KeyLines.Check(Read(path, values, agents));
+        var loaded = KeyLines.Check(ConfigurationLoader.Load(path, values, agents, readInput));
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         var settings = loaded.Settings;
         if (settings is not null)
@@ -384,27 +382,6 @@ internal sealed class RunOptions(Func<Stream> openInput)
         }
 
         return loaded with { Warnings = [.. loaded.Warnings, .. notes], Settings = settings };
-    }
-
-    private LoadedConfiguration Read(
-        string? path, IReadOnlyList<FlagValue> flags, IReadOnlyList<AgentGroupOptions>? agents)
-    {
-        const string Name = "config";
-        if (path != TestConfiguration.Input)
-        {
-            return ConfigurationLoader.Load(path, flags, agents);
-        }
-
-        try
-        {
-            return ConfigurationLoader.Read(Name, _input.Value, flags, agents);
-        }
-        catch (IOException error)
-        {
-            // Unreadable input is an error of the user, not an internal one.
-            var problem = $"{Name}: cannot be read: {error.Message}";
-            return new LoadedConfiguration(Settings: null, Rows: [], [problem], Warnings: []);
-        }
     }
 
     /// <summary>An option that stands for a key of the configuration file.</summary>

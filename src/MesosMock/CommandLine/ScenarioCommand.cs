@@ -209,6 +209,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var overrides = new ScenarioOverrides(values, seed)
         {
             ConfigFile = line.GetValue(_cluster.Config),
+            ReadInput = context.ReadInput,
             Flags = [.. _cluster.Read(line)],
         };
         var paths = line.GetRequiredValue(_files).SelectMany(Expand);

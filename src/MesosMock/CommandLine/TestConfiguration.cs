@@ -5,18 +5,15 @@ namespace MesosMock.CommandLine;
 /// <summary>The configuration of a mock that a test starts.</summary>
 internal static class TestConfiguration
 {
-    /// <summary>The name of standard input in <c>--config</c>.</summary>
-    public const string Input = "-";
-
     private const string SeedKey = "seed";
     private const int TokenLength = 32;
 
     /// <summary>The defaults for a test, unless its configuration overrides them.</summary>
-    public static IEnumerable<FlagValue> Fallbacks(string path, bool hasAgents)
+    public static IEnumerable<FlagValue> Fallbacks(bool hasAgents)
     {
         const string Source = "--exit-with";
         yield return new(SeedKey, Source, "1", IsNumber: true) { IsFallback = true };
-        if (path == Input && !hasAgents)
+        if (!hasAgents)
         {
             var key = SettingsReader.AgentCountKey;
             yield return new(key, Source, "3", IsNumber: true) { IsFallback = true };

@@ -94,7 +94,7 @@ internal sealed class ClusterSeries(
 
     private void Begin(PlayedScenario? replay)
     {
-        _demo = new DemoRun(settings, Configuration, Current.Setup, loggers);
+        _demo = new DemoRun(settings, Configuration, Current, loggers);
         if (settings.IsDemo)
         {
             _demo.Start();

@@ -5,7 +5,7 @@ namespace MesosMock.Hosting;
 /// <summary>Runs the demo framework beside the server: from the start in a demo, or after a key
 /// press in the console. The framework has only the information that any client gets.</summary>
 internal sealed class DemoRun(
-    Settings settings, LiveConfiguration live, ClientSetup setup, ILoggerFactory loggers)
+    Settings settings, LiveConfiguration live, HostedCluster cluster, ILoggerFactory loggers)
     : IDisposable
 {
     private readonly CancellationTokenSource _stop = new();
@@ -60,6 +60,7 @@ internal sealed class DemoRun(
 
     private DemoOptions CreateOptions()
     {
+        var setup = cluster.Setup;
         var first = new Uri(setup.Masters[0]);
         var token = setup.SchedulerTokenOf(DemoOptions.NameDefault);
         return new()
@@ -79,7 +80,7 @@ internal sealed class DemoRun(
                 CertFile = setup.CertFile,
                 NameOf = SettingOf,
             },
-            Pace = settings.Server.Speed,
+            CurrentPace = () => cluster.Server.Speed,
         };
     }
 }
@@ -87,6 +88,8 @@ internal sealed class DemoRun(
 /// <summary>A cluster for the demo framework.</summary>
 internal static class DemoCluster
 {
+    private const int AgentCount = 5;
+
     // The lifetime of the demo's services: so long that they end only if the user breaks them.
     private static readonly TimeSpan ServiceLife = TimeSpan.FromDays(365);
     private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(8);
@@ -94,8 +97,8 @@ internal static class DemoCluster
 
     /// <summary>
     /// Adapts settings to the demo: tasks start quickly, services run forever, and batch jobs take
-    /// some seconds. Rules from the file come first. Without a file there are five small agents
-    /// with finite resources.
+    /// some seconds. Rules from the file come first. There are five small agents with finite
+    /// resources, as far as no key says otherwise.
     /// </summary>
     public static Settings Prepare(Settings settings)
     {
@@ -104,20 +107,15 @@ internal static class DemoCluster
             TaskRules = [.. settings.Cluster.TaskRules, .. Rules()],
         };
         cluster = StartTasksQuickly(cluster, settings);
-        if (settings.File is null && !settings.IsCopy)
+        if (!settings.IsGiven("mesos.capacity"))
         {
-            var agents = SmallAgents;
-            if (settings.IsGiven(SettingsReader.AgentCountKey))
-            {
-                agents = agents with { Count = cluster.Agents[0].Count };
-            }
+            cluster = cluster with { Capacity = CapacityMode.Finite };
+        }
 
-            if (cluster.Agents is [{ Hostname: AgentTexts.Loopback }])
-            {
-                agents = agents with { Hostname = AgentTexts.Loopback };
-            }
-
-            cluster = cluster with { Capacity = CapacityMode.Finite, Agents = [agents] };
+        var hasGroups = settings.Rows.Any(row => row.Path == "agents[0].count");
+        if (!hasGroups && !settings.IsCopy)
+        {
+            cluster = cluster with { Agents = [Shrink(cluster.Agents[0], settings)] };
         }
 
         return settings with { IsDemo = true, Cluster = cluster };
@@ -151,11 +149,19 @@ internal static class DemoCluster
         };
     }
 
-    private static AgentGroupOptions SmallAgents => new()
+    private static AgentGroupOptions Shrink(AgentGroupOptions agents, Settings settings)
     {
-        Count = 5,
-        Resources = "cpus:4;mem:8192;disk:100000;ports:[31000-32000]",
-    };
+        var cpus = ValueOf("mesos.resources_cpu_offered") ?? "4";
+        var mem = ValueOf("mesos.resources_mem_offered") ?? "8192";
+        return agents with
+        {
+            Count = settings.IsGiven(SettingsReader.AgentCountKey) ? agents.Count : AgentCount,
+            Resources = $"cpus:{cpus};mem:{mem};disk:100000;ports:[31000-32000]",
+        };
+
+        string? ValueOf(string key) =>
+            settings.IsGiven(key) ? settings.Rows.First(row => row.Path == key).Value : null;
+    }
 
     /// <summary>The task rules that set how long the demo framework's tasks run.</summary>
     public static IEnumerable<TaskRuleOptions> Rules()

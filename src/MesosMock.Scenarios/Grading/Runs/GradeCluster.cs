@@ -37,8 +37,12 @@ internal static class GradeCluster
     /// <param name="path">The file of <c>--config</c>; null for none.</param>
     /// <param name="seed">The value of <c>--seed</c>; null without it.</param>
     /// <param name="flags">The other keys that the command line overrides.</param>
+    /// <param name="readInput">Reads standard input, if the path names that.</param>
     public static LoadedConfiguration Load(
-        string? path, string? seed, params IEnumerable<FlagValue> flags)
+        string? path,
+        string? seed,
+        IEnumerable<FlagValue>? flags = null,
+        Func<byte[]>? readInput = null)
     {
         var seedFlag = new FlagValue("seed", "--seed", seed ?? "1", IsNumber: true)
         {
@@ -46,7 +50,8 @@ internal static class GradeCluster
         };
         var defaults = Defaults.Select(pair =>
             new FlagValue(pair.Key, "grade", pair.Value, IsNumber: false) { IsFallback = true });
-        return ConfigurationLoader.Load(path, [seedFlag, .. flags, .. defaults]);
+        FlagValue[] all = [seedFlag, .. flags ?? [], .. defaults];
+        return ConfigurationLoader.Load(path, all, readInput: readInput);
     }
 
     /// <summary>Whether the configuration's task rules say how long tasks run. Otherwise no task
