@@ -23,6 +23,9 @@ internal abstract record TableColumn(string Title, int Width)
     /// and filters match both.</summary>
     public bool HasShortNames { get; init; }
 
+    /// <summary>Whether filters match short names although the screen shows the IDs.</summary>
+    public bool HasWholeIds { get; init; }
+
     /// <summary>Whether the column is hidden until the user asks for it.</summary>
     public bool IsHiddenAtFirst { get; init; }
 

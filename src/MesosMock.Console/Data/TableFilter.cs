@@ -155,7 +155,7 @@ internal sealed class TableFilter<TRow>
             return true;
         }
 
-        if (!column.HasShortNames || !word.MayBeShortName)
+        if (!(column.HasShortNames || column.HasWholeIds) || !word.MayBeShortName)
         {
             return false;
         }

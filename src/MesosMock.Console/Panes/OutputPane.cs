@@ -37,6 +37,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         new("TEXT", 60, (row, line) => line.Add(row.Line.Text))
         {
             IsWide = true,
+            HasWholeIds = true,
             WriteShown = (row, line) => line.Add(OutputLines.ToneOf(row.Line), row.Text),
         },
         new("FROM", 6, WriteSource) { Priority = 2, WriteShown = OnFirstRow(WriteSource) },

@@ -83,6 +83,18 @@ public sealed class OutputTests
         Assert.Contains(text, write.Text);
     }
 
+    [Fact]
+    public void A_short_name_finds_the_lines_with_its_id_and_they_stay_as_they_were_written()
+    {
+        Print("other", "shop_web.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1 up");
+
+        var screen = _console.Wait(0).Press("0 /").Terminal.Type("web.3f2a9c1e.1")
+            .Press("Enter").Screen();
+
+        Assert.Contains("shop_web.instance-3f2a9c1e-7b4d", screen);
+        Assert.DoesNotContain("other", screen);
+    }
+
     private void Print(params string[] texts)
     {
         var cluster = _console.Run.Cluster;
