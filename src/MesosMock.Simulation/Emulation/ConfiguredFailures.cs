@@ -10,7 +10,7 @@ internal static class ConfiguredFailures
     private static readonly TimeSpan RegistrationTimeout =
         new AgentGroupOptions().ExecutorRegistrationTimeout;
 
-    private static readonly string Finished = EnumNames<TaskState>.Name(TaskState.Finished);
+    private static readonly string Finished = EnumNames<TaskState>.ShortName(TaskState.Finished);
 
     // The share of lost tasks that return fails nothing by itself.
     private static readonly EmulationSetting[] Ratios =
@@ -67,7 +67,9 @@ internal static class ConfiguredFailures
     }
 
     private static bool IsFailure(KeyValuePair<string, double> end) =>
-        end.Value > 0 && end.Key != Finished;
+        end.Value > 0
+        && EnumNames<TaskState>.TryParse(end.Key, out var state)
+        && state != TaskState.Finished;
 
     private static bool RegistersLate(ExecutorRuleOptions rule) =>
         rule.RegisterAfter?.Sample(Slowest) > RegistrationTimeout;
