@@ -1,4 +1,4 @@
-# A mock master in a container: see docs/CONTAINERS.md. It takes BuildKit, Docker's default.
+# A mock master in a container: see docs/guides/CONTAINERS.md. It takes BuildKit, Docker's default.
 
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 ARG TARGETARCH

@@ -1,4 +1,4 @@
-# The mock and a sample framework: `docker compose up --build`. See docs/CONTAINERS.md.
+# The mock and a sample framework: `docker compose up --build`. See docs/guides/CONTAINERS.md.
 # Tests check its syntax and run its commands. It has not been run in containers.
 
 services:

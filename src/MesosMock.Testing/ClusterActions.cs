@@ -72,7 +72,7 @@ public sealed class FaultActions
         _control.ActAsync("fault list", cancellationToken);
 }
 
-/// <summary>A rule for a fault of the catalogue (docs/FAULTS.md).</summary>
+/// <summary>A rule for a fault of the catalogue (docs/reference/catalogues/FAULTS.md).</summary>
 /// <param name="Fault">ID of the fault, such as <c>update.duplicate</c>.</param>
 public sealed record FaultRule(string Fault)
 {

@@ -340,7 +340,8 @@ public sealed class MockCluster : IAsyncDisposable
             new() { { "to", to }, { "gap", gap }, { "down", down } },
             cancellationToken);
 
-    /// <summary>Runs an action, given as a line of the action language (docs/CONTROL.md).</summary>
+    /// <summary>Runs an action, given as a line of the action language
+    /// (docs/guides/CONTROL.md).</summary>
     /// <param name="line">For example <c>agents kill agent(S2) --detect 1s</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>What the action did.</returns>
@@ -478,8 +479,8 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
-    /// (docs/VERDICTS.md), after the planned end of any failure. What a pass has not verified is
-    /// written to standard output.
+    /// (docs/reference/VERDICTS.md), after the planned end of any failure. What a pass has not
+    /// verified is written to standard output.
     /// </summary>
     /// <param name="within">The framework's own real time, without the mock's delays. Null for a
     /// changed <see cref="MockClusterOptions.Timeout"/>, else <c>[framework] timeout</c>, else a
@@ -492,8 +493,8 @@ public sealed class MockCluster : IAsyncDisposable
         Expectations.IsSteadyAsync(within, cancellationToken);
 
     /// <summary>
-    /// Expects that the linter has found nothing so far (docs/LINT.md). Findings of ignored rules
-    /// do not count.
+    /// Expects that the linter has found nothing so far (docs/reference/catalogues/LINT.md).
+    /// Findings of ignored rules do not count.
     /// </summary>
     /// <param name="severity">The lowest severity that counts: hint, warning or error.</param>
     /// <param name="cancellationToken">Cancels the request.</param>

@@ -5,7 +5,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Testing;
 
-/// <summary>Runs a scenario file (docs/SCENARIOS.md) as a test, on a cluster of its own.</summary>
+/// <summary>Runs a scenario file (docs/guides/SCENARIOS.md) as a test, on a cluster of its
+/// own.</summary>
 /// <example>
 /// <code>
 /// await MockScenario.RunAsync(

@@ -196,7 +196,7 @@ public sealed class AgentSelection : Selection<AgentSelection>
     /// <summary>Makes every launch on the agent fail at once.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> BlackHoleAsync(
         TimeSpan? lasting = null,
@@ -301,7 +301,7 @@ public sealed class FrameworkSelection : Selection<FrameworkSelection>
     /// <summary>Slows the event stream down.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> ThrottleAsync(
         TimeSpan? lasting = null,
@@ -313,7 +313,7 @@ public sealed class FrameworkSelection : Selection<FrameworkSelection>
     /// <summary>Keeps the event stream open, but sends nothing more.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> SilenceAsync(
         TimeSpan? lasting = null,

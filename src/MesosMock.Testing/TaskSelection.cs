@@ -101,7 +101,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Sends status updates more than once.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> DuplicateAsync(
         TimeSpan? lasting = null,
@@ -113,7 +113,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Keeps the task in TASK_STAGING.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> StickAsync(
         TimeSpan? lasting = null,
@@ -134,7 +134,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <param name="next"><c>launch</c>, <c>kill</c> or <c>update</c>; null for a launch.</param>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for one.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> DropAsync(
         string? next = null,
@@ -156,7 +156,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Drops KILL calls, as if the network had lost them.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> IgnoreKillAsync(
         TimeSpan? lasting = null,
@@ -168,7 +168,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Delays status updates so that later ones overtake them.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> HoldAsync(
         TimeSpan? lasting = null,
@@ -180,7 +180,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Makes the task fail soon after it runs.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> CrashLoopAsync(
         TimeSpan? lasting = null,
@@ -192,7 +192,7 @@ public sealed class TaskSelection : Selection<TaskSelection>
     /// <summary>Switches the task's health back and forth.</summary>
     /// <param name="lasting">Simulated time until the fault heals; null for never.</param>
     /// <param name="max">Maximum number of firings; null for no limit.</param>
-    /// <param name="parameters">Parameters of the fault, see docs/FAULTS.md.</param>
+    /// <param name="parameters">Parameters of the fault, see <c>mesosmock help faults</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> FlapHealthAsync(
         TimeSpan? lasting = null,

@@ -1,4 +1,4 @@
-"""Times recovery tests of the Python sample, and prints a column for docs/PERFORMANCE.md.
+"""Times recovery tests of the Python sample, and prints a column for docs/results/PERFORMANCE.md.
 
 It uses the program on PATH and the binding on PYTHONPATH, and needs pytest with xdist.
 """

@@ -53,7 +53,7 @@ internal enum Verb
 }
 
 /// <summary>One step of a scenario, with its variables not yet substituted; see
-/// docs/SCENARIO_FILES.md.</summary>
+/// docs/reference/SCENARIO_FILES.md.</summary>
 /// <param name="Verb">What the step does.</param>
 internal sealed record Step(Verb Verb)
 {

@@ -5,8 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>
 /// Says why one framework is not steady, and whether it is to blame. It writes each poll into a
 /// <see cref="HealthHistory"/>, from which <see cref="Recovery"/> makes the verdict. It only
-/// observes: it sets no timer and writes no entry. docs/VERDICTS.md has its rules in plain words.
-/// </summary>
+/// observes: it sets no timer and writes no entry. docs/reference/VERDICTS.md has its rules in
+/// plain words.</summary>
 internal sealed class Judge
 {
     private readonly Simulator _simulator;

@@ -38,9 +38,15 @@ public sealed partial class PageTests
         var folder = Path.Combine(Checkout.Root, "docs");
         var linked = Link().Matches(File.ReadAllText(Path.Combine(folder, "README.md")))
             .Select(link => Path.GetFileName(link.Groups["target"].Value));
+        var pages = Directory.GetFiles(folder, "*.md", SearchOption.AllDirectories);
 
-        Assert.Empty(Directory.GetFiles(folder, "*.md").Select(Path.GetFileName).Except(linked));
+        Assert.Empty(pages.Select(Path.GetFileName).Except(linked));
     }
+
+    /// <summary>A page's file name is its topic in <c>mesosmock help</c>.</summary>
+    [Fact]
+    public void No_two_pages_of_the_manual_have_the_same_file_name() => Assert.Distinct(
+        Pages.All.Where(page => page != "docs/README.md").Select(Path.GetFileName));
 
     /// <summary>Tests run only the manual's code blocks, so the README's copies must be identical
     /// to them.</summary>

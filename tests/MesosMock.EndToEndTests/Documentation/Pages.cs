@@ -9,7 +9,8 @@ internal static class Pages
     public static IReadOnlyList<string> All { get; } =
         [
             .. Directory.EnumerateFiles(Checkout.Root, "*.md")
-                .Concat(Directory.EnumerateFiles(Path.Combine(Checkout.Root, "docs"), "*.md"))
+                .Concat(Directory.EnumerateFiles(
+                    Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories))
                 .Select(path => Path.GetRelativePath(Checkout.Root, path).Replace('\\', '/'))
                 .Order(StringComparer.Ordinal),
         ];

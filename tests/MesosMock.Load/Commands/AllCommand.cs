@@ -13,7 +13,7 @@ internal static class AllCommand
     {
         var arguments = new Arguments(
             words, "--server", "--page", "--runs", "--seconds", "--warm-up");
-        var path = arguments.Text("--page", "docs/PERFORMANCE.md");
+        var path = arguments.Text("--page", "docs/results/PERFORMANCE.md");
 
         // A page without placeholders for the tables is refused before the long run.
         _ = MeasuredPage.Read(path, Tables);

@@ -41,7 +41,7 @@ internal static class CommandTable
                 ? await command(words[1..], ending)
                 : throw new UsageException(
                     "say what to run: " + string.Join(", ", Commands.Keys)
-                    + "; docs/MEASURING.md tells how");
+                    + "; docs/contributing/MEASURING.md tells how");
         }
         catch (UsageException exception)
         {

@@ -26,7 +26,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     public static CodeBlock[] Blocks { get; } =
     [
         .. Pages.Blocks.Where(
-            block => block is { Page: "docs/TESTING.md", OtherTest: nameof(BindingTests) }),
+            block => block is { Page: "docs/guides/TESTING.md", OtherTest: nameof(BindingTests) }),
     ];
 
     public static Binding[] All { get; } =

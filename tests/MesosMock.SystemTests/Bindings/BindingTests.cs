@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Bindings;
 
-/// <summary>Each binding is installed with the commands of docs/TESTING.md, and runs
+/// <summary>Each binding is installed with the commands of docs/guides/TESTING.md, and runs
 /// bindings/cases.json in its language's test runner.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class BindingTests

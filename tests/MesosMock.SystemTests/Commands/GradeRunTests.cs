@@ -69,7 +69,7 @@ public sealed class GradeRunTests : IDisposable
     [FactWith("python3")]
     public async Task Explore_finds_no_bug_in_the_sample_framework_and_lists_what_it_did_not_try()
     {
-        var line = Pages.Blocks.First(block => block.Page == "docs/EXPLORE.md").Text
+        var line = Pages.Blocks.First(block => block.Page == "docs/guides/EXPLORE.md").Text
             .Replace("10m --jobs 16", "1s --jobs 2 --kind service", StringComparison.Ordinal)
             .Replace("samples/python/", "", StringComparison.Ordinal)
             .Replace("'", "", StringComparison.Ordinal);

@@ -1,12 +1,12 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>Runs the example command in docs/GRADE.md, in real time.</summary>
+/// <summary>Runs the example command in docs/guides/GRADE.md, in real time.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class GradeTests
 {
-    /// <summary>The code block of docs/GRADE.md in a given language.</summary>
+    /// <summary>The code block of docs/guides/GRADE.md in a given language.</summary>
     public static string BlockOf(string language) => Pages.Blocks.Single(block =>
-        block is { Page: "docs/GRADE.md", OtherTest: nameof(GradeTests) }
+        block is { Page: "docs/guides/GRADE.md", OtherTest: nameof(GradeTests) }
         && block.Language == language).Text;
 
     [FactWith("python3", "sh")]

@@ -16,7 +16,8 @@ public sealed class ManualTests : IDisposable
 
     private static readonly string[] PagesOfTests =
     [
-        "docs/CLIENTS.md", "docs/CONFIGURATION.md", "docs/CONSOLE.md", "docs/WALKTHROUGH.md",
+        "docs/guides/CLIENTS.md", "docs/guides/CONFIGURATION.md", "docs/guides/CONSOLE.md",
+        "docs/guides/WALKTHROUGH.md",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -32,7 +33,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "node", "npm")]
     public async Task In_the_walkthrough_tasks_first_finish_then_fail_and_then_finish_again()
     {
-        var blocks = BlocksOf("docs/WALKTHROUGH.md", count: 2);
+        var blocks = BlocksOf("docs/guides/WALKTHROUGH.md", count: 2);
         var copy = Directory.CreateDirectory(
             Path.Combine(_folder.Path, Path.GetRelativePath(Checkout.Root, NodeClient.Folder)));
         foreach (var file in Directory.EnumerateFiles(NodeClient.Folder))
@@ -51,7 +52,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task Saved_master_state_can_be_imported_as_a_configuration_and_with_its_tasks()
     {
-        var lines = BlocksOf("docs/CONFIGURATION.md", count: 1)[0].Split('\n');
+        var lines = BlocksOf("docs/guides/CONFIGURATION.md", count: 1)[0].Split('\n');
         await using var original = await StartAsync("mesosmock demo");
         _ = await RunAsync(
             "mesosmock ctl wait 'count(task(state=RUNNING,name=web-*)) == 3' --timeout 120s",
@@ -72,7 +73,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task An_agent_answers_on_its_own_port_as_the_manual_shows()
     {
-        var blocks = BlocksOf("docs/CLIENTS.md", count: 1);
+        var blocks = BlocksOf("docs/guides/CLIENTS.md", count: 1);
         await using var mock = await StartAsync(
             blocks[0].Replace("5051", "0", StringComparison.Ordinal));
         var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
@@ -89,7 +90,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("tmux")]
     public async Task The_console_opens_on_the_demo_and_on_a_mock_in_another_process()
     {
-        var blocks = BlocksOf("docs/CONSOLE.md", count: 1);
+        var blocks = BlocksOf("docs/guides/CONSOLE.md", count: 1);
         await using var demo = await TmuxScreen.OpenAsync();
         await using var remote = await TmuxScreen.OpenAsync();
 

@@ -1,6 +1,6 @@
 namespace MesosMock.SystemTests.Documentation;
 
-/// <summary>Tests the scripts of docs/CONTAINERS.md and docs/CONTROL.md, in a plain
+/// <summary>Tests the scripts of docs/guides/CONTAINERS.md and docs/guides/CONTROL.md, in a plain
 /// shell.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class ReadmeScriptTests

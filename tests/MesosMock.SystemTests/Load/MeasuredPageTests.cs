@@ -36,5 +36,5 @@ public sealed class MeasuredPageTests : IDisposable
     public void The_performance_page_has_a_marker_for_every_benchmark_table() =>
         Assert.Null(Record.Exception(
             () => MeasuredPage.Read(
-                Path.Combine(Checkout.Root, "docs", "PERFORMANCE.md"), AllCommand.Tables)));
+                Path.Combine(Checkout.Root, "docs/results/PERFORMANCE.md"), AllCommand.Tables)));
 }

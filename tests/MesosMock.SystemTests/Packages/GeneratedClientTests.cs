@@ -1,11 +1,11 @@
 namespace MesosMock.SystemTests.Packages;
 
 /// <summary>An off-the-shelf OpenAPI generator makes a working control API client, as
-/// docs/BINDINGS.md describes.</summary>
+/// docs/reference/BINDINGS.md describes.</summary>
 [Trait(Tier.Name, Tier.Packages)]
 public sealed class GeneratedClientTests
 {
-    // This code is appended to the program in docs/TESTING.md.
+    // This code is appended to the program in docs/guides/TESTING.md.
     private const string More =
         """
 

@@ -24,8 +24,8 @@ internal sealed partial class ReaderFolder : IDisposable
     public static CodeBlock[] BlocksOf(string test, string language) =>
     [
         .. Pages.Blocks.Where(block =>
-            block.Page is "docs/DOTNET.md" or "docs/BINDINGS.md" && block.OtherTest == test
-            && block.Language == language),
+            block.Page is "docs/guides/DOTNET.md" or "docs/reference/BINDINGS.md"
+            && block.OtherTest == test && block.Language == language),
     ];
 
     public void Save(string name, string text) =>

@@ -2,8 +2,8 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.SystemTests.Packages;
 
-/// <summary>Follows docs/DOTNET.md as a new user would, by copying its code blocks into an empty
-/// folder.</summary>
+/// <summary>Follows docs/guides/DOTNET.md as a new user would, by copying its code blocks into an
+/// empty folder.</summary>
 [Collection(PackedLibrary.Users)]
 [Trait(Tier.Name, Tier.Packages)]
 public sealed partial class TestingManualTests(PackedLibrary library)

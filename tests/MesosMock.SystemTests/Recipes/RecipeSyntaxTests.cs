@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.SystemTests.Recipes;
 
-/// <summary>The recipes of docs/CONTAINERS.md are well formed.</summary>
+/// <summary>The recipes of docs/guides/CONTAINERS.md are well formed.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class RecipeSyntaxTests
 {

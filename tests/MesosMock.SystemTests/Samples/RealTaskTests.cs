@@ -1,7 +1,7 @@
 namespace MesosMock.SystemTests.Samples;
 
 /// <summary>Runs the sample executor as a real process, with the commands in
-/// docs/REAL_TASKS.md.</summary>
+/// docs/guides/REAL_TASKS.md.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class RealTaskTests
 {

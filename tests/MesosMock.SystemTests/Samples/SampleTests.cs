@@ -4,7 +4,7 @@ using Xunit.Sdk;
 
 namespace MesosMock.SystemTests.Samples;
 
-/// <summary>Runs the sample frameworks with the commands in docs/SAMPLES.md.</summary>
+/// <summary>Runs the sample frameworks with the commands in docs/guides/SAMPLES.md.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class SampleTests
 {
@@ -22,7 +22,7 @@ public sealed class SampleTests
         delay_task_next_state = 0.1
         """;
 
-    /// <summary>The expected recovery after each action in docs/SAMPLES.md, in that
+    /// <summary>The expected recovery after each action in docs/guides/SAMPLES.md, in that
     /// order.</summary>
     private static readonly string[] Recoveries =
     [
@@ -36,7 +36,8 @@ public sealed class SampleTests
     private static readonly string[] Commands =
     [
         .. Pages.Blocks
-            .Where(block => block is { Page: "docs/SAMPLES.md", OtherTest: nameof(SampleTests) })
+            .Where(block =>
+                block is { Page: "docs/guides/SAMPLES.md", OtherTest: nameof(SampleTests) })
             .SelectMany(block => block.Lines),
     ];
 

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Tests.Actions;
 
-/// <summary>docs/ACTIONS.md matches the current catalogue of actions.</summary>
+/// <summary>docs/reference/catalogues/ACTIONS.md matches the catalogue of actions.</summary>
 public sealed class ControlDocumentTests
 {
     private const string Begin = "<!-- actions -->\n";
@@ -11,7 +11,7 @@ public sealed class ControlDocumentTests
     [Fact]
     public void The_control_API_manual_lists_every_action_of_the_action_catalogue()
     {
-        var path = Path.Combine(Checkout.Root, "docs", "ACTIONS.md");
+        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/ACTIONS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);

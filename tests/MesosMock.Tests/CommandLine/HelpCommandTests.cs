@@ -16,7 +16,8 @@ public sealed class HelpCommandTests
     [Fact]
     public async Task Every_page_of_the_manual_is_listed_and_printed_as_plain_text()
     {
-        var pages = Directory.GetFiles(Path.Combine(Checkout.Root, "docs"), "*.md");
+        var pages = Directory.GetFiles(
+            Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories);
         var list = await InvokeAsync("help");
 
         Assert.NotEmpty(pages);
@@ -26,7 +27,7 @@ public sealed class HelpCommandTests
 
             Assert.Contains($"\n  {topic} ", list.Output);
             Assert.StartsWith(Topics.TitleOf(topic) + "\n===", page.Output);
-            Assert.DoesNotMatch(@"<!--|```|\|---|\]\(\w+\.md", page.Output);
+            Assert.DoesNotMatch(@"<!--|```|\|---|\]\([\w./]+\.md", page.Output);
         }
     }
 
@@ -60,13 +61,16 @@ public sealed class HelpCommandTests
         const string Released = "architecture changelog command-line concepts configuration "
             + "console containers control faults fidelity grade install limits lint performance "
             + "production readers readme samples scenarios testing walkthrough web-page "
-            + "writing-a-fault";
+            + "writing-a-fault actions bindings checks client-results clients control-api coverage "
+            + "dotnet explore failures keys measuring real-task-reference real-tasks "
+            + "scenario-files selectors stand-ins troubleshooting tutorial verdicts";
 
         Assert.All(Released.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }
 
     [Theory]
     [InlineData("help docs/COMMAND_LINE.md", "The command line\n")]
+    [InlineData("help docs/reference/COMMAND_LINE.md", "The command line\n")]
     [InlineData("help command line", "The command line\n")]
     [InlineData("help config init", "mesosmock config init")]
     [InlineData("help agents partition", "--return-after")]

@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>docs/KEYS.md matches the console's current key bindings.</summary>
+/// <summary>docs/reference/catalogues/KEYS.md matches the console's current key bindings.</summary>
 public sealed class KeyDocumentTests
 {
     private const string Begin = "<!-- keys -->\n";
@@ -9,7 +9,7 @@ public sealed class KeyDocumentTests
     [Fact]
     public void The_console_manual_lists_every_keyboard_shortcut_of_the_panes_and_actions()
     {
-        var path = Path.Combine(Checkout.Root, "docs", "KEYS.md");
+        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/KEYS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);

@@ -279,7 +279,7 @@ public sealed class CheckTests
     public void The_manual_lists_the_plain_grading_checks_of_the_check_catalogue()
     {
         const string Begin = "<!-- checks -->\n";
-        var path = Path.Combine(Checkout.Root, "docs", "CHECKS.md");
+        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/CHECKS.md");
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var rows = Plain().Checks.Select(check =>
             $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Description} |\n");

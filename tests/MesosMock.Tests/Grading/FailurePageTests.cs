@@ -20,15 +20,16 @@ public sealed class FailurePageTests
         mesosmock ctl ratio set agent_partitioned=0.1
         ```
 
-        The first is an [action](CONTROL.md), which happens now. The second adds a
-        [fault](FAULTS.md), which fires by a rule. The third sets a [ratio](CONTROL.md#ratios),
-        which hits at random. A [check](GRADE.md) uses them, and also judges your
-        framework: `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
+        The first is an [action](../../guides/CONTROL.md), which happens now. The second adds a
+        [fault](FAULTS.md), which fires by a rule. The third sets a
+        [ratio](../../guides/CONTROL.md#ratios), which hits at random. A
+        [check](../../guides/GRADE.md) uses them, and also judges your framework:
+        `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
 
         Their defaults can differ. The master notices `agents partition` after 1 s, and
-        `agent.partition-return` after 75 s. In [the console](CONSOLE.md#break-something), `:`
-        finds a failure by its common names, such as "shortage", "OOM" or "netsplit".
-        This table is generated.
+        `agent.partition-return` after 75 s. In
+        [the console](../../guides/CONSOLE.md#break-something), `:` finds a failure by its common
+        names, such as "shortage", "OOM" or "netsplit". This table is generated.
 
         | failure | action | fault | ratio | check |
         |---|---|---|---|---|
@@ -82,7 +83,7 @@ public sealed class FailurePageTests
 
     [Fact]
     public void The_manual_page_about_failures_is_generated_from_the_catalogues() => Golden.Verify(
-        Path.Combine("..", "..", "..", "docs", "FAILURES.md"),
+        Path.Combine("..", "..", "..", "docs/reference/catalogues/FAILURES.md"),
         Head.ReplaceLineEndings("\n") + string.Concat(Rows.Select(LineOf)));
 
     [Fact]

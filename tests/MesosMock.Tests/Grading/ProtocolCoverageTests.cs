@@ -157,12 +157,12 @@ public sealed class ProtocolCoverageTests
         var exempt = Exempt.Select(
             one => $"| {string.Join(", ", one.Messages.Select(NameOf))} | {one.Reason} |\n");
 
-        Golden.Verify(Path.Combine("..", "..", "..", "docs", "COVERAGE.md"), $"""
+        Golden.Verify(Path.Combine("..", "..", "..", "docs/reference/catalogues/COVERAGE.md"), $"""
             # What the checks cover
 
-            In the profile `full`, [`grade`](GRADE.md) sends a framework each task state, event,
-            operation state and HTTP status that a failure can cause. The table names one check for
-            each. To read its steps, print it:
+            In the profile `full`, [`grade`](../../guides/GRADE.md) sends a framework each task
+            state, event, operation state and HTTP status that a failure can cause. The table names
+            one check for each. To read its steps, print it:
 
             <!-- shows: agents new-id -->
 

@@ -2,23 +2,24 @@ using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Server;
 
-/// <summary>docs/LINT.md lists the lint rules as their catalogue has them.</summary>
+/// <summary>docs/reference/catalogues/LINT.md lists the lint rules as their catalogue has
+/// them.</summary>
 public sealed class LintPageTests
 {
+    private const string Page = "docs/reference/catalogues/LINT.md";
     private const string Begin = "<!-- rules -->\n";
 
     [Fact]
     public void The_rules_in_the_lint_manual_are_generated_from_the_lint_catalogue()
     {
-        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "LINT.md"))
-            .ReplaceLineEndings("\n");
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, Page)).ReplaceLineEndings("\n");
         var rules =
             from rule in LintCatalogue.All
             group EntryOf(rule) by FamilyOf(rule) into family
             select $"\n### {family.Key}\n\n{string.Concat(family)}";
 
         Golden.Verify(
-            Path.Combine("..", "..", "..", "docs", "LINT.md"),
+            Path.Combine("..", "..", "..", Page),
             page[..page.IndexOf(Begin, StringComparison.Ordinal)] + Begin + string.Concat(rules));
     }
 

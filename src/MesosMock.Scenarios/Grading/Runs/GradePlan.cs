@@ -1,7 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The plan for a run of <c>grade</c>; the keys are the command's options in
-/// docs/GRADE.md.</summary>
+/// docs/guides/GRADE.md.</summary>
 /// <param name="Server">The mock; see <see cref="GradeCluster"/>.</param>
 /// <param name="Checks">The checks that are wanted, in their order.</param>
 internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check> Checks)

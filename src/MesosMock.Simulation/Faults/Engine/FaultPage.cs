@@ -21,7 +21,7 @@ public static partial class FaultPage
         mesosmock ctl faults
         ```
 
-        A rule in [the configuration file](CONFIGURATION.md) is on from the start:
+        A rule in [the configuration file](../../guides/CONFIGURATION.md) is on from the start:
 
             [[fault]]
             fault = "update.duplicate"
@@ -34,7 +34,7 @@ public static partial class FaultPage
 
         | key of a rule | meaning |
         |---|---|
-        | `target` | a [selector](SELECTORS.md), such as `agent(S1)` |
+        | `target` | a [selector](../SELECTORS.md), such as `agent(S1)` |
         | `mode` | how many targets: `one`, `all`, `3` or `30%` |
         | `probability` | chance of firing at each opportunity; 0 is off |
         | `at` | when an active fault fires, or a passive one begins |
@@ -51,7 +51,8 @@ public static partial class FaultPage
           makes it fire once. With `3` or `30%` it affects only that many targets.
         - A fault's own `for` defaults to that of its rule, unless the rule has `every`. If the rule
           would heal before its `at` or `then`, a line is refused and a file gets a warning.
-        - The [seed](CONCEPTS.md#seeds) decides when a rule fires; call order and other rules don't.
+        - The [seed](../../CONCEPTS.md#seeds) decides when a rule fires; call order and other rules
+          don't.
         - A changed rule also applies to open streams.
         - Healing stops a fault. *Healing* in an entry says what happens to the fault's effects.
         - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
@@ -61,7 +62,7 @@ public static partial class FaultPage
           simulated time unless stated. A share is `0.3` or `"30%"`. A list has commas, and `""`
           means all. Task states and message types are written like `gone-by-operator`.
           `mesosmock help ID` lists all allowed values.
-        - This page is [generated from the code](WRITING_A_FAULT.md).
+        - This page is [generated from the code](../../contributing/WRITING_A_FAULT.md).
 
         """;
 
