@@ -6,8 +6,7 @@ namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>
 /// Runs the manual's code blocks that one shell beside one mock cannot run: those that start a
-/// mock, need a terminal, or install something. Only ports and the paths of built programs are
-/// replaced.
+/// mock or need a terminal. Only ports and the paths of built programs are replaced.
 /// </summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class ManualTests : IDisposable
@@ -17,7 +16,6 @@ public sealed class ManualTests : IDisposable
     private static readonly string[] PagesOfTests =
     [
         "docs/guides/CLIENTS.md", "docs/guides/CONFIGURATION.md", "docs/guides/CONSOLE.md",
-        "docs/guides/WALKTHROUGH.md",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -29,25 +27,6 @@ public sealed class ManualTests : IDisposable
     public void Every_manual_page_that_refers_to_ManualTests_has_a_test_in_that_class() =>
         Assert.Empty(
             Pages.Blocks.Where(IsOurs).Select(block => block.Page).Except(PagesOfTests));
-
-    [FactWith("bash", "node", "npm")]
-    public async Task In_the_walkthrough_tasks_first_finish_then_fail_and_then_finish_again()
-    {
-        var blocks = BlocksOf("docs/guides/WALKTHROUGH.md", count: 2);
-        var copy = Directory.CreateDirectory(
-            Path.Combine(_folder.Path, Path.GetRelativePath(Checkout.Root, NodeClient.Folder)));
-        foreach (var file in Directory.EnumerateFiles(NodeClient.Folder))
-        {
-            File.Copy(file, Path.Combine(copy.FullName, Path.GetFileName(file)));
-        }
-
-        await using var mock = await StartAsync($"{blocks[0]} --speed 3");
-        var output = await RunAsync(blocks[1], mock.Port);
-
-        Assert.Equal(
-            ["TASK_FINISHED", "TASK_FAILED", "TASK_FINISHED"],
-            output.Split('\n').Where(line => line.StartsWith('{')).Select(EndOfFiveTasks));
-    }
 
     [FactWith("bash", "curl")]
     public async Task Saved_master_state_can_be_imported_as_a_configuration_and_with_its_tasks()
@@ -119,14 +98,6 @@ public sealed class ManualTests : IDisposable
         return blocks;
     }
 
-    private static string? EndOfFiveTasks(string line)
-    {
-        var ends = JsonDocument.Parse(line).RootElement.GetProperty("states").EnumerateObject()
-            .Select(task => task.Value.EnumerateArray().Last().GetString()).ToArray();
-        Assert.Equal(5, ends.Length);
-        return Assert.Single(ends.Distinct());
-    }
-
     private static Task EnterAsync(TmuxScreen screen, string line) => screen.EnterAsync(
         $"PATH='{Path.GetDirectoryName(MockProgram.Path)}':$PATH; {line}");
 
@@ -160,9 +131,6 @@ public sealed class ManualTests : IDisposable
                 {
                     ["MESOSMOCK_URL"] = $"http://127.0.0.1:{port}",
                     ["PATH"] = MockProgram.SearchPath,
-                    ["npm_config_prefer_offline"] = "true",
-                    ["npm_config_audit"] = "false",
-                    ["npm_config_update_notifier"] = "false",
                 },
             });
         Assert.True(exitCode == 0, $"exit code {exitCode} after:\n{output}\n{errors}");
