@@ -16,7 +16,7 @@ internal static class Re2Classes
         char.IsAsciiLetterOrDigit(character) || character == '_';
 
     /// <summary>Finds a Perl character class such as <c>\d</c>.</summary>
-    public static Predicate<Rune>? FindPerl(char letter) => letter switch
+    public static Re2Characters? FindPerl(char letter) => letter switch
     {
         'd' or 'D' => Ascii(char.IsDigit),
         's' or 'S' => Ascii("\t\n\f\r ".Contains),
@@ -25,7 +25,7 @@ internal static class Re2Classes
     };
 
     /// <summary>Finds a POSIX character class such as <c>[:digit:]</c>.</summary>
-    public static Predicate<Rune>? FindPosix(string name) => name switch
+    public static Re2Characters? FindPosix(string name) => name switch
     {
         "alnum" => Ascii(char.IsLetterOrDigit),
         "alpha" => Ascii(char.IsLetter),
@@ -46,20 +46,21 @@ internal static class Re2Classes
 
     /// <summary>Finds a Unicode general category such as <c>\pL</c>. .NET has no table of Unicode
     /// scripts.</summary>
-    public static Predicate<Rune>? FindUnicode(string name)
+    public static Re2Characters? FindUnicode(string name)
     {
         if (name == "Any")
         {
-            return _ => true;
+            return Re2Characters.Any;
         }
 
         var isIncluded = Array.ConvertAll(
             Categories, category => category.StartsWith(name, StringComparison.Ordinal));
         return name.Length > 0 && isIncluded.Contains(true)
-            ? character => isIncluded[(int)Rune.GetUnicodeCategory(character)]
+            ? Re2Characters.OfCategory(name, Includes)
             : null;
+
+        bool Includes(Rune character) => isIncluded[(int)Rune.GetUnicodeCategory(character)];
     }
 
-    private static Predicate<Rune> Ascii(Predicate<char> includes) =>
-        character => character.IsAscii && includes((char)character.Value);
+    private static Re2Characters Ascii(Predicate<char> includes) => Re2Characters.OfAscii(includes);
 }

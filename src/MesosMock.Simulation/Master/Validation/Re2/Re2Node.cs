@@ -3,78 +3,177 @@ using System.Text;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>A part of a parsed regular expression.</summary>
-/// <param name="Size">An estimate of RE2's instructions: one for each character, class and
-/// operator, with counted repetitions expanded.</param>
-/// <param name="Compile">Builds the node's states before a given state, and returns the first of
-/// them.</param>
-internal sealed record Re2Node(long Size, Func<Re2State, Re2State> Compile)
+internal abstract record Re2Node
 {
+    /// <summary>RE2's instructions for the characters, anchors and captures, with counted
+    /// repetitions expanded. <see cref="Re2ProgramSize"/> adds the jumps between them.</summary>
+    public long Size { get; protected init; }
+
     /// <summary>The largest product of nested repetition counts within this node of a regular
     /// expression.</summary>
-    public long Copies { get; private init; } = 1;
+    public long Copies { get; protected init; } = 1;
 
     /// <summary>The nesting depth of this node of a regular expression.</summary>
-    public int Depth { get; private init; }
+    public int Depth { get; protected init; }
 
-    public static Re2Node OfCharacter(Predicate<Rune> accepts) =>
-        new(Size: 1, next => new Re2State { Accepts = accepts, Next = next });
+    /// <summary>Builds the node's states before a given state, and returns the first of
+    /// them.</summary>
+    public abstract Re2State Compile(Re2State next);
+}
 
-    public static Re2Node OfAnchor(Func<string, int, bool> holds) =>
-        new(Size: 1, next => new Re2State { Holds = holds, Next = next });
+internal enum Re2AnchorKind
+{
+    TextStart,
+    TextEnd,
+    LineStart,
+    LineEnd,
+    WordBoundary,
+    NoWordBoundary,
+}
 
-    /// <param name="alternatives">At least one sequence of parts.</param>
-    public static Re2Node OfGroup(List<List<Re2Node>> alternatives)
+internal sealed record Re2Anchor : Re2Node
+{
+    public Re2Anchor(Re2AnchorKind kind)
     {
-        var parts = alternatives.SelectMany(sequence => sequence).ToList();
-        var size = parts.Sum(part => part.Size) + alternatives.Count - 1;
-        return new(Math.Max(size, 1), Compile)
-        {
-            Copies = parts.Select(part => part.Copies).DefaultIfEmpty(1).Max(),
-            Depth = parts.Select(part => part.Depth).DefaultIfEmpty().Max() + 1,
-        };
-
-        Re2State Compile(Re2State next) => alternatives
-            .Select(sequence => CompileSequence(sequence, next))
-            .Aggregate((one, other) => new Re2State { Next = one, Alternative = other });
+        Kind = kind;
+        Size = 1;
     }
 
+    public Re2AnchorKind Kind { get; }
+
+    public override Re2State Compile(Re2State next) =>
+        new() { Holds = Holds, Next = next, Size = Size };
+
+    private bool Holds(string text, int at) => Kind switch
+    {
+        Re2AnchorKind.TextStart => at == 0,
+        Re2AnchorKind.TextEnd => at == text.Length,
+        Re2AnchorKind.LineStart => at == 0 || text[at - 1] == '\n',
+        Re2AnchorKind.LineEnd => at == text.Length || text[at] == '\n',
+        Re2AnchorKind.WordBoundary => IsWordBoundary(text, at),
+        _ => !IsWordBoundary(text, at),
+    };
+
+    private static bool IsWordBoundary(string text, int position)
+    {
+        var followsWord = position > 0 && Re2Classes.IsWord(text[position - 1]);
+        var precedesWord = position < text.Length && Re2Classes.IsWord(text[position]);
+        return followsWord != precedesWord;
+    }
+}
+
+/// <summary>Parts that follow each other; none of them is a sequence itself.</summary>
+internal sealed record Re2Sequence : Re2Node
+{
+    private Re2Sequence(Re2Node[] parts)
+    {
+        Parts = parts;
+        foreach (var part in parts)
+        {
+            Size += part.Size;
+            Copies = Math.Max(Copies, part.Copies);
+            Depth = Math.Max(Depth, part.Depth);
+        }
+    }
+
+    public static Re2Sequence Empty { get; } = new(parts: []);
+
+    public Re2Node[] Parts { get; }
+
+    public static Re2Node Of(IEnumerable<Re2Node> nodes) =>
+        nodes.SelectMany(PartsOf).ToArray() switch
+        {
+            [] => Empty,
+            [var only] => only,
+            var parts => new Re2Sequence(parts),
+        };
+
+    public static Re2Node[] PartsOf(Re2Node node) =>
+        node is Re2Sequence sequence ? sequence.Parts : [node];
+
+    public override Re2State Compile(Re2State next) =>
+        Enumerable.Reverse(Parts).Aggregate(next, (after, part) => part.Compile(after));
+}
+
+internal sealed record Re2Choice : Re2Node
+{
+    /// <param name="alternatives">At least two.</param>
+    public Re2Choice(IReadOnlyList<Re2Node> alternatives)
+    {
+        Alternatives = alternatives;
+        Size = alternatives.Sum(alternative => alternative.Size);
+        Copies = alternatives.Max(alternative => alternative.Copies);
+        Depth = alternatives.Max(alternative => alternative.Depth) + 1;
+    }
+
+    public IReadOnlyList<Re2Node> Alternatives { get; }
+
+    public override Re2State Compile(Re2State next) => Alternatives
+        .Select(alternative => alternative.Compile(next))
+        .Aggregate((one, other) => new Re2State { Next = one, Alternative = other });
+}
+
+/// <summary>A capturing group: one instruction opens it, and one closes it.</summary>
+internal sealed record Re2Capture : Re2Node
+{
+    public Re2Capture(Re2Node inner)
+    {
+        Inner = inner;
+        Size = inner.Size + 2;
+        Copies = inner.Copies;
+        Depth = inner.Depth + 1;
+    }
+
+    public Re2Node Inner { get; }
+
+    public override Re2State Compile(Re2State next) =>
+        new() { Next = Inner.Compile(new Re2State { Next = next, Size = 1 }), Size = 1 };
+}
+
+internal sealed record Re2Repetition : Re2Node
+{
+    /// <param name="inner">What is repeated.</param>
     /// <param name="min">The least count.</param>
     /// <param name="max">The largest count; null for any.</param>
-    public Re2Node Repeat(int min, int? max)
+    public Re2Repetition(Re2Node inner, int min, int? max)
     {
+        Inner = inner;
+        Min = min;
+        Max = max;
         var copies = Math.Max(max ?? min, 1);
-        var size = copies == 1 ? Size + 1 : Size * copies;
-        return new(size, next => CompileRepetition(min, max, next))
-        {
-            Copies = Copies * copies,
-            Depth = Depth + 1,
-        };
+        Size = inner.Size * copies;
+        Copies = inner.Copies * copies;
+        Depth = inner.Depth + 1;
     }
 
-    private static Re2State CompileSequence(IEnumerable<Re2Node> sequence, Re2State next) =>
-        sequence.Reverse().Aggregate(next, (after, part) => part.Compile(after));
+    public Re2Node Inner { get; }
 
-    private Re2State CompileRepetition(int min, int? max, Re2State next)
+    public int Min { get; }
+
+    public int? Max { get; }
+
+    public override Re2State Compile(Re2State next)
     {
-        if (max is null)
+        if (Max is null)
         {
             // The regex loop also serves as the last required repetition, or the automaton would
             // double in size with each nested loop.
             var loop = new Re2State { Next = next };
-            loop.Alternative = Compile(loop);
-            return min == 0
-                ? loop
-                : CompileSequence(Enumerable.Repeat(this, min - 1), loop.Alternative);
+            loop.Alternative = Inner.Compile(loop);
+            return Min == 0 ? loop : CompileCopies(Min - 1, loop.Alternative);
         }
 
         var optional = next;
-        for (var count = min; count < max; count++)
+        for (var count = Min; count < Max; count++)
         {
-            optional = new Re2State { Next = next, Alternative = Compile(optional) };
+            optional = new Re2State { Next = next, Alternative = Inner.Compile(optional) };
         }
 
-        return CompileSequence(Enumerable.Repeat(this, min), optional);
+        return CompileCopies(Min, optional);
     }
+
+    private Re2State CompileCopies(int count, Re2State next) =>
+        Enumerable.Repeat(Inner, count).Aggregate(next, (after, copy) => copy.Compile(after));
 }
 
 /// <summary>A state of a pattern's nondeterministic automaton.</summary>
@@ -91,6 +190,9 @@ internal sealed class Re2State
     public Re2State? Next { get; init; }
 
     public Re2State? Alternative { get; set; }
+
+    /// <summary>RE2's instructions for this state; 0 if it only branches.</summary>
+    public long Size { get; init; }
 
     /// <summary>The number of the regex matching step that last visited this automaton
     /// state.</summary>

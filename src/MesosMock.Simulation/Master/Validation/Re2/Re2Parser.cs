@@ -9,13 +9,9 @@ namespace MesosMock.Simulation.Master;
 internal sealed partial class Re2Parser(string pattern)
 {
     private const int CountMax = 1000;
-    private const int FewMembers = 16;
 
     // The nesting limit for a regular expression; a deeper one could overflow the stack.
     private const int DepthMax = 200;
-
-    // One instruction opens a capturing group, and one closes it.
-    private const int CaptureSize = 2;
 
     private const string BadEscape = "invalid escape sequence";
     private const string BadRange = "invalid character class range";
@@ -40,22 +36,18 @@ internal sealed partial class Re2Parser(string pattern)
     {
         var node = ReadAlternatives(depth: 0);
         CheckDepth(node.Depth);
-        return Rest.IsEmpty ? node : throw new FormatException($"unexpected ): {pattern}");
+        return Rest.IsEmpty
+            ? Re2Rewrites.Simplify(node)
+            : throw new FormatException($"unexpected ): {pattern}");
     }
 
-    private static void CheckDepth(int depth)
+    /// <exception cref="FormatException">The pattern is nested too deeply.</exception>
+    public static void CheckDepth(int depth)
     {
         if (depth > DepthMax)
         {
             throw new FormatException($"it is too complex: the mock allows {DepthMax} levels");
         }
-    }
-
-    private static bool IsWordBoundary(string text, int position)
-    {
-        var followsWord = position > 0 && Re2Classes.IsWord(text[position - 1]);
-        var precedesWord = position < text.Length && Re2Classes.IsWord(text[position]);
-        return followsWord != precedesWord;
     }
 
     private Re2Node ReadAlternatives(int depth)
@@ -79,11 +71,13 @@ internal sealed partial class Re2Parser(string pattern)
             }
             else if (!TryRepeatLast(sequence))
             {
-                sequence.Add(TryReadAnchor() ?? Re2Node.OfCharacter(ReadCharacterSet()));
+                sequence.Add(TryReadAnchor() ?? (Re2Node)ReadCharacterSet());
             }
         }
 
-        return Re2Node.OfGroup(alternatives);
+        return alternatives is [var only]
+            ? Re2Sequence.Of(only)
+            : Re2Rewrites.Choose(alternatives.Select(Re2Sequence.Of));
     }
 
     private void AddQuoted(List<Re2Node> sequence)
@@ -91,7 +85,7 @@ internal sealed partial class Re2Parser(string pattern)
         while (!Rest.IsEmpty && !TrySkip(@"\E"))
         {
             var character = ReadPlain();
-            sequence.Add(Re2Node.OfCharacter(RangeOf(character, character)));
+            sequence.Add(RangeOf(character, character));
         }
     }
 
@@ -99,7 +93,7 @@ internal sealed partial class Re2Parser(string pattern)
     {
         var start = _position - 1;
         var outerModes = _modes;
-        var ownSize = CaptureSize;
+        var captures = true;
         if (TrySkip("?P<"))
         {
             var name = ReadUpTo(">");
@@ -110,7 +104,7 @@ internal sealed partial class Re2Parser(string pattern)
         }
         else if (TrySkip("?"))
         {
-            ownSize = 0;
+            captures = false;
             if (ReadModes(start) == ')')
             {
                 // These regex flags last to the end of the enclosing group.
@@ -125,7 +119,7 @@ internal sealed partial class Re2Parser(string pattern)
         }
 
         _modes = outerModes;
-        sequence.Add(group with { Size = group.Size + ownSize });
+        sequence.Add(captures ? new Re2Capture(group) : group);
     }
 
     /// <returns>The colon or the parenthesis that ends the mode flags.</returns>
@@ -164,7 +158,7 @@ internal sealed partial class Re2Parser(string pattern)
             return false;
         }
 
-        var repeated = sequence.LastOrDefault()?.Repeat(min, max);
+        var repeated = sequence is [.., var last] ? new Re2Repetition(last, min, max) : null;
         if (max < min || (max ?? min) > CountMax || repeated?.Copies > CountMax)
         {
             throw ErrorFrom(start, "invalid repetition size");
@@ -205,35 +199,35 @@ internal sealed partial class Re2Parser(string pattern)
             digits.Success ? int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture) : null;
     }
 
-    private Re2Node? TryReadAnchor()
+    private Re2Anchor? TryReadAnchor()
     {
         var isMultiline = _modes.HasFlag(Modes.Multiline);
-        Func<string, int, bool>? holds = Rest switch
+        Re2AnchorKind? kind = Rest switch
         {
-            ['^', ..] when isMultiline => (text, at) => at == 0 || text[at - 1] == '\n',
-            ['$', ..] when isMultiline => (text, at) => at == text.Length || text[at] == '\n',
-            ['^', ..] or ['\\', 'A', ..] => (_, at) => at == 0,
-            ['$', ..] or ['\\', 'z', ..] => (text, at) => at == text.Length,
-            ['\\', 'b', ..] => IsWordBoundary,
-            ['\\', 'B', ..] => (text, at) => !IsWordBoundary(text, at),
+            ['^', ..] when isMultiline => Re2AnchorKind.LineStart,
+            ['$', ..] when isMultiline => Re2AnchorKind.LineEnd,
+            ['^', ..] or ['\\', 'A', ..] => Re2AnchorKind.TextStart,
+            ['$', ..] or ['\\', 'z', ..] => Re2AnchorKind.TextEnd,
+            ['\\', 'b', ..] => Re2AnchorKind.WordBoundary,
+            ['\\', 'B', ..] => Re2AnchorKind.NoWordBoundary,
             _ => null,
         };
-        if (holds is null)
+        if (kind is null)
         {
             return null;
         }
 
         TrySkip(@"\");
         _position++;
-        return Re2Node.OfAnchor(holds);
+        return new Re2Anchor(kind.Value);
     }
 
-    private Predicate<Rune> ReadCharacterSet()
+    private Re2Characters ReadCharacterSet()
     {
         if (TrySkip("."))
         {
             var matchesAll = _modes.HasFlag(Modes.DotMatchesNewline);
-            return character => matchesAll || character.Value != '\n';
+            return matchesAll ? Re2Characters.Any : Re2Characters.AnyButNewline;
         }
 
         if (TrySkip("["))
@@ -255,11 +249,11 @@ internal sealed partial class Re2Parser(string pattern)
         return RangeOf(literal, literal);
     }
 
-    private Predicate<Rune> ReadBrackets()
+    private Re2Characters ReadBrackets()
     {
         var start = _position - 1;
         var isNegated = TrySkip("^");
-        List<Predicate<Rune>> members = [];
+        List<Re2Characters> members = [];
 
         // The first character of a character class is a member even if it is a closing bracket.
         do
@@ -273,30 +267,11 @@ internal sealed partial class Re2Parser(string pattern)
         }
         while (!TrySkip("]"));
 
-        return members.Count > FewMembers ? Remember(Accepts) : Accepts;
-
-        bool Accepts(Rune character) =>
-            members.Exists(includes => includes(character)) != isNegated;
+        var union = Re2Characters.Union(members);
+        return isNegated ? union.Negate() : union;
     }
 
-    /// <summary>Caches the results of a character class: it counts as one RE2 instruction, so a
-    /// long class must not be slower to match.</summary>
-    private static Predicate<Rune> Remember(Predicate<Rune> accepts)
-    {
-        Dictionary<Rune, bool> answers = [];
-        return character =>
-        {
-            if (!answers.TryGetValue(character, out var answer))
-            {
-                answer = accepts(character);
-                answers.Add(character, answer);
-            }
-
-            return answer;
-        };
-    }
-
-    private Predicate<Rune> ReadRange()
+    private Re2Characters ReadRange()
     {
         var start = _position;
         var first = ReadLiteral();
@@ -310,7 +285,7 @@ internal sealed partial class Re2Parser(string pattern)
         return first <= last ? RangeOf(first, last) : throw ErrorFrom(start, BadRange);
     }
 
-    private Predicate<Rune>? TryReadPosixClass()
+    private Re2Characters? TryReadPosixClass()
     {
         const string Opening = "[:";
         var start = _position;
@@ -324,7 +299,7 @@ internal sealed partial class Re2Parser(string pattern)
         return ClassOf(members ?? throw ErrorFrom(start, BadRange), isNegated);
     }
 
-    private Predicate<Rune>? TryReadEscapedClass()
+    private Re2Characters? TryReadEscapedClass()
     {
         var start = _position;
         if (Rest is not ['\\', var letter, ..])
@@ -395,17 +370,13 @@ internal sealed partial class Re2Parser(string pattern)
         };
     }
 
-    private Predicate<Rune> RangeOf(int first, int last) =>
-        ClassOf(character => character.Value >= first && character.Value <= last, isNegated: false);
+    private Re2Characters RangeOf(int first, int last) =>
+        ClassOf(Re2Characters.OfRange(first, last), isNegated: false);
 
-    private Predicate<Rune> ClassOf(Predicate<Rune> includes, bool isNegated)
+    private Re2Characters ClassOf(Re2Characters written, bool isNegated)
     {
-        var members = _modes.HasFlag(Modes.IgnoreCase) ? IncludesAnyCase : includes;
-        return isNegated ? character => !members(character) : members;
-
-        bool IncludesAnyCase(Rune character) => includes(character)
-            || includes(Rune.ToLowerInvariant(character))
-            || includes(Rune.ToUpperInvariant(character));
+        var members = _modes.HasFlag(Modes.IgnoreCase) ? written.IgnoreCase() : written;
+        return isNegated ? members.Negate() : members;
     }
 
     private int ReadPlain()

@@ -8,9 +8,6 @@ namespace MesosMock.Simulation.Master;
 /// <param name="pattern">A valid pattern.</param>
 internal sealed class Re2Pattern(string pattern)
 {
-    // RE2's instructions around every program: the unanchored prefix, match and fail.
-    private const int FrameSize = 4;
-
     private readonly Re2State _start = new Re2Parser(pattern).Parse().Compile(new Re2State());
     private readonly Stack<Re2State> _entered = new();
     private readonly List<Re2State> _reading = [];
@@ -21,7 +18,7 @@ internal sealed class Re2Pattern(string pattern)
     {
         try
         {
-            var size = FrameSize + new Re2Parser(pattern).Parse().Size;
+            var size = Re2ProgramSize.Of(new Re2Parser(pattern).Parse(), sizeMax);
             return size > sizeMax
                 ? $"Regex '{pattern}' is too complex: program size of {size}"
                     + $" is larger than maximum of {sizeMax} allowed"
