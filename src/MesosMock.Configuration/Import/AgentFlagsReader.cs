@@ -14,8 +14,8 @@ internal static class AgentFlagsReader
     public static readonly IReadOnlyList<string> Names =
     [
         "attributes", "default_role", Domain, "executor_registration_timeout",
-        "executor_reregistration_timeout", "hostname", HostnameLookup, HttpExecutor, "ip", "port",
-        Policy, "resources",
+        "executor_reregistration_timeout", "executor_shutdown_grace_period", "hostname",
+        HostnameLookup, HttpExecutor, "ip", "port", Policy, "recovery_timeout", "resources",
     ];
 
     private const string Domain = "domain";

@@ -134,6 +134,12 @@ internal static partial class AgentGroupReader
                 "executor_reregistration_timeout",
                 group.ExecutorReregistrationTimeout,
                 OptionTypes.Between(TimeSpan.FromMilliseconds(1), TimeSpan.FromSeconds(15))),
+            ExecutorShutdownGracePeriod = section.Read(
+                "executor_shutdown_grace_period",
+                group.ExecutorShutdownGracePeriod,
+                OptionTypes.Duration),
+            RecoveryTimeout = section.Read(
+                "recovery_timeout", group.RecoveryTimeout, OptionTypes.Duration),
             Revocable = section.Read("revocable", group.Revocable, Revocable),
             Region = section.Read("region", group.Region, DomainName),
             Zone = section.Read("zone", group.Zone, DomainName),

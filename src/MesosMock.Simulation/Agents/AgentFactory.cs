@@ -75,6 +75,8 @@ internal sealed class AgentFactory
             HasHttpCommandExecutor = _group.HasHttpCommandExecutor,
             ExecutorRegistrationTimeout = _group.ExecutorRegistrationTimeout,
             ExecutorReregistrationTimeout = _group.ExecutorReregistrationTimeout,
+            ExecutorShutdownGracePeriod = _group.ExecutorShutdownGracePeriod,
+            RecoveryTimeout = _group.RecoveryTimeout,
         };
     }
 
@@ -100,6 +102,8 @@ internal sealed class AgentFactory
             HasHttpCommandExecutor = former.HasHttpCommandExecutor,
             ExecutorRegistrationTimeout = former.ExecutorRegistrationTimeout,
             ExecutorReregistrationTimeout = former.ExecutorReregistrationTimeout,
+            ExecutorShutdownGracePeriod = former.ExecutorShutdownGracePeriod,
+            RecoveryTimeout = former.RecoveryTimeout,
         };
     }
 

@@ -6,9 +6,6 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class AgentOutages(Simulator simulator)
 {
-    /// <summary>How long executors wait for their agent: its <c>--recovery_timeout</c>.</summary>
-    public static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(15);
-
     // Mesos src/master/master.cpp, the message of SlaveObserver.
     private string NeverReregistered => "agent did not reregister within "
         + $"{DurationFlag.Print(simulator.Options.AgentReregisterTimeout)} after disconnecting";
@@ -68,11 +65,12 @@ internal sealed class AgentOutages(Simulator simulator)
         GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
     }
 
-    /// <summary>Whether an agent that is down for this long is certain to be back before any
+    /// <summary>Whether agents that are down for this long are certain to be back before any
     /// timeout expires.</summary>
-    public bool IsBackInTime(TimeSpan down) => down < PingTimeOfRestart(draw: 0)
+    public bool AreBackInTime(IEnumerable<Agent> agents, TimeSpan down) =>
+        down < PingTimeOfRestart(draw: 0)
         && down < simulator.Options.AgentReregisterTimeout
-        && down < RecoveryTimeout;
+        && agents.All(agent => down < agent.RecoveryTimeout);
 
     /// <summary>Ends the tasks that have not outlived the agent's process or its host, however the
     /// agent comes back.</summary>
@@ -195,7 +193,7 @@ internal sealed class AgentOutages(Simulator simulator)
         {
             Detection = KeepFirst(earlier?.Detection, outage.Detection),
             RecoveryEnd =
-                earlier?.RecoveryEnd ?? Schedule(new RecoveryTimer(agent), RecoveryTimeout),
+                earlier?.RecoveryEnd ?? Schedule(new RecoveryTimer(agent), agent.RecoveryTimeout),
         };
         foreach (var task in agent.Tasks)
         {

@@ -18,11 +18,12 @@ internal static class CommandExecutor
     /// DEFAULT_EXECUTOR_MEM.</summary>
     public const long Mem = 32 * FixedPoint.One;
 
-    // The executor's time beyond the task's grace period: 1 s to reap, and 1 s to report.
-    private const long ShutdownBufferNanoseconds = 2_000_000_000;
-
     private const int CommandLengthMax = 15;
     private const int CommandLengthCut = 12;
+
+    /// <summary>The executor's time beyond the task's grace period: 1 s to reap, and 1 s to
+    /// report.</summary>
+    public static readonly TimeSpan ShutdownBuffer = TimeSpan.FromSeconds(2);
 
     public static ExecutorInfo InfoOf(AgentTaskView task)
     {
@@ -59,7 +60,7 @@ internal static class CommandExecutor
             return null;
         }
 
-        var nanoseconds = (Int128)grace.Nanoseconds + ShutdownBufferNanoseconds;
+        var nanoseconds = (Int128)grace.Nanoseconds + ShutdownBuffer.ToDurationInfo().Nanoseconds;
         return new DurationInfo(long.CreateSaturating(nanoseconds));
     }
 

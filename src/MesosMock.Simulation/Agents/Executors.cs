@@ -6,10 +6,6 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>Simulates custom and default executors, from their first task to their exit.</summary>
 internal sealed class Executors(Simulator simulator)
 {
-    /// <summary>Mesos src/slave/constants.hpp: how long an executor may take to shut
-    /// down.</summary>
-    private static readonly TimeSpan ShutdownGrace = TimeSpan.FromSeconds(5);
-
     /// <summary>The wait status of a process that exited with code 1.</summary>
     private const int CrashedStatus = 256;
 
@@ -18,8 +14,8 @@ internal sealed class Executors(Simulator simulator)
 
     /// <summary>How long an executor may take to shut down; null stands for a command executor.
     /// </summary>
-    public static TimeSpan ShutdownGraceOf(Executor? executor) =>
-        executor?.Info.ShutdownGracePeriod?.ToTimeSpan() ?? ShutdownGrace;
+    public static TimeSpan ShutdownGraceOf(Executor? executor, Agent agent) =>
+        executor?.Info.ShutdownGracePeriod?.ToTimeSpan() ?? agent.ExecutorShutdownGracePeriod;
 
     public static void Add(Executor executor)
     {
@@ -454,7 +450,7 @@ internal sealed class Executors(Simulator simulator)
             return;
         }
 
-        var grace = ShutdownGraceOf(executor);
+        var grace = ShutdownGraceOf(executor, executor.Agent);
         executor.Shutdown = new ShutdownTimer(executor);
         if (executor.Process?.Connection is { } connection)
         {

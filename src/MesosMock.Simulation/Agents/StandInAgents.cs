@@ -126,6 +126,8 @@ internal sealed class StandInAgents(Simulator simulator)
         former.HasHttpCommandExecutor = group.HasHttpCommandExecutor;
         former.ExecutorRegistrationTimeout = group.ExecutorRegistrationTimeout;
         former.ExecutorReregistrationTimeout = group.ExecutorReregistrationTimeout;
+        former.ExecutorShutdownGracePeriod = group.ExecutorShutdownGracePeriod;
+        former.RecoveryTimeout = group.RecoveryTimeout;
         if (recovery.KeepsId)
         {
             simulator.AgentOutages.Reconfigure(former, start, down: TimeSpan.Zero);

@@ -35,19 +35,24 @@ internal static class KillGrace
     /// src/launcher/executor.cpp).</summary>
     public static readonly TimeSpan Default = TimeSpan.FromSeconds(3);
 
-    /// <summary>The Docker executor's default kill grace period, which is its own shutdown grace
-    /// period (src/docker/executor.cpp, killTask).</summary>
-    private static readonly TimeSpan DefaultOfDocker = TimeSpan.FromSeconds(5);
-
     /// <summary>
-    /// A task's grace period when its executor shuts down: a command executor knows the task's own
-    /// policy, the default executor does not use it (src/slave/slave.cpp, Slave::getExecutorInfo;
+    /// A task's grace period when its executor shuts down. A command executor knows the task's own
+    /// policy, and else takes what its agent allows; the default executor uses neither
+    /// (src/slave/slave.cpp, Slave::getExecutorInfo; src/launcher/executor.cpp, shutdown;
     /// src/launcher/default_executor.cpp).
     /// </summary>
-    public static TimeSpan OfShutdown(ClusterTask task) =>
-        task.Executor is null && task.Info.KillPolicy?.GracePeriod is { } own
+    public static TimeSpan OfShutdown(ClusterTask task)
+    {
+        if (task.Executor is not null)
+        {
+            return Default;
+        }
+
+        var allowed = task.Agent.ExecutorShutdownGracePeriod - CommandExecutor.ShutdownBuffer;
+        return task.Info.KillPolicy?.GracePeriod is { } own
             ? AtLeastZero(own)
-            : Default;
+            : Durations.Max(allowed, TimeSpan.Zero);
+    }
 
     /// <summary>
     /// A kill's grace period: from the KILL's policy, else the task's, else the default; a drain
@@ -80,7 +85,9 @@ internal static class KillGrace
             return AtLeastZero(own);
         }
 
-        return Containers.IsDockerTask(task) ? DefaultOfDocker : Default;
+        // The Docker executor uses its own shutdown grace period (src/docker/executor.cpp,
+        // killTask).
+        return Containers.IsDockerTask(task) ? task.Agent.ExecutorShutdownGracePeriod : Default;
     }
 
     private static TimeSpan AtLeastZero(DurationInfo grace) =>

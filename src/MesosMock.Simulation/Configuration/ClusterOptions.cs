@@ -497,6 +497,20 @@ public sealed record AgentGroupOptions
     /// <value>1 ms to 15 s. Default 2 s.</value>
     public TimeSpan ExecutorReregistrationTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>
+    /// How long an executor may take to shut down, unless it names its own time. Mesos flag
+    /// <c>--executor_shutdown_grace_period</c>.
+    /// </summary>
+    /// <value>0 s and above. Default 5 s.</value>
+    public TimeSpan ExecutorShutdownGracePeriod { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// How long executors wait for an agent whose process is down. Mesos flag
+    /// <c>--recovery_timeout</c>.
+    /// </summary>
+    /// <value>0 s and above. Default 15 min.</value>
+    public TimeSpan RecoveryTimeout { get; init; } = TimeSpan.FromMinutes(15);
+
     /// <summary>Resources that tasks may use until the agent revokes them, as its resource
     /// estimator reports them; in the form of <see cref="Resources"/>.</summary>
     /// <value>Default empty: none.</value>

@@ -117,6 +117,12 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The agent's flag <c>--executor_reregistration_timeout</c>.</summary>
     public required TimeSpan ExecutorReregistrationTimeout { get; set; }
 
+    /// <summary>The agent's flag <c>--executor_shutdown_grace_period</c>.</summary>
+    public required TimeSpan ExecutorShutdownGracePeriod { get; set; }
+
+    /// <summary>The agent's flag <c>--recovery_timeout</c>.</summary>
+    public required TimeSpan RecoveryTimeout { get; set; }
+
     public Instant RegisteredAt
     {
         get;

@@ -20,6 +20,8 @@ public sealed class AgentProcessView
         HasHttpCommandExecutor = agent.HasHttpCommandExecutor;
         ExecutorRegistrationTimeout = agent.ExecutorRegistrationTimeout;
         ExecutorReregistrationTimeout = agent.ExecutorReregistrationTimeout;
+        ExecutorShutdownGracePeriod = agent.ExecutorShutdownGracePeriod;
+        RecoveryTimeout = agent.RecoveryTimeout;
         Now = simulator.Now;
         Options = simulator.Options;
         LoggingLevel = simulator.LoggingLevel.Current;
@@ -52,6 +54,10 @@ public sealed class AgentProcessView
     internal TimeSpan ExecutorRegistrationTimeout { get; }
 
     internal TimeSpan ExecutorReregistrationTimeout { get; }
+
+    internal TimeSpan ExecutorShutdownGracePeriod { get; }
+
+    internal TimeSpan RecoveryTimeout { get; }
 
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }

@@ -41,7 +41,6 @@ internal static class AgentFlags
         ("docker_volume_checkpoint_dir", "/var/run/mesos/isolators/docker/volume"),
         ("docker_volume_chown", "false"),
         ("enforce_container_disk_quota", "false"),
-        ("executor_shutdown_grace_period", "5secs"),
         ("fetcher_cache_dir", "/tmp/mesos/fetch"),
         ("fetcher_cache_size", "2GB"),
         ("fetcher_stall_timeout", "1mins"),
@@ -70,7 +69,6 @@ internal static class AgentFlags
         ("quiet", "false"),
         ("reconfiguration_policy", "equal"),
         ("recover", "reconnect"),
-        ("recovery_timeout", "15mins"),
         ("registration_backoff_factor", "1secs"),
         ("revocable_cpu_low_priority", "true"),
         ("runtime_dir", "/var/run/mesos"),
@@ -99,6 +97,9 @@ internal static class AgentFlags
             MasterFlags.Print(process.ExecutorRegistrationTimeout));
         flags["executor_reregistration_timeout"] =
             MasterFlags.Print(process.ExecutorReregistrationTimeout);
+        flags["executor_shutdown_grace_period"] =
+            MasterFlags.Print(process.ExecutorShutdownGracePeriod);
+        flags["recovery_timeout"] = MasterFlags.Print(process.RecoveryTimeout);
         flags["work_dir"] = process.Options.WorkDirectory ?? SandboxPaths.WorkDirectory;
         var authenticates = options.Authentication.AuthenticatesAtAgents ? "true" : "false";
         flags.Add("authenticate_http_readonly", authenticates);

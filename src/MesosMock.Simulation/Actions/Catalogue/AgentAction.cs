@@ -432,14 +432,14 @@ internal sealed class AgentAction(ActionInfo info)
     private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
-        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
+        var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
         return isBackInTime ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}" : null;
     }
 
     private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
-        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
+        var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
         if (!isBackInTime || !agents.All(agent => agent.IsRegistered))
         {
             return null;

@@ -97,7 +97,7 @@ internal static class ReconfigureAgents
         }
 
         var keepsIds = recoveries[0].KeepsId;
-        var isBackInTime = context.Simulator.AgentOutages.IsBackInTime(down);
+        var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
         var allStartAlike =
             recoveries.All(other => other.Refusal is null && other.KeepsId == keepsIds);
         if (!isBackInTime || !allStartAlike)

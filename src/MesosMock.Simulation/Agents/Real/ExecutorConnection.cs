@@ -220,7 +220,8 @@ internal sealed class ExecutorConnection(
     {
         _isReleased = true;
         ShutDown();
-        real.Host.SetRealTimer(new LastGrace(this, process), Executors.ShutdownGraceOf(executor));
+        var grace = Executors.ShutdownGraceOf(executor, Agent);
+        real.Host.SetRealTimer(new LastGrace(this, process), grace);
         simulator.Timers.Cancel(_timeout);
     }
 

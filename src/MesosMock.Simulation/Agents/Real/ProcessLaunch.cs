@@ -151,14 +151,14 @@ internal sealed class ProcessLaunch
         yield return ("MESOS_EXECUTOR_ID", _task.AgentExecutorId.Value);
         yield return (
             "MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD",
-            MasterFlags.Print(Executors.ShutdownGraceOf(_task.Executor)));
+            MasterFlags.Print(Executors.ShutdownGraceOf(_task.Executor, agent)));
         yield return ("MESOS_FRAMEWORK_ID", _task.Framework.Id.Value);
         yield return ("MESOS_HTTP_COMMAND_EXECUTOR", agent.HasHttpCommandExecutor ? "1" : "0");
         yield return (WireNames.AgentIdVariable, agent.Id.Value);
         yield return (WireNames.AgentProcessVariable, $"{WireNames.AgentProcess}@{endPoint}");
         if (checkpoints)
         {
-            yield return ("MESOS_RECOVERY_TIMEOUT", "15mins");
+            yield return ("MESOS_RECOVERY_TIMEOUT", MasterFlags.Print(agent.RecoveryTimeout));
             yield return (
                 "MESOS_SUBSCRIPTION_BACKOFF_MAX",
                 MasterFlags.Print(agent.ExecutorReregistrationTimeout));
