@@ -36,8 +36,10 @@ internal static class LoopbackNames
         return cluster with { Agents = [.. cluster.Agents.Select(Rename)] };
     }
 
+    /// <summary>Agents whose address is their name keep it, since machine ids compare
+    /// both.</summary>
     private static bool UsesLoopback(AgentGroupOptions group) =>
-        group.Hostname == AgentTexts.Loopback;
+        group is { Hostname: AgentTexts.Loopback, Ip: not AgentTexts.Loopback };
 
     private static string FirstOf(string pattern) =>
         AgentTexts.HostnameOf([pattern], index: 0, number: 0);

@@ -42,8 +42,12 @@ internal static partial class AgentGroupReader
         "a host name, in which {n} stands for the agent's number, or a name for each agent",
         FindHostnameProblem);
 
-    private static readonly OptionType<IPAddress?> Ip =
-        OptionTypes.OrWord(OptionTypes.IpAddress, "own", toNullable: value => value);
+    private static readonly OptionType<string?> Ip = OptionTypes.OrWord(
+        OptionTypes.Text(
+            $"an IPv4 or IPv6 address such as \"127.0.0.1\", or \"{AgentTexts.Loopback}\"",
+            text => text == AgentTexts.Loopback ? null : OptionTypes.IpAddress.Text.Check(text)),
+        "own",
+        toNullable: value => (string?)value);
 
     private static readonly OptionType<string?> AdvertiseIp = OptionTypes.OrWord(
         OptionTypes.Text(
@@ -202,10 +206,11 @@ internal static partial class AgentGroupReader
     private static AgentGroupOptions ReadAddress(SectionReader section, int? agentPort)
     {
         var ip = section.Read("ip", fallback: null, Ip);
+        var address = IPAddress.TryParse(ip, out var parsed) ? parsed : null;
         var portDefault = agentPort ?? AgentGroupOptions.PortDefault;
         var port = section.Read("port", portDefault, Port);
         var advertiseIp = section.Read("advertise_ip", fallback: null, AdvertiseIp);
-        if (AdvertisesWildcard(ip, advertiseIp))
+        if (AdvertisesWildcard(address, advertiseIp))
         {
             var key = advertiseIp is null ? "ip" : "advertise_ip";
             section.Problem(
@@ -214,7 +219,7 @@ internal static partial class AgentGroupReader
 
         var group = new AgentGroupOptions
         {
-            Ip = ip?.ToString(),
+            Ip = address?.ToString() ?? ip,
             Port = port == portDefault ? null : port,
             AdvertiseIp = advertiseIp,
             AdvertisePort = section.Read("advertise_port", fallback: null, AdvertisePort),
@@ -262,7 +267,8 @@ internal static partial class AgentGroupReader
         var firstAdvertised = group.AdvertisePort ?? firstListening;
         var first = Math.Max(firstListening, firstAdvertised);
         var last = first + group.Count - 1;
-        var sharesAddress = group.Ip is not null || group.AdvertiseIp is not null;
+        var sharesAddress =
+            group.Ip is not (null or AgentTexts.Loopback) || group.AdvertiseIp is not null;
         if (sharesAddress && last > PortMax)
         {
             section.Problem(

@@ -111,7 +111,8 @@ internal static class RealTaskSetup
     }
 
     private static bool HasExternalIp(AgentGroupOptions group) =>
-        group.Ip is not null && !IPAddress.IsLoopback(IPAddress.Parse(group.Ip));
+        group.Ip is not (null or AgentTexts.Loopback)
+        && !IPAddress.IsLoopback(IPAddress.Parse(group.Ip));
 
     /// <summary>Gives an agent group a resolvable host name in place of the default one. A name
     /// that the user chose is kept.</summary>

@@ -22,12 +22,12 @@ internal sealed class AgentAddresses(ClusterOptions options)
     /// <summary>The address of the next agent of a group.</summary>
     /// <param name="group">The agent's group.</param>
     /// <param name="index">The agent's index among all agents.</param>
-    /// <param name="hostname">The agent's host name.</param>
-    public AgentAddress Assign(AgentGroupOptions group, int index, string hostname)
+    /// <param name="number">The agent's number, as in its host name.</param>
+    public AgentAddress Assign(AgentGroupOptions group, int index, int number)
     {
         _assignedCount++;
         var firstPort = group.Port ?? options.AgentPort ?? AgentGroupOptions.PortDefault;
-        var sharedIp = group.Ip ?? DefaultIpOf(group, hostname);
+        var sharedIp = IpOf(group, number);
         return sharedIp is null
             ? AssignOnOwnIp(group, OwnIpOf(index), firstPort)
             : AssignOnSharedIp(group, sharedIp, firstPort);
@@ -74,17 +74,20 @@ internal sealed class AgentAddresses(ClusterOptions options)
         return new AgentAddress(advertisedIp ?? ip, advertisedPort, listener);
     }
 
-    /// <summary>The address of an agent whose group has none; null if it does not listen.</summary>
-    private string? DefaultIpOf(AgentGroupOptions group, string hostname)
+    /// <summary>The address that an agent listens at; null if neither its group nor a socket needs
+    /// a certain one.</summary>
+    private string? IpOf(AgentGroupOptions group, int number)
     {
         // With real tasks, an agent listens at its loopback host name, since frameworks look for it
         // there, at the port that all agents share.
-        if (options.RunsTasks && group.Hostname == AgentTexts.Loopback)
+        var listensAtName =
+            options.RunsTasks && group is { Ip: null, Hostname: AgentTexts.Loopback };
+        if (listensAtName || group.Ip == AgentTexts.Loopback)
         {
-            return hostname;
+            return AgentTexts.LoopbackAddressOf(number);
         }
 
-        return options.AgentPort is null ? null : options.AgentIp;
+        return group.Ip ?? (options.AgentPort is null ? null : options.AgentIp);
     }
 
     /// <summary>Each agent has an address of its own in 10.0.0.0/8.</summary>

@@ -53,7 +53,7 @@ internal sealed class AgentFactory
             ? _group with { AdvertiseIp = AgentTexts.Of(_advertisedIps, indexInGroup) }
             : _group;
         var hostname = AgentTexts.HostnameOf(_hostnames, indexInGroup, number);
-        var address = _simulator.AgentAddresses.Assign(group, index, hostname);
+        var address = _simulator.AgentAddresses.Assign(group, index, number);
         var sharesPorts = _simulator.Options.RunsTasks && !KeepsPorts;
         var resources = sharesPorts ? ResourcesOf(WithOwnPorts(index)) : _resources;
         var info = new AgentInfo

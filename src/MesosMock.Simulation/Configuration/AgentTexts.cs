@@ -8,7 +8,7 @@ internal static class AgentTexts
     public const string Number = "{n}";
 
     /// <summary>
-    /// The host name placeholder that gives each agent its own loopback address. An IP address is
+    /// The host name or address that gives each agent its own loopback address. An IP address is
     /// the only name that differs for each agent and resolves on every computer.
     /// </summary>
     public const string Loopback = "{loopback}";
@@ -39,7 +39,7 @@ internal static class AgentTexts
 
     /// <summary>An agent's own loopback address. Addresses count up from 127.1.0.1, using 250
     /// values of each octet.</summary>
-    private static string LoopbackAddressOf(int number)
+    public static string LoopbackAddressOf(int number)
     {
         const int ValuesPerOctet = 250;
         var (subnet, host) = Math.DivRem(number, ValuesPerOctet);

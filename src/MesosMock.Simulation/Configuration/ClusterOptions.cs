@@ -435,7 +435,8 @@ public sealed record AgentGroupOptions
 
     /// <summary>Address that the agents listen on. Mesos flag <c>--ip</c>. Agents that share an
     /// address get consecutive ports.</summary>
-    /// <value>An IPv4 or IPv6 literal. Default null: each agent has an address of its own.</value>
+    /// <value>An IPv4 or IPv6 literal, or <c>{loopback}</c> for a loopback address for each agent.
+    /// Default null: each agent has an address of its own.</value>
     public string? Ip { get; init; }
 
     /// <summary>Port that the first agent listens on. Mesos flag <c>--port</c>.</summary>

@@ -30,32 +30,33 @@ internal static class MaintenanceCalls
             },
         });
 
-    public static CallReply Start(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
+    public static CallReply Start(Repeated<MachineId> machines, Caller caller, Simulator simulator)
     {
-        if (Refuse(machines, caller, plan, mustBeDown: false) is { } refusal)
+        if (Refuse(machines, caller, simulator, mustBeDown: false) is { } refusal)
         {
             return refusal;
         }
 
-        plan.Start(machines);
+        simulator.Maintenance.Start(machines);
         return CallReply.Done;
     }
 
-    public static CallReply Stop(Repeated<MachineId> machines, Caller caller, MaintenancePlan plan)
+    public static CallReply Stop(Repeated<MachineId> machines, Caller caller, Simulator simulator)
     {
-        if (Refuse(machines, caller, plan, mustBeDown: true) is { } refusal)
+        if (Refuse(machines, caller, simulator, mustBeDown: true) is { } refusal)
         {
             return refusal;
         }
 
-        plan.Stop(machines);
+        simulator.Maintenance.Stop(machines);
         return CallReply.Done;
     }
 
     /// <summary>Mesos authorizes per machine, so anybody may set an empty maintenance
     /// schedule.</summary>
-    public static CallReply Update(Schedule schedule, Caller caller, MaintenancePlan plan)
+    public static CallReply Update(Schedule schedule, Caller caller, Simulator simulator)
     {
+        var plan = simulator.Maintenance;
         if (MaintenanceValidation.Validate(schedule, plan.DownMachines) is { } problem)
         {
             return CallReply.BadRequest(problem);
@@ -66,19 +67,23 @@ internal static class MaintenanceCalls
             return Authorizer.Forbidden;
         }
 
+        MachineMismatches.Warn(schedule.Windows.SelectMany(window => window.MachineIds), simulator);
         plan.Update(schedule);
         return CallReply.Done;
     }
 
     /// <summary>Validates and then authorizes each machine of a maintenance call in turn.</summary>
     private static CallReply? Refuse(
-        Repeated<MachineId> machines, Caller caller, MaintenancePlan plan, bool mustBeDown)
+        Repeated<MachineId> machines, Caller caller, Simulator simulator, bool mustBeDown)
     {
         if (MaintenanceValidation.Validate(machines) is { } malformed)
         {
             return CallReply.BadRequest(malformed);
         }
 
+        // The warning also explains a refusal: the schedule may have the agent's real machine.
+        MachineMismatches.Warn(machines, simulator);
+        var plan = simulator.Maintenance;
         foreach (var machine in machines)
         {
             if (MaintenanceValidation.Validate(machine, plan, mustBeDown) is { } problem)

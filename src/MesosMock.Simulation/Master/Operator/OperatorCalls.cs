@@ -82,11 +82,11 @@ internal static class OperatorCalls
             CallType.GetMaintenanceSchedule =>
                 MaintenanceCalls.GetSchedule(caller, simulator.Maintenance),
             CallType.UpdateMaintenanceSchedule => MaintenanceCalls.Update(
-                call.UpdateMaintenanceSchedule!.Schedule, caller, simulator.Maintenance),
+                call.UpdateMaintenanceSchedule!.Schedule, caller, simulator),
             CallType.StartMaintenance => MaintenanceCalls.Start(
-                call.StartMaintenance!.Machines, caller, simulator.Maintenance),
+                call.StartMaintenance!.Machines, caller, simulator),
             CallType.StopMaintenance => MaintenanceCalls.Stop(
-                call.StopMaintenance!.Machines, caller, simulator.Maintenance),
+                call.StopMaintenance!.Machines, caller, simulator),
             CallType.GetWeights => FrameworkCalls.GetWeights(caller, simulator),
             CallType.UpdateWeights =>
                 FrameworkCalls.UpdateWeights(call.UpdateWeights!, caller, simulator),
