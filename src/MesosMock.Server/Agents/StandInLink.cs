@@ -75,11 +75,13 @@ internal sealed class StandInLink(Stream stream)
 /// <param name="Text">The id of a registered agent, or the reason of a refusal.</param>
 /// <param name="Flags">The flags of an agent that starts, by name.</param>
 /// <param name="Saved">The state that a starting agent found in its work directory.</param>
+/// <param name="Warning">How a registered agent differs from a real one; null if not.</param>
 internal sealed record StandInMessage(
     StandInMessageKind Kind,
     string? Text = null,
     Dictionary<string, string?>? Flags = null,
-    SavedAgentState? Saved = null);
+    SavedAgentState? Saved = null,
+    string? Warning = null);
 
 /// <summary>The messages of a stand-in agent: it sends Start, and then Ping or Shutdown. The master
 /// answers each.</summary>

@@ -70,7 +70,9 @@ internal sealed class StandInEndpoint(EndpointServices services)
                 return reply.Status == StandInAgents.NoLeaderStatus ? null : reply.Body;
             }
 
-            await FollowAsync(link, listener);
+            var warning =
+                StandInAgents.DescribeLoneDomain(flags.Settings.Group, services.Options.Cluster);
+            await FollowAsync(link, listener, warning);
             return null;
         }
         finally
@@ -111,11 +113,11 @@ internal sealed class StandInEndpoint(EndpointServices services)
 
     /// <summary>Answers a stand-in agent's messages until its process ends or the master removes
     /// the agent.</summary>
-    private async Task FollowAsync(StandInLink link, AgentEndPoint listener)
+    private async Task FollowAsync(StandInLink link, AgentEndPoint listener, string? warning)
     {
         while (await services.Loop.ReadAsync(cluster => FindId(cluster, listener)) is { } id)
         {
-            await link.SendAsync(new(StandInMessageKind.Registered, id));
+            await link.SendAsync(new(StandInMessageKind.Registered, id, Warning: warning));
             var message = await ReceiveAsync(link, listener);
             if (message is null)
             {

@@ -17,6 +17,15 @@ internal sealed class StandInAgents(Simulator simulator)
     public Agent? FindAt(AgentEndPoint listener) =>
         simulator.AgentTable.All.LastOrDefault(agent => agent.Listener == listener);
 
+    /// <summary>Differs from Mesos, whose master ignores such an agent (src/master/master.cpp,
+    /// Master::_registerSlave), because released suites may rely on it.</summary>
+    /// <returns>A warning if only the agent has a domain; else null.</returns>
+    public static string? DescribeLoneDomain(AgentGroupOptions agent, ClusterOptions master) =>
+        agent.Region is not null && master.Region is null
+            ? "--domain: a real master without a domain ignores an agent that has one, but the "
+                + "mock accepts it; give the master a --domain, too"
+            : null;
+
     public CallReply Start(Command.StartAgent command)
     {
         if (simulator.Masters.IsRecovering)
@@ -28,6 +37,12 @@ internal sealed class StandInAgents(Simulator simulator)
         if (simulator.AgentTable.All.Count(agent => agent.IsRunning) >= Max)
         {
             return CallReply.Conflict($"The mock's limit is {Max} agents that run at once");
+        }
+
+        if (DescribeLoneDomain(command.Settings.Group, simulator.Options) is { } warning
+            && !simulator.Options.IsOfOlderRecord)
+        {
+            simulator.Warn($"Agent at {command.Listener.Ip}:{command.Listener.Port}: {warning}");
         }
 
         var former = FindAt(command.Listener);

@@ -158,6 +158,10 @@ internal sealed class AgentStandIn(string name, AgentStartFlags flags, TextWrite
                 knownId = id;
                 _directory?.Save(id);
                 _linesSinceRegistration.Clear();
+                if (answer.Warning is { } warning)
+                {
+                    Log(warning);
+                }
 
                 // Test suites wait for these log lines of src/slave/slave.cpp.
                 Log(id == savedId
