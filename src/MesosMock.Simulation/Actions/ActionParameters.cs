@@ -40,6 +40,9 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
     /// default.</summary>
     internal string Preset { get; init; } = "";
 
+    internal bool IsDuration => Type
+        is ParameterType.Duration or ParameterType.DurationOrNever or ParameterType.Distribution;
+
     internal DurationRole DurationRole => DurationRoles.Of(Name);
 
     /// <summary>The format that a text value must have; null if any text is valid.</summary>

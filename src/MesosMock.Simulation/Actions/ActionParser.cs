@@ -16,6 +16,9 @@ internal sealed class ActionLineParser(
     private readonly List<KeyValuePair<string, string>> _pairs = [];
     private int _position = start;
 
+    // The last duration without a unit, and the position after it.
+    private (ActionParameter Parameter, int End)? _bareDuration;
+
     private ActionInfo Info => action.Info;
 
     private LineWord Current => words[_position - 1];
@@ -49,13 +52,25 @@ internal sealed class ActionLineParser(
         while (_position < words.Count)
         {
             var word = NextWord();
+            var unitRefusal = RefuseAsUnit(word);
             if (ReadWord(word) is { } refusal)
             {
-                return refusal;
+                return unitRefusal ?? refusal;
             }
         }
 
         return null;
+    }
+
+    /// <summary>The refusal for a word that fits nowhere, and was probably meant as the unit of the
+    /// number before it; null if it was not.</summary>
+    private ActionRefusal? RefuseAsUnit(string word)
+    {
+        var maySelect = Info.Targets is not null && _selectors.Count == 0;
+        var mayBeUnit = word.All(char.IsLetter) && FindParameter(word) is null && !maySelect;
+        return mayBeUnit && _bareDuration is var (parameter, end) && end == _position - 1
+            ? ParameterValues.Check(parameter, $"{_arguments.Text(parameter.Name)} {word}")
+            : null;
     }
 
     private string NextWord() => line[words[_position++].Place];
@@ -191,6 +206,11 @@ internal sealed class ActionLineParser(
     {
         var parameter = FindParameter(written);
         var value = ActionLexer.ValueOf(typed);
+        if (Info.TakesPairs || parameter is { IsDuration: true })
+        {
+            value = ReadRestOfDuration(value);
+        }
+
         if (parameter is null)
         {
             var isPair = Info.TakesPairs && !written.AsSpan().ContainsAnyExcept(KeyCharacters);
@@ -208,8 +228,22 @@ internal sealed class ActionLineParser(
             return ActionRefusal.Bad($"{parameter.Name} is given more than once");
         }
 
+        if (parameter.IsDuration && value is [.., >= '0' and <= '9'])
+        {
+            _bareDuration = (parameter, _position);
+        }
+
         _arguments.Set(parameter.Name, value);
         return ParameterValues.Check(parameter, value);
+    }
+
+    private string ReadRestOfDuration(string first)
+    {
+        var following = words.Skip(_position).Select(word => word.Text);
+        var count = DurationWords.CountFollowing(first, following);
+        var duration = string.Join(' ', following.Take(count).Prepend(first));
+        _position += count;
+        return duration;
     }
 
     private ActionRefusal? Complete(out ParsedAction? parsed)

@@ -175,7 +175,7 @@ public static partial class DurationText
     }
 
     /// <summary>Matches a duration with several units, such as <c>1h30m</c>.</summary>
-    [GeneratedRegex(@"^\s*(?:(?<part>[0-9.]+[a-z]+)\s*){2,}$")]
+    [GeneratedRegex(@"^\s*(?:(?<part>[0-9.]+\s*[a-z]+)\s*){2,}$")]
     private static partial Regex SeveralUnits();
 
     private static bool TryParseNumber(ReadOnlySpan<char> text, out double number)

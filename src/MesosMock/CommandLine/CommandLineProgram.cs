@@ -39,7 +39,8 @@ internal static class CommandLineProgram
             }
 
             var (own, framework) = FrameworkCommand.Split(arguments);
-            var result = CommandLineParser.Parse(CreateRoot(context, framework), own, Parsing);
+            var words = DurationWords.Join(own, "--for", "--timeout");
+            var result = CommandLineParser.Parse(CreateRoot(context, framework), words, Parsing);
             var isHelpOrVersion = result.Action is { ClearsParseErrors: true };
             if (!isHelpOrVersion && UsageError.Find(result) is { } problem)
             {

@@ -15,7 +15,9 @@ internal sealed class CtlOptions
     public CtlOptions(CtlQuery query, IReadOnlyList<string> words)
     {
         var rest = CtlArguments.ExtractOptions(
-            words, IsOption, (option, value) => ReadOption(query, option, value));
+            DurationWords.Join(words, "--timeout"),
+            IsOption,
+            (option, value) => ReadOption(query, option, value));
         _expression = rest.Count > 0 ? string.Join(' ', rest) : null;
         Problem ??= FindProblem(query, rest);
         if (_values.Remove(CtlLint.FailOn, out var severity))
