@@ -30,7 +30,7 @@ internal static class FaultReader
             Takes = value => TomlText.TextOf(value) is not null,
         };
 
-    public static FaultOptions Read(SectionReader section)
+    public static FaultOptions Read(SectionReader section, ClusterOptions cluster)
     {
         var id = section.ReadRequired("fault", fallback: "", Id);
         var defaults = new FaultOptions { Fault = id };
@@ -57,6 +57,14 @@ internal static class FaultReader
         if (fault.Mode != defaults.Mode && FaultRule.DescribeIgnoredMode(fault) is { } note)
         {
             section.Warning("mode", note);
+        }
+
+        if (FaultCatalogue.Check(fault).Count == 0)
+        {
+            foreach (var ignored in IgnoredParameters.Find(fault, cluster))
+            {
+                section.Warning("fault", ignored);
+            }
         }
 
         return fault;

@@ -133,7 +133,7 @@ internal static class SettingsReader
         cluster = EmulationReader.Read(root.Section("emulation"), cluster);
         cluster = cluster with
         {
-            Faults = [.. root.Sections("fault").Select(FaultReader.Read)],
+            Faults = [.. root.Sections("fault").Select(table => FaultReader.Read(table, cluster))],
             TaskRules = [.. root.Sections("task_rule").Select(TaskRuleReader.Read)],
             ExecutorRules =
                 [.. root.Sections("executor_rule").Select(ExecutorRuleReader.Read)],

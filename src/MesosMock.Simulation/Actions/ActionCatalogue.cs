@@ -130,6 +130,10 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// </summary>
     internal Func<string, ParsedAction, string>? StoryTitle { get; init; }
 
+    /// <summary>Says which parameter of a line has no effect beside the others, before the action
+    /// runs; null for none.</summary>
+    internal Func<ActionContext, string?> DescribeIgnored { get; init; } = _ => null;
+
     /// <summary>Whether the cluster stays changed, so that later stories depend on it.</summary>
     internal bool IsPermanent { get; init; }
 

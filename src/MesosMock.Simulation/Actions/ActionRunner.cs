@@ -102,10 +102,16 @@ internal sealed class ActionRunner(Simulator simulator)
         var count = _successes.GetValueOrDefault(name);
         var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
         var context = new ActionContext(simulator, parsed, sequence) { Occurrence = drawKey };
+        var ignored = parsed.Action.Info.DescribeIgnored(context);
         var outcome = parsed.Action.Run(context);
         if (outcome.Refusal is not null)
         {
             return outcome;
+        }
+
+        if (ignored is not null && !simulator.Options.IsOfOlderRecord)
+        {
+            outcome = outcome with { Effect = $"{outcome.Effect}; {ignored}" };
         }
 
         _successes[name] = count + 1;

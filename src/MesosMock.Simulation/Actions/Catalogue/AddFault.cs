@@ -108,6 +108,12 @@ internal sealed class AddFault : ClusterAction
             text += $"; {note}";
         }
 
+        if (!options.IsOfOlderRecord)
+        {
+            var ignored = IgnoredParameters.Find(rule.Options, options);
+            text += string.Concat(ignored.Select(sentence => $"; {sentence}"));
+        }
+
         return text;
     }
 }

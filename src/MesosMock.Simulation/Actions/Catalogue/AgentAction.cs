@@ -56,6 +56,7 @@ internal sealed class AgentAction(ActionInfo info)
                     Default = "60s",
                 },
             ],
+            DescribeIgnored = AgentParameters.DescribeLateDetection,
             Undo = UndoKind.Healing,
             Key = 'p',
             Keywords = "network partition, netsplit, cut off, disconnect, unplug, isolate node",

@@ -27,6 +27,14 @@ internal static class AgentParameters
         return context.Simulator.AgentRatios.DelayAgentDetected.Sample(draw);
     }
 
+    /// <summary>A note if a partition ends before the detection time that its line gives; else
+    /// null.</summary>
+    public static string? DescribeLateDetection(ActionContext context) =>
+        context.Arguments.OptionalDistribution(AgentAction.ReturnAfter) is { IsConstant: true } time
+        && time.Sample(0) < context.Arguments.OptionalDuration(Detect.Name)
+            ? $"{Detect.Name} has no effect: the agent is back before the master notices"
+            : null;
+
     /// <summary>How long the master takes to detect the lost agent; null if that time is
     /// random.</summary>
     public static TimeSpan? DetectionIfCertain(ActionContext context)

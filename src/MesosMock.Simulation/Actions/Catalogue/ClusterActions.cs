@@ -42,6 +42,10 @@ internal static class ClusterActions
                 Needs = RunFeature.SeveralMasters,
             },
         ],
+        DescribeIgnored = context =>
+            context.Arguments.Given.Contains(Down) && context.Simulator.Masters.Group.All.Count == 1
+                ? $"{Down} has no effect with one master"
+                : null,
         Undo = UndoKind.Healing,
         Key = 'f',
         Keywords = "leader election, leader change, master restart, master crash",

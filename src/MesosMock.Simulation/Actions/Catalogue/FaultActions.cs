@@ -230,7 +230,7 @@ internal sealed class FaultShortcut(
         {
             line += $" parameters.{For}={ActionLexer.Quote(timeout)} then=failed";
         }
-        else if (context.Arguments.Text(For) is { } time && HasOwnDuration(id))
+        else if (context.Arguments.Text(For) is { } time && NeedsDuration(id, context))
         {
             // The fault gets the same duration as its fault rule, so that both end together.
             line += $" parameters.{For}={ActionLexer.Quote(time)}";
@@ -513,9 +513,10 @@ internal sealed class FaultShortcut(
     private static string DescribeFaults(ActionInfo info, string fault) =>
         HasNext(info) ? string.Join(" or ", FaultsByMessage.Values) : fault;
 
-    private static bool HasOwnDuration(string id) =>
+    private static bool NeedsDuration(string id, ActionContext context) =>
         FaultCatalogue.Find(id) is { } definition
-        && definition.Parameters.Any(parameter => parameter.Name == For);
+        && definition.Parameters.Any(parameter => parameter.Name == For)
+        && !context.Line.Pairs.Any(pair => pair.Key == $"parameters.{For}");
 
     private static FaultShortcut WithFaultKeywords(ActionInfo info, string fault)
     {

@@ -62,6 +62,7 @@ internal static class MessageActions
                 NumberParameter,
                 new(ForGood, ParameterType.Flag, "also drop the agent's retries"),
             ],
+            DescribeIgnored = DescribeNoRetries,
             WhyNoUndo = "it is lost",
         })
         {
@@ -128,6 +129,12 @@ internal static class MessageActions
         var isRetried = uuid is not null && !isForGood;
         return Done(held, isRetried ? "dropped; its agent sends it again" : "dropped");
     }
+
+    private static string? DescribeNoRetries(ActionContext context) =>
+        context.Arguments.Flag(ForGood)
+        && Find(context)?.View.Message is not TrafficMessage.ToScheduler { ResentUuid: not null }
+            ? $"{ForGood} has no effect, since nobody sends this message again"
+            : null;
 
     private static void DropRetries(HeldMessage held, Protocol.Bytes uuid, Simulator simulator)
     {

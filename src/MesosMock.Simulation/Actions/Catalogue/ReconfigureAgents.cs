@@ -54,6 +54,9 @@ internal static class ReconfigureAgents
             new(NewId, ParameterType.Flag, "register as a new agent"),
             AgentParameters.Down,
         ],
+        DescribeIgnored = context => StartOf(context) is { IsAdditive: true, ForgetsId: true }
+            ? $"{Policy} has no effect with {NewId}"
+            : null,
         Danger = Danger.Final,
         Key = 'c',
         WhyNoUndo = "its old settings are gone",

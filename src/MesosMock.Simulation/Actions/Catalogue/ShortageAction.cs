@@ -28,6 +28,9 @@ internal sealed class ShortageAction : ClusterAction
             },
             new(For, ParameterType.Duration, "time until they are back") { Default = "1m" },
         ],
+        DescribeIgnored = context => IsEnd(context.Line) && context.Arguments.Given.Contains(For)
+            ? $"{For} has no effect with a share of 0"
+            : null,
         Undo = UndoKind.Healing,
         Key = '%',
         Keywords = "shortage, out of resources, out of capacity, cluster full, CPU exhaustion, "

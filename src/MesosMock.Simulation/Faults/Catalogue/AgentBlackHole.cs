@@ -28,6 +28,7 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["apache/spark#17619", "docs/task-state-reasons.md"],
         Parameters = [AfterTime, State, For],
+        Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };
 
     public override Blocks BlocksWhenFiring => Blocks.Running;

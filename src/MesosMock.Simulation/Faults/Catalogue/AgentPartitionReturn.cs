@@ -36,6 +36,12 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         Heals = "Partitioned agents return at once.",
         Evidence = ["d2iq-archive/marathon#5506", "DataBiosphere/toil#1553"],
         Parameters = [Detect, ReturnAfter, KillNonAware, FailureEvent],
+        Ignored =
+        [
+            IgnoredParameters.With(ReturnAfter, time => time is null, KillNonAware),
+            .. IgnoredParameters.AfterHealing(Detect, ReturnAfter),
+            new([Detect, FailureEvent], (rule, _) => DescribeEarlyReturn(rule)),
+        ],
     };
 
     public EventVerdict OnEvent(Framework framework, Event message)
@@ -64,6 +70,12 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
             Draw(Detect, subject),
             DrawOrNever(ReturnAfter, subject));
     }
+
+    private static string? DescribeEarlyReturn(FaultOptions rule) =>
+        ReturnAfter.ValueIn(rule) is { IsConstant: true } time
+        && time.Sample(0) < Detect.ValueIn(rule).Sample(0)
+            ? $"with return_after={time}: the agent is back before the master notices"
+            : null;
 
     private void OnReturned(Framework framework, TaskId taskId, AgentId agentId)
     {

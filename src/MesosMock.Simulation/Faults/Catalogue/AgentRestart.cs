@@ -21,6 +21,7 @@ internal sealed class AgentRestart : AgentFault
         Heals = "Agents that are still down return at once.",
         Evidence = ["mesos/storm#106", "docs/agent-recovery.md"],
         Parameters = [Down, ExecutorsSurvive],
+        Ignored = [.. IgnoredParameters.AfterHealing(Down)],
     };
 
     protected override void Disrupt(Agent agent, in FaultSubject subject)

@@ -19,6 +19,7 @@ internal sealed class AgentReturnNewId : AgentFault
         Heals = "Agents that are still down return at once, with their old id.",
         Evidence = ["mesos/chronos#824", "HubSpot/Singularity#637"],
         Parameters = [ReturnAfter],
+        Ignored = [.. IgnoredParameters.AfterHealing(ReturnAfter)],
     };
 
     protected override void Disrupt(Agent agent, in FaultSubject subject) =>

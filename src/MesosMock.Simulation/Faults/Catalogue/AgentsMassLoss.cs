@@ -27,6 +27,8 @@ internal sealed class AgentsMassLoss : AgentFault
         Heals = "All agents return at once.",
         Evidence = ["src/tests/partition_tests.cpp", "d2iq-archive/marathon#3080"],
         Parameters = [LostShare, LossInterval, Return],
+        CountsTargetsBy = LostShare,
+        Ignored = [.. IgnoredParameters.AfterHealing(Return, LossInterval)],
     };
 
     /// <summary>The parameters of a rule that loses all its targets, and not a share.</summary>

@@ -23,6 +23,7 @@ internal sealed class AuthExpire : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
         Parameters = [DurationParameter, Principal, Secret],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = options => options.HostFlags.Any(IsAuthentication)
             ? null
             : "it needs [master] authenticate_http_frameworks = true, or another realm",

@@ -28,6 +28,7 @@ internal sealed class CallStale : CallFault
         Heals = "The stream is closed.",
         Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#4266"],
         Parameters = [Calls, Kind, CloseAfter],
+        Ignored = [.. IgnoredParameters.AfterHealing(CloseAfter)],
     };
 
     public override bool MayLinger => _streams.HasAny;

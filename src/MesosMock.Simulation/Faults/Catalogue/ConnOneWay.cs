@@ -23,6 +23,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
         Heals = "The stream is closed.",
         Evidence = ["d2iq-archive/marathon#4266", "src/tests/partition_tests.cpp"],
         Parameters = [For, StartTimer],
+        Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };
 
     public override bool MayLinger => _streams.HasAny;

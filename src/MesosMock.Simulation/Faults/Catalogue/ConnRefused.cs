@@ -21,6 +21,7 @@ internal sealed class ConnRefused : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["docs/scheduler-http-api.md, Disconnections"],
         Parameters = [Lasts],
+        Ignored = [.. IgnoredParameters.AfterHealing(Lasts)],
     };
 
     protected override TypedParameter<DurationDistribution?> Duration => Lasts;

@@ -29,6 +29,11 @@ internal sealed class ConnReset : Fault, IActiveFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/mesos-go#239", "docs/scheduler-http-api.md, Disconnections"],
         Parameters = [How, Flap, FlapEvery],
+        Ignored =
+        [
+            IgnoredParameters.With(Flap, breaks => breaks == 1, FlapEvery),
+            .. IgnoredParameters.AfterHealing(FlapEvery),
+        ],
     };
 
     public bool CanAct(in FaultSubject target) => target.Framework is { IsConnected: true };

@@ -32,6 +32,12 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Heals = "Buffered events arrive at once.",
         Evidence = ["douban/pymesos#93", "docs/scheduler-http-api.md, Network partitions"],
         Parameters = [For, Direction, Heartbeats, Events],
+        Ignored =
+        [
+            IgnoredParameters.With(
+                Direction, direction => direction == DirectionKind.Calls, Heartbeats, Events),
+            .. IgnoredParameters.AfterHealing(For),
+        ],
     };
 
     public override bool MayLinger => Simulator.FrameworkTable.Known.Any(

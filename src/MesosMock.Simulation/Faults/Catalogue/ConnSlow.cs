@@ -37,6 +37,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Heals = "Delayed bytes arrive at once, also on open streams.",
         Evidence = ["d2iq-archive/marathon#4512", "docs/scheduler-http-api.md"],
         Parameters = [Latency, Jitter, Rate, Dribble, DribbleGap, HeartbeatLate],
+        Ignored = [IgnoredParameters.With(Dribble, bytes => bytes == 0, DribbleGap)],
     };
 
     public override void Heal() => Simulator.Faults.Shapes.Clear(Rule);

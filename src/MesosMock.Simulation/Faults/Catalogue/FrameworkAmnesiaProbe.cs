@@ -29,6 +29,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/chronos#520", "d2iq-archive/marathon#793"],
         Parameters = [Cut, Bytes],
+        Ignored = [IgnoredParameters.With(Cut, cut => cut != CutKind.AfterBytes, Bytes)],
     };
 
     public override Blocks BlocksWhenFiring => Blocks.All;

@@ -26,6 +26,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Heals = "The second scheduler leaves at once.",
         Evidence = ["mesos/kafka#82", "src/tests/fault_tolerance_tests.cpp"],
         Parameters = [StealFor, FlipEvery],
+        Ignored = [.. IgnoredParameters.AfterHealing(StealFor, FlipEvery)],
     };
 
     public override bool MayLinger => _rivals.Count > 0;

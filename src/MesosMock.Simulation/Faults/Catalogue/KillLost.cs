@@ -32,6 +32,12 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Heals = "The next KILL works, and the agent resends lost updates.",
         Evidence = ["d2iq-archive/marathon#623", "Yelp/task_processing#128"],
         Parameters = [DropFirst, Then, Answer],
+        Ignored =
+        [
+            IgnoredParameters.With(
+                Answer, answer => answer == AnswerKind.TerminalUpdateLost, DropFirst, Then),
+            IgnoredParameters.With(Then, then => then == ThenKind.Never, DropFirst),
+        ],
     };
 
     public override Blocks BlocksNow(Framework framework)

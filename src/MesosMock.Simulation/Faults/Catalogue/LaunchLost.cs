@@ -35,6 +35,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Heals = "Lost tasks stay lost.",
         Evidence = ["docs/reconciliation.md", "HubSpot/Singularity#2066"],
         Parameters = [KnownToMaster, Reveal],
+        Ignored = [IgnoredParameters.With(KnownToMaster, isKnown => !isKnown, Reveal)],
         AffectsReplacements = true,
         CanStillAffect = _ => false,
     };

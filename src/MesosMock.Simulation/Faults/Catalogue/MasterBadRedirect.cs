@@ -26,6 +26,7 @@ internal sealed class MasterBadRedirect : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
         Parameters = [DurationParameter, Location, Status],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
     };
 
     public override Blocks BlocksNow(Framework framework) =>

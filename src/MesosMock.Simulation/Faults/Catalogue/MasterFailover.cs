@@ -55,6 +55,11 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             "mesos/mesos MESOS-4659",
         ],
         Parameters = [Gap, AgentsBack, How, Election, Followers, Down, To],
+        Ignored =
+        [
+            new([Election, Followers, Down, To], (_, cluster) => DescribeLoneMaster(cluster)),
+            .. IgnoredParameters.AfterHealing(Gap, AgentsBack, Down),
+        ],
     };
 
     public override bool MayLinger => _pendingRestarts.Count > 0
@@ -132,6 +137,9 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
     public CallReply? OnSubscribe(Call subscribe) =>
         Simulator.Masters.IsRecovering ? LeaderElection.Refusal : null;
+
+    private static string? DescribeLoneMaster(ClusterOptions cluster) =>
+        cluster.FollowerPorts.Count == 0 ? "with one master" : null;
 
     /// <summary>In a cluster with several masters, schedules the election of a new leader and the
     /// old leader's restart.</summary>

@@ -27,6 +27,7 @@ internal sealed class MasterFollowerLost : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "src/zookeeper/detector.cpp"],
         Parameters = [DurationParameter, Number, Knows],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = NeedsFollowers,
     };
 

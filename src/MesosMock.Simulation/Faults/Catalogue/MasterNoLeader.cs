@@ -15,6 +15,7 @@ internal sealed class MasterNoLeader : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/master/http.cpp", "mesos/mesos-go#277"],
         Parameters = [DurationParameter],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
     };
 
     protected override Action Begin(in FaultSubject target)

@@ -17,6 +17,7 @@ internal sealed class MasterSplitBrain : MasterFault
         Heals = "The old leader closes its streams and restarts as a follower.",
         Evidence = ["src/master/http.cpp", "src/tests/fault_tolerance_tests.cpp"],
         Parameters = [DurationParameter],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = NeedsFollowers,
     };
 

@@ -20,6 +20,7 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["d2iq-archive/marathon#1935", "jenkinsci/mesos-plugin#161"],
         Parameters = [For],
+        Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };
 
     public override bool IsActing => _withheld.Count > 0;

@@ -34,6 +34,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Heals = "The competitor leaves with its tasks, and all agents are offered again.",
         Evidence = ["jenkinsci/mesos-plugin#183", "d2iq-archive/marathon#1931"],
         Parameters = [Competes, Scarcity, OfferTimeout],
+        Ignored = [.. IgnoredParameters.AfterHealing(OfferTimeout)],
         NeedsFiniteCapacity = "its competitor",
     };
 

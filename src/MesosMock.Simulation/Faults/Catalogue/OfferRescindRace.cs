@@ -26,6 +26,11 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Heals = "Pending rescinds are cancelled.",
         Evidence = ["HubSpot/Singularity#1008", "d2iq-archive/dcos-commons#864"],
         Parameters = [RescindAfter, Race],
+        Ignored =
+        [
+            IgnoredParameters.With(Race, race => race == RaceKind.OnAccept, RescindAfter),
+            .. IgnoredParameters.AfterHealing(RescindAfter),
+        ],
     };
 
     public override Blocks BlocksWhenFiring =>

@@ -23,6 +23,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["HubSpot/Singularity#1622", "jenkinsci/mesos-plugin#183"],
         Parameters = [Timeout, Jitter],
+        Ignored = [.. IgnoredParameters.AfterHealing(Timeout)],
     };
 
     public override Blocks BlocksWhenFiring => _lifetimes.Blocks;

@@ -23,6 +23,7 @@ internal sealed class ReadStale : ReadFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["dcos/dcos#1768", "d2iq-archive/marathon#5792"],
         Parameters = [ClusterEndpoints, RefreshInterval],
+        Ignored = [.. IgnoredParameters.AfterHealing(RefreshInterval)],
     };
 
     protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => ClusterEndpoints;

@@ -25,6 +25,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         Heals = "Waiting subscriptions complete at once.",
         Evidence = ["HubSpot/Singularity#208", "apache/flink#6464"],
         Parameters = [SubscribedAfter, FirstEvent],
+        Ignored = [.. IgnoredParameters.AfterHealing(SubscribedAfter)],
     };
 
     public override Blocks BlocksWhenFiring => Blocks.All;

@@ -23,6 +23,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Heals = "Running tasks keep running.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
+        Ignored = [.. IgnoredParameters.AfterHealing(AfterTime, Until)],
         AffectsReplacements = true,
         FollowsSharedNames = true,
     };

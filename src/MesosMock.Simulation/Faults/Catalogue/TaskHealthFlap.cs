@@ -21,6 +21,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Heals = "Unhealthy tasks become healthy at their next change, and stay so.",
         Evidence = ["d2iq-archive/marathon#3942", "d2iq-archive/marathon#2104"],
         Parameters = [Period],
+        Ignored = [.. IgnoredParameters.AfterHealing(Period)],
         AffectsReplacements = true,
     };
 

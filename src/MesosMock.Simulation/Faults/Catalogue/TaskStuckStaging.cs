@@ -30,6 +30,11 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         Heals = "Stuck tasks continue at once.",
         Evidence = ["d2iq-archive/marathon#1594", "d2iq-archive/marathon#2349"],
         Parameters = [State, For, Then],
+        Ignored =
+        [
+            IgnoredParameters.With(For, time => time is null, Then),
+            .. IgnoredParameters.AfterHealing(For),
+        ],
         AffectsReplacements = true,
         CanStillAffect = task => task.Stage < TaskStage.Running,
     };

@@ -23,6 +23,11 @@ internal sealed class TimeSkew : UpdateFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["docs/task-state-reasons.md"],
         Parameters = [Offset, Direction],
+        Ignored =
+        [
+            IgnoredParameters.With(
+                Direction, direction => direction == DirectionKind.Missing, Offset),
+        ],
     };
 
     private enum DirectionKind

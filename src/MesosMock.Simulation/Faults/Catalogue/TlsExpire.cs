@@ -18,6 +18,7 @@ internal sealed class TlsExpire : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["docs/ssl.md"],
         Parameters = [DurationParameter, Flaw],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = options => options.HasTls ? null : "it needs [tls] enabled = true",
     };
 

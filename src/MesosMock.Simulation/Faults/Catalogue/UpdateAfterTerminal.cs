@@ -29,6 +29,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         Heals = "Pending late updates are cancelled.",
         Evidence = ["d2iq-archive/marathon#3924", "src/tests/partition_tests.cpp"],
         Parameters = [State, AfterTime, NewUuid],
+        Ignored = [.. IgnoredParameters.AfterHealing(AfterTime)],
     };
 
     protected override EventVerdict OnUpdate(

@@ -44,6 +44,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["Yelp/task_processing#43", "d2iq-archive/usi#88"],
         Parameters = [Copies, Spacing, AfterAck, TerminalOnly, Stale],
+        Ignored = [.. IgnoredParameters.AfterHealing(Spacing)],
     };
 
     /// <summary>Whether the fault duplicates updates by losing their acknowledgements.</summary>

@@ -32,6 +32,7 @@ internal sealed class UpdateReorder : UpdateFault
         Heals = "Held updates are sent at once.",
         Evidence = ["docs/scheduler-http-api.md", "wickman/pesos#14"],
         Parameters = [Hold, SameTask, AtMost],
+        Ignored = [.. IgnoredParameters.AfterHealing(AtMost)],
     };
 
     public override void Heal()

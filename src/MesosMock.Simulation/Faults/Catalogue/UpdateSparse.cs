@@ -25,6 +25,13 @@ internal sealed class UpdateSparse : UpdateFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["mesos/mesos-go#156", "mesos/kafka#159"],
         Parameters = [Omit, EmptyStrings],
+        Ignored =
+        [
+            IgnoredParameters.With(
+                Omit,
+                fields => fields.Count > 0 && !fields.Contains(FieldKind.Message),
+                EmptyStrings),
+        ],
     };
 
     private enum FieldKind

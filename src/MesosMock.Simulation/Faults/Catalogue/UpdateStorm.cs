@@ -31,6 +31,7 @@ internal sealed class UpdateStorm : Fault, IActiveFault
         Heals = "The burst stops.",
         Evidence = ["HubSpot/Singularity#1268", "twosigma/Cook#93"],
         Parameters = [Count, Within, Mix],
+        Ignored = [.. IgnoredParameters.AfterHealing(Within)],
     };
 
     public bool CanAct(in FaultSubject target) => target.Framework is { IsConnected: true };

@@ -27,6 +27,11 @@ internal sealed class WireFragment : Fault, IStreamFault
         Heals = "Each record is one chunk again, also on open streams.",
         Evidence = ["mesos/mesos-go#329", "CHANGELOG, MESOS-5943"],
         Parameters = [Split, Size, Coalesce, Gap],
+        Ignored =
+        [
+            IgnoredParameters.With(Split, split => split != StreamSplit.Bytes, Size),
+            IgnoredParameters.With(Split, split => split == StreamSplit.None, Gap),
+        ],
     };
 
     public override void Heal() => Simulator.Faults.Shapes.Clear(Rule);

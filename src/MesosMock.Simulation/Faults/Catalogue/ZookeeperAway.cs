@@ -15,6 +15,7 @@ internal sealed class ZookeeperAway : MasterFault
         Heals = FaultCatalogue.OnlyStops,
         Evidence = ["src/zookeeper/group.cpp"],
         Parameters = [DurationParameter],
+        Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = options =>
             options.ZooKeeperRelayPort is null ? "it needs --zk and [master] zk_relay_port" : null,
     };

@@ -42,6 +42,12 @@ public sealed record FaultDefinition
     /// <summary>The part of the fault that needs finite capacity; null for none.</summary>
     internal string? NeedsFiniteCapacity { get; init; }
 
+    /// <summary>The parameters that others can cancel.</summary>
+    internal IReadOnlyList<IgnoredParameters> Ignored { get; init; } = [];
+
+    /// <summary>The parameter that takes the place of a rule's mode; null for none.</summary>
+    internal FaultParameter? CountsTargetsBy { get; init; }
+
     /// <summary>What a cluster lacks for the fault to work; null if it lacks nothing.</summary>
     internal Func<ClusterOptions, string?> FindMissingRequirement { get; init; } = _ => null;
 

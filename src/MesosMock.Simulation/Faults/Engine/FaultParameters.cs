@@ -99,6 +99,10 @@ public abstract record FaultParameter(
     /// <param name="text">The value as it was written.</param>
     /// <returns>The error and what is allowed; null if the value is valid.</returns>
     public abstract string? Check(string text);
+
+    /// <summary>The parameter's value as a rule has it written, or else its default.</summary>
+    internal string TextIn(FaultOptions options) =>
+        options.Parameters.LastOrDefault(given => given.Key == Name).Value ?? Default;
 }
 
 /// <summary>A parameter whose values are of one type.</summary>
@@ -112,11 +116,7 @@ internal sealed record TypedParameter<T>(
     /// <summary>The parameter's value in validated options, or else its default.</summary>
     public T ValueIn(FaultOptions options)
     {
-        var givenTexts = options.Parameters
-            .Where(given => given.Key == Name)
-            .Select(given => given.Value);
-        var text = givenTexts.LastOrDefault() ?? Default;
-        var error = Values.Read(text, out var value);
+        var error = Values.Read(TextIn(options), out var value);
         Invariant.Holds(error is null);
         return value;
     }
