@@ -48,6 +48,33 @@ public sealed class AgentTimeoutTests
     }
 
     [Theory]
+    [InlineData("24hrs", 20 * 60, true)]
+    [InlineData("30s", 29, true)]
+    [InlineData("30s", 31, false)]
+    public void Tasks_outlive_their_agent_for_its_recovery_timeout(
+        string timeout, int seconds, bool expected)
+    {
+        var keys = $"[[agents]]\nrecovery_timeout = '{timeout}'";
+
+        Assert.Equal(expected, Outlives(Restart, seconds, keys));
+        Assert.Equal(expected, Outlives(Kill, seconds, keys));
+    }
+
+    [Theory]
+    [InlineData("5s", 3)]
+    [InlineData("1mins", 58)]
+    [InlineData("1s", 0)]
+    public void A_command_task_ends_within_the_executor_shutdown_grace_period(
+        string period, int seconds)
+    {
+        var keys = $"[[agents]]\nexecutor_shutdown_grace_period = '{period}'";
+        var (cluster, _) = Launch("15s", moreKeys: keys);
+        var task = Assert.Single(cluster.Simulator.AgentTable.All[0].Tasks);
+
+        Assert.Equal(TimeSpan.FromSeconds(seconds), KillGrace.OfShutdown(task));
+    }
+
+    [Theory]
     [InlineData(Restart, 59, TaskState.Running)]
     [InlineData(Restart, 61, TaskState.Failed)]
     [InlineData(Partition, 59, TaskState.Running)]
@@ -149,9 +176,9 @@ public sealed class AgentTimeoutTests
         Assert.Equal(AgentStatus.Unreachable, agent.Status);
     }
 
-    private static bool Outlives(string action, int seconds)
+    private static bool Outlives(string action, int seconds, string moreKeys = "")
     {
-        var (cluster, framework) = Launch("15s");
+        var (cluster, framework) = Launch("15s", moreKeys: moreKeys);
         cluster.Act(action);
         cluster.Advance(seconds);
         cluster.Act("agents heal all");

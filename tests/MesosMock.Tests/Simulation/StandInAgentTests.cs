@@ -83,6 +83,31 @@ public sealed class StandInAgentTests
         }
     }
 
+    [Fact]
+    public void An_agent_restarted_with_other_flags_for_its_executors_uses_them()
+    {
+        var flags = AgentFlagsReader.Read(new Dictionary<string, string?>
+        {
+            ["recovery_timeout"] = "24hrs",
+            ["executor_shutdown_grace_period"] = "1mins",
+        });
+        Start(Address, new());
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Exit));
+
+        Start(Address, flags.Settings.Group, Agents[0].Id.Value);
+
+        Assert.Equal(TimeSpan.FromHours(24), Assert.Single(Agents).RecoveryTimeout);
+        Assert.Equal(TimeSpan.FromMinutes(1), Agents[0].ExecutorShutdownGracePeriod);
+    }
+
+    [Fact]
+    public void A_master_without_a_domain_warns_that_Mesos_ignores_an_agent_with_one()
+    {
+        Start(Address, new() { Region = "r", Zone = "a" });
+
+        Assert.Contains("a real master without a domain ignores", Assert.Single(_cluster.Warnings));
+    }
+
     private CallReply Start(AgentEndPoint address, AgentGroupOptions group, string? id = null)
     {
         group = group with { Hostname = "localhost" };

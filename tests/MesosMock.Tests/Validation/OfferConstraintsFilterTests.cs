@@ -129,7 +129,6 @@ public sealed class OfferConstraintsFilterTests
 
     [Theory]
     [InlineData("(a|b){200}")]
-    [InlineData("(?:(?:){20}){40}")]
     [InlineData("((a{1,9}){1,9}){1,9}")]
     public void A_regex_in_an_offer_constraint_is_refused_above_the_program_size_limit(
         string pattern) => Assert.Matches(

@@ -1,0 +1,89 @@
+using System.Text;
+
+namespace MesosMock.Tests.Actions;
+
+/// <summary>Tests pairs of parameters in which one cancels the other.</summary>
+public sealed class IgnoredParameterTests
+{
+    private readonly TestCluster _cluster = new(TestCluster.Options(capacity: CapacityMode.Finite));
+
+    [Theory]
+    [InlineData("framework.amnesia-probe bytes=5", "bytes")]
+    [InlineData("conn.silent direction=calls heartbeats=keep", "heartbeats")]
+    [InlineData("conn.silent direction=calls events=discard", "events")]
+    [InlineData("conn.reset flap_every=1s", "flap_every")]
+    [InlineData("conn.slow dribble_gap=1s", "dribble_gap")]
+    [InlineData("update.sparse omit=uuid empty_strings=true", "empty_strings")]
+    [InlineData("time.skew direction=missing offset=2h", "offset")]
+    [InlineData("offer.rescind-race race=on-accept rescind_after=1s", "rescind_after")]
+    [InlineData("kill.lost then=never drop_first=3", "drop_first")]
+    [InlineData("kill.lost answer=terminal-update-lost then=never", "then")]
+    [InlineData("launch.lost reveal=never", "reveal")]
+    [InlineData("task.stuck-staging for=never then=failed", "then")]
+    [InlineData("task.stuck-staging for=5s parameters.for=uniform(9s,20s)", "parameters.for")]
+    [InlineData("agent.partition-return return_after=never kill_non_pa=true", "kill_non_pa")]
+    [InlineData("agent.partition-return return_after=5s detect=10s", "detect")]
+    [InlineData("agent.restart down=1m for=10s", "down")]
+    [InlineData("agents.mass-loss mode=2", "mode")]
+    [InlineData("master.no-leader lasts=1m for=10s", "lasts")]
+    [InlineData("master.failover election=1s", "election")]
+    [InlineData("wire.fragment split=random size=9", "size")]
+    [InlineData("wire.fragment split=none gap=1s", "gap")]
+    [InlineData("conn.reset skip=1", "the rule")]
+    [InlineData("conn.reset max=3", "max")]
+    [InlineData("conn.reset cooldown=5s", "cooldown")]
+    [InlineData("conn.reset every=1m for=30s", "every")]
+    [InlineData("update.lost max=1 cooldown=5s", "cooldown")]
+    [InlineData("update.duplicate copies=3 copies=4", "copies=3")]
+    public void Adding_a_fault_names_the_parameter_that_has_no_effect(string fault, string key) =>
+        Assert.Contains($"; {key} has no effect ", _cluster.Act($"fault add {fault}"));
+
+    [Theory]
+    [InlineData("tasks stick all --timeout 20s then=running", "then=failed")]
+    [InlineData("tasks stick all --for 20s parameters.for=never then=failed", "then")]
+    [InlineData("tasks ignore-kill all then=never drop_first=2", "drop_first")]
+    [InlineData("agents partition all --detect 2m", "detect")]
+    [InlineData("agents reconfigure all --new-id --policy additive", "policy")]
+    [InlineData("master failover --down 1m", "down")]
+    [InlineData("resources shortage 0 for 5s", "for")]
+    public void An_action_names_the_parameter_that_has_no_effect(string line, string key)
+    {
+        _cluster.Act("resources shortage");
+
+        Assert.Contains($"; {key} has no effect", _cluster.Act(line));
+    }
+
+    [Theory]
+    [InlineData("fault add conn.reset flap=3 flap_every=1s every=1m max=3 cooldown=5s")]
+    [InlineData("fault add conn.silent for=10m")]
+    [InlineData("tasks stick all --for 1m parameters.for=3s then=failed")]
+    [InlineData("agents partition all --detect 10s")]
+    [InlineData("master failover")]
+    public void Parameters_that_all_have_an_effect_get_no_note(string line) =>
+        Assert.DoesNotContain("no effect", _cluster.Act(line));
+
+    [Fact]
+    public void No_fault_has_a_note_with_its_defaults() => Assert.All(
+        FaultCatalogue.All,
+        fault => Assert.Empty(
+            IgnoredParameters.Find(new() { Fault = fault.Id }, TestCluster.Options())));
+
+    [Fact]
+    public void A_file_gets_a_warning_for_a_parameter_that_has_no_effect()
+    {
+        var text = "[[fault]]\nfault = 'conn.reset'\nparameters.flap_every = '1s'";
+
+        var loaded = ConfigurationLoader.Read("file", Encoding.UTF8.GetBytes(text), []);
+
+        Assert.Contains("flap_every has no effect with flap=1", Assert.Single(loaded.Warnings));
+    }
+
+    [Fact]
+    public void The_answer_in_the_replay_of_an_older_record_stays_as_it_was()
+    {
+        var cluster = new TestCluster(TestCluster.Options() with { IsOfOlderRecord = true });
+
+        Assert.DoesNotContain("no effect", cluster.Act("fault add conn.reset flap_every=1s"));
+        Assert.DoesNotContain("no effect", cluster.Act("master failover --down 1m"));
+    }
+}
