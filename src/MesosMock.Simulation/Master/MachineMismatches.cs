@@ -42,9 +42,11 @@ internal static class MachineMismatches
 
     private static string Describe(MachineKey machine, Agent agent)
     {
-        var (same, key, given, actual) = machine.Ip == agent.Ip
-            ? ("ip", "hostname", machine.Hostname, agent.Hostname)
-            : ("hostname", "ip", machine.Ip, agent.Ip);
+        var isSameIp = machine.Ip == agent.Ip;
+        var same = isSameIp ? "ip" : "hostname";
+        var key = isSameIp ? "hostname" : "ip";
+        var given = isSameIp ? machine.Hostname : machine.Ip;
+        var actual = isSameIp ? agent.Hostname : agent.Ip;
         var text = $"Machine with hostname '{machine.Hostname}' and ip '{machine.Ip}' matches no "
             + $"agent, since a master compares both. Agent {agent.Id.Value} has this {same}, but "
             + $"its {key} is '{actual}': give the machine that {key}";

@@ -34,10 +34,17 @@ internal static class Re2ProgramSize
         var parts = Re2Sequence.PartsOf(pattern);
         var anchors = parts.TakeWhile(part => part is Re2Anchor { Kind: Re2AnchorKind.TextStart });
         var anchorCount = anchors.Count();
-        var textSize = parts.Skip(anchorCount)
+        var text = parts.Skip(anchorCount)
             .TakeWhile(part => part is Re2Characters { IsLiteral: true })
-            .Sum(part => part.Size);
-        return atEnd + Math.Max(anchorCount + textSize, 1 + SearchSize);
+            .ToList();
+        var saved = anchorCount + text.Sum(part => part.Size);
+        var rest = parts.ElementAtOrDefault(anchorCount + text.Count);
+        if (rest is not null && HasAnchor(rest, Re2AnchorKind.TextStart))
+        {
+            saved += 1 + SearchSize;
+        }
+
+        return atEnd + Math.Max(saved, 1 + SearchSize);
     }
 
     private static bool HasAnchor(Re2Node node, Re2AnchorKind kind) => node switch
