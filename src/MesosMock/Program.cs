@@ -30,7 +30,7 @@ var stopping = signals?.Token ?? CancellationToken.None;
 using var codePage = StandardStream.UseUtf8();
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();
-CommandLineProgram.ExitWhenOutOfMemory(errors);
+OutOfMemoryExit.Install(errors);
 var context = new CommandContext(Console.OpenStandardInput, output, errors, RunCommand.RunAsync)
 {
     IsInputTerminal = () => !Console.IsInputRedirected,

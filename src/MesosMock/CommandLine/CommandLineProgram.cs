@@ -10,9 +10,6 @@ internal static class CommandLineProgram
 {
     public const string Name = "mesosmock";
 
-    private const string OutOfMemory =
-        $"{Name}: out of memory or threads; raise the limit (ulimit, or that of the container)";
-
     // Turns off option bundling, which would read -confg=x as -c with the value onfg=x, and
     // response files, since a file name may start with @.
     private static readonly ParserConfiguration Parsing = new()
@@ -74,7 +71,7 @@ internal static class CommandLineProgram
         }
         catch (Exception error) when (error.GetBaseException() is OutOfMemoryException)
         {
-            await context.Error.WriteLineAsync(OutOfMemory);
+            await context.Error.WriteLineAsync(OutOfMemoryExit.Message);
             return ExitCodes.Usage;
         }
         catch (Exception error) when (error is not OperationCanceledException)
@@ -84,19 +81,6 @@ internal static class CommandLineProgram
             return ExitCodes.Internal;
         }
     }
-
-    /// <summary>Ends the process with a one-line error instead of an abort if any thread runs out
-    /// of memory.</summary>
-    public static void ExitWhenOutOfMemory(TextWriter errors) =>
-        AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
-        {
-            var cause = (unhandled.ExceptionObject as Exception)?.GetBaseException();
-            if (cause is OutOfMemoryException)
-            {
-                errors.WriteLine(OutOfMemory);
-                Environment.Exit(ExitCodes.Usage);
-            }
-        };
 
     private static string HelpOf(Command command) =>
         command is RootCommand

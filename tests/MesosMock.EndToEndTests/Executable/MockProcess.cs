@@ -69,9 +69,15 @@ internal sealed class MockProcess : IAsyncDisposable
     public void Signal(string name) => _ = NativeTerminal.Kill(_process.Id, Signals[name]);
 
     /// <summary>Asks the process to stop, as a service manager would.</summary>
-    public async Task<(int ExitCode, string Output, string Errors)> StopAsync(string signal)
+    public Task<(int ExitCode, string Output, string Errors)> StopAsync(string signal)
     {
         Signal(signal);
+        return WaitAsync();
+    }
+
+    /// <summary>Waits until the process has ended.</summary>
+    public async Task<(int ExitCode, string Output, string Errors)> WaitAsync()
+    {
         using var patience = new CancellationTokenSource(Patience.Max);
         var output = _process.StandardOutput.ReadToEndAsync(patience.Token);
         await _reading.WaitAsync(patience.Token);

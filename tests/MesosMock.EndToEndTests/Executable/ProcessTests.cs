@@ -42,6 +42,25 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task A_request_that_runs_out_of_memory_gives_one_line_and_exit_code_2()
+    {
+        // The limit is 48 MiB, in hexadecimal, and the body is larger.
+        await using var mock =
+            await MockProcess.StartUnderAsync(["DOTNET_GCHeapHardLimit=3000000"]);
+        using var client = new HttpClient();
+        using var body = new ByteArrayContent(new byte[60 << 20]);
+        body.Headers.ContentType = new("application/json");
+        var address = new Uri($"http://127.0.0.1:{mock.Port}{Subscriber.Path}");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => client.PostAsync(address, body));
+
+        var (exitCode, _, errors) = await mock.WaitAsync();
+        Assert.Equal(2, exitCode);
+        Assert.Single(errors.Split('\n'), line => line.Contains("out of memory or threads"));
+        Assert.DoesNotContain("Exception", errors);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_port_in_use_gives_a_one_line_error_and_exit_code_2()
     {
         await using var first = await MockProcess.StartAsync();
