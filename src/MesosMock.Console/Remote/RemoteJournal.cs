@@ -10,6 +10,10 @@ internal sealed class RemoteJournal : IClusterJournal
 
     private readonly Lock _lock = new();
     private readonly List<JournalEntry> _entries = [];
+    private readonly LargeEntries _large;
+
+    // The entry with a number is the last one that is not after it.
+    public RemoteJournal() => _large = new(_entries, sequence => PlaceAfter(sequence) - 1);
 
     public long Last { get; private set; }
 
@@ -23,6 +27,7 @@ internal sealed class RemoteJournal : IClusterJournal
                 if (entry.Sequence > Last)
                 {
                     _entries.Add(entry);
+                    _large.OnAdded(entry);
                     Last = entry.Sequence;
                 }
             }
@@ -40,6 +45,7 @@ internal sealed class RemoteJournal : IClusterJournal
         lock (_lock)
         {
             _entries.Clear();
+            _large.Clear();
             Last = 0;
         }
     }

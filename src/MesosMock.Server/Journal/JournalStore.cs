@@ -18,6 +18,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     private readonly LineFile? _file;
     private readonly ITimer _flushes;
     private readonly List<JournalEntry> _entries = [];
+    private readonly LargeEntries _large;
     private readonly ArrayBufferWriter<byte> _line = new();
     private readonly Utf8JsonWriter _json;
 
@@ -38,6 +39,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         int entriesMax, string? path, TimeProvider time, Action<string>? warn = null)
     {
         _entriesMax = entriesMax;
+        _large = new(_entries, IndexOf);
         _json = new(_line, JournalJson.Options);
         _warn = warn ?? (_ => { });
         _flushes = time.CreateTimer(_ => Flush(), null, FlushInterval, FlushInterval);
@@ -84,6 +86,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             }
 
             Keep(entry);
+            _large.OnAdded(entry);
             WriteToFiles(entry);
             if (_entryAdded is { } next)
             {
@@ -233,6 +236,10 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         var count = sequence - oldest + 1;
         return (int)Math.Clamp(count, 0, _entries.Count);
     }
+
+    /// <returns>-1 if the entry is no longer kept.</returns>
+    private int IndexOf(long sequence) =>
+        CountUpTo(sequence) is > 0 and var count ? (_oldestIndex + count - 1) % _entries.Count : -1;
 
     private void Keep(in JournalEntry entry)
     {

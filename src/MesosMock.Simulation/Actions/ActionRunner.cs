@@ -215,7 +215,12 @@ internal sealed class ActionHistory
     /// <summary>The most actions that the undo history keeps; older ones are dropped.</summary>
     public const int EntriesMax = 200;
 
-    private readonly Queue<PastAction> _actions = new();
+    private const int BytesMax = 32 << 20;
+
+    // The memory of a target with an id of usual length.
+    private const int TargetBytes = 128;
+
+    private readonly BoundedQueue<PastAction> _actions = new(EntriesMax, BytesMax);
 
     /// <summary>The actions that may still be undone, the newest first.</summary>
     public IEnumerable<PastAction> Undoable =>
@@ -231,12 +236,10 @@ internal sealed class ActionHistory
     {
         Total++;
         Newest = past;
-        if (_actions.Count == EntriesMax)
-        {
-            _actions.Dequeue();
-        }
-
-        _actions.Enqueue(past);
+        var result = past.Result;
+        long characters = result.Line.Length + result.Effect.Length;
+        characters += result.UndoAction?.Length ?? 0;
+        _actions.Add(past, (sizeof(char) * characters) + (TargetBytes * result.Touched.Count));
     }
 
     /// <summary>The newest action after the given one that is not undone, or null.</summary>

@@ -10,8 +10,13 @@ internal sealed class CallHistory(Simulator simulator)
     /// dropped.</summary>
     public const int KeptMax = 10_000;
 
-    private readonly Dictionary<CallType, Queue<KeptCall>> _calls = [];
-    private readonly Queue<ClusterTask> _tasks = [];
+    /// <summary>The most bytes, in protobuf, of the kept tasks and of the kept calls of each type.
+    /// </summary>
+    private const int BytesMax = 32 << 20;
+
+    private readonly Dictionary<CallType, BoundedQueue<KeptCall>> _calls = [];
+    private readonly BoundedQueue<ClusterTask> _tasks = new(KeptMax, BytesMax);
+    private readonly MessageSizes _sizes = new();
 
     // The caller's name is looked up before the call, since TEARDOWN removes the framework.
     private string? _caller;
@@ -37,14 +42,14 @@ internal sealed class CallHistory(Simulator simulator)
         var kept = new KeptCall(sequence, call, _caller ?? "", status);
         if (!_calls.TryGetValue(kept.Type, out var calls))
         {
-            calls = [];
+            calls = new(KeptMax, BytesMax);
             _calls[kept.Type] = calls;
         }
 
-        Keep(calls, kept);
+        calls.Add(kept, _sizes.Of(call));
     }
 
-    public void OnLaunch(ClusterTask task) => Keep(_tasks, task);
+    public void OnLaunch(ClusterTask task) => _tasks.Add(task, _sizes.Of(task.Info));
 
     private static Call? CallOf(Command command) => command switch
     {
@@ -52,16 +57,6 @@ internal sealed class CallHistory(Simulator simulator)
         Command.Scheduler scheduler => scheduler.Call,
         _ => null,
     };
-
-    private static void Keep<T>(Queue<T> queue, T item)
-    {
-        if (queue.Count == KeptMax)
-        {
-            queue.Dequeue();
-        }
-
-        queue.Enqueue(item);
-    }
 }
 
 /// <param name="Sequence">The call's entry in the journal.</param>

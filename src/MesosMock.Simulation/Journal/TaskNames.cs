@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -7,11 +8,14 @@ namespace MesosMock.Simulation.Journal;
 /// remembers the newest tasks that the master does not list, or no longer lists, by id.</summary>
 internal sealed class TaskNames
 {
-    // The older generation is dropped when the newer one has this many tasks.
+    // The older generation is dropped when the newer one has this many tasks, or this many
+    // characters in their ids and names.
     private const int GenerationMax = 2_000;
+    private const long CharactersMax = 2_000_000;
 
     private Dictionary<string, string> _newer = [];
     private Dictionary<string, string> _older = [];
+    private long _characters;
 
     /// <summary>The names of the remembered tasks, by id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Remembered => _newer.Concat(_older);
@@ -26,13 +30,18 @@ internal sealed class TaskNames
 
     public void Remember(TaskInfo task)
     {
-        if (_newer.Count == GenerationMax)
+        if (_newer.Count == GenerationMax || _characters > CharactersMax)
         {
             (_older, _newer) = (_newer, _older);
             _newer.Clear();
+            _characters = 0;
         }
 
-        _newer[task.TaskId.Value] = task.Name;
+        ref var name = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _newer, task.TaskId.Value, out _);
+        var added = name is null ? task.TaskId.Value.Length : -name.Length;
+        _characters += added + task.Name.Length;
+        name = task.Name;
     }
 
     /// <summary>Adds the name of its task to an entry.</summary>

@@ -24,6 +24,26 @@ public sealed class JournalStoreTests
         Assert.Equal(7, journal.Last);
     }
 
+    [Theory]
+    [InlineData(100, 16)]
+    [InlineData(10, 10)]
+    public void Old_large_entries_are_shortened_when_they_exceed_the_limit_of_bytes(
+        int entriesMax, int wholeEntries)
+    {
+        using var journal = new JournalStore(entriesMax, null, TimeProvider.System);
+        var text = new string('x', (int)(LargeEntries.BytesMax / 16 / sizeof(char)));
+
+        for (var number = 1; number <= 40; number++)
+        {
+            journal.Add(new JournalEntry { Sequence = number, Type = "", Detail = text });
+        }
+
+        var details = journal.Read(0, 100, JournalQuery.All).Select(entry => entry.Detail).ToList();
+        Assert.Equal(Math.Min(40, entriesMax), details.Count);
+        Assert.All(details.TakeLast(wholeEntries), detail => Assert.Same(text, detail));
+        Assert.All(details.SkipLast(wholeEntries), detail => Assert.Equal(81, detail?.Length));
+    }
+
     [Fact]
     public void Copying_an_empty_journal_yields_no_entries()
     {

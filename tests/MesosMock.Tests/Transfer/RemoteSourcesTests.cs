@@ -28,6 +28,20 @@ public sealed class RemoteSourcesTests
     }
 
     [Fact]
+    public void A_remote_console_shortens_old_journal_entries_at_its_byte_limit()
+    {
+        var journal = new RemoteJournal();
+        var text = new string('x', (int)(LargeEntries.BytesMax / 2 / sizeof(char)));
+
+        journal.Add([.. Entries(1, 2, 3).Select(entry => entry with { Type = text })]);
+
+        var entries = new JournalEntry[3];
+        journal.Read(0, entries);
+        var lengths = entries.Select(entry => entry.Type.Length);
+        Assert.Equal([81, text.Length, text.Length], lengths);
+    }
+
+    [Fact]
     public void A_remote_console_keeps_numbering_traffic_messages_after_the_mock_restarts()
     {
         var traffic = new RemoteTraffic();

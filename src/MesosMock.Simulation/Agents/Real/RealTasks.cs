@@ -14,9 +14,11 @@ internal sealed class RealTasks(Simulator simulator)
     // How many recent real tasks are remembered, so that their output can be read after the masters
     // have forgotten them.
     private const int RecentMax = 10_000;
+    private const int RecentBytesMax = 32 << 20;
 
     private readonly List<RealProcess> _processes = [];
-    private readonly Queue<ClusterTask> _recent = new();
+    private readonly BoundedQueue<ClusterTask> _recent = new(RecentMax, RecentBytesMax);
+    private readonly MessageSizes _sizes = new();
     private readonly HashSet<string> _warnedFrameworks = [];
     private Selector _match = Selector.Of(simulator.Options.RealTasks.Match);
 
@@ -191,14 +193,7 @@ internal sealed class RealTasks(Simulator simulator)
         }
     }
 
-    private void Remember(ClusterTask task)
-    {
-        _recent.Enqueue(task);
-        if (_recent.Count > RecentMax)
-        {
-            _recent.Dequeue();
-        }
-    }
+    private void Remember(ClusterTask task) => _recent.Add(task, _sizes.Of(task.Info));
 
     private static bool HasCommand(ClusterTask task) =>
         ProcessLaunch.CommandOf(task)?.Value is not null;
