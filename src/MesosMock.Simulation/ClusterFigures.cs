@@ -116,7 +116,8 @@ public sealed record ClusterFigures
 
     private static KeyValuePair<string, long>[] AgentsOf(Simulator simulator)
     {
-        var counts = new long[Enum.GetValues<AgentStatus>().Length];
+        var counts = Array.ConvertAll(
+            Enum.GetValues<AgentStatus>(), simulator.Agents.Former.CountForgotten);
         foreach (var agent in simulator.AgentTable.All)
         {
             counts[(int)agent.Status]++;
@@ -125,7 +126,7 @@ public sealed record ClusterFigures
         return
         [
             .. Enum.GetValues<AgentStatus>().Select(status => KeyValuePair.Create(
-                status.ToString().ToLowerInvariant(), counts[(int)status])),
+                status.ToString().ToLowerInvariant(), (long)counts[(int)status])),
         ];
     }
 }

@@ -217,7 +217,7 @@ internal sealed class RunDigest : IDisposable
                 break;
             case Effect.Snapshot snapshot:
                 WriteText(snapshot.StreamId);
-                WriteNumber(snapshot.Cluster.AllAgents.Count);
+                WriteNumber(snapshot.Cluster.CountAgentsEver());
                 WriteNumber(snapshot.Cluster.Frameworks.Count);
                 WriteNumber(snapshot.Cluster.CompletedFrameworks.Count);
                 break;
@@ -246,7 +246,7 @@ internal sealed class RunDigest : IDisposable
                 WriteJson(reply.Content);
                 break;
             case ReplyContent.Older { Cluster: var cluster }:
-                WriteNumber(cluster.AllAgents.Count);
+                WriteNumber(cluster.CountAgentsEver());
                 WriteNumber(cluster.Frameworks.Count);
                 break;
         }

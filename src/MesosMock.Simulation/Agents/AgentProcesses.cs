@@ -5,7 +5,6 @@ namespace MesosMock.Simulation.Agents;
 /// <summary>Reports which agents' processes are listening.</summary>
 internal sealed class AgentProcesses(Simulator simulator)
 {
-    private readonly List<bool> _listening = [];
     private bool _isStale;
 
     /// <summary>Notes that an agent's process may have started or stopped.</summary>
@@ -22,10 +21,6 @@ internal sealed class AgentProcesses(Simulator simulator)
 
         _isStale = false;
         var agents = simulator.AgentTable.All;
-        while (_listening.Count < agents.Count)
-        {
-            _listening.Add(false);
-        }
 
         // Report stopped agents first, since an agent with a new id reuses its predecessor's
         // address.
@@ -35,13 +30,12 @@ internal sealed class AgentProcesses(Simulator simulator)
 
     private void ReportStopped(IReadOnlyList<Agent> agents)
     {
-        for (var i = 0; i < agents.Count; i++)
+        foreach (var agent in agents)
         {
-            var agent = agents[i];
-            var hasStopped = _listening[i] && !agent.IsRunning;
+            var hasStopped = agent.IsListening && !agent.IsRunning;
             if (hasStopped && agent.Listener is { } listener)
             {
-                _listening[i] = false;
+                agent.IsListening = false;
                 simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: false));
             }
         }
@@ -49,13 +43,12 @@ internal sealed class AgentProcesses(Simulator simulator)
 
     private void ReportStarted(IReadOnlyList<Agent> agents)
     {
-        for (var i = 0; i < agents.Count; i++)
+        foreach (var agent in agents)
         {
-            var agent = agents[i];
-            var hasStarted = agent.IsRunning && !_listening[i];
+            var hasStarted = agent.IsRunning && !agent.IsListening;
             if (hasStarted && agent.Listener is { } listener)
             {
-                _listening[i] = true;
+                agent.IsListening = true;
                 agent.Counters = new AgentCounters(simulator.Now);
                 simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: true));
             }

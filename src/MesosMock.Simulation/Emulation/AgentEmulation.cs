@@ -21,9 +21,8 @@ internal sealed class AgentEmulation : Timer
     public override void Fire(Simulator simulator)
     {
         _round++;
-        for (var index = 0; index < simulator.AgentTable.Count; index++)
+        foreach (var agent in simulator.AgentTable.All)
         {
-            var agent = simulator.AgentTable[index];
             if (agent is { IsConnected: true, Outage: null })
             {
                 Draw(agent, simulator.AgentRatios, simulator);

@@ -96,9 +96,9 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
             simulator.FailureSources.BeforeResourceLoss(Options.RatioLost, Options.DelayReturn);
         }
 
-        for (var index = 0; index < simulator.AgentTable.Count; index++)
+        foreach (var agent in simulator.AgentTable.All)
         {
-            if (simulator.AgentTable[index] is { IsOfferable: true } agent)
+            if (agent.IsOfferable)
             {
                 Lose(agent);
             }

@@ -106,6 +106,22 @@ internal abstract class FrameworkRule : LintRule
 
     protected void Report(string subject, string message, params long[] evidence) =>
         Report(new Claim(subject, message, evidence));
+
+    /// <summary>Drops the entries of agents that the cluster has forgotten, once they are most of
+    /// a table. Call it before adding to the table.</summary>
+    protected void DropForgotten<T>(Dictionary<AgentId, T> byAgent)
+    {
+        var agents = Simulator.AgentTable;
+        if (byAgent.Count <= 2 * agents.All.Count)
+        {
+            return;
+        }
+
+        foreach (var id in byAgent.Keys.Where(id => !agents.TryFind(id, out _)))
+        {
+            byAgent.Remove(id);
+        }
+    }
 }
 
 /// <summary>A call that the linter expects from a framework, and that is not overdue yet.</summary>

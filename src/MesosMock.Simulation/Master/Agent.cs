@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -279,6 +278,12 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// re-registers.</summary>
     public bool IsReplaced { get; set; }
 
+    /// <summary>Whether the agent has left the table; see <see cref="FormerAgents"/>.</summary>
+    public bool IsForgotten { get; set; }
+
+    /// <summary>Whether the server was last told to listen for the agent.</summary>
+    public bool IsListening { get; set; }
+
     /// <summary>The maintenance window that an action has given the agent; null for none.</summary>
     public Unavailability? WindowOfAction { get; set; }
 
@@ -367,69 +372,6 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
         Set(ref field, value);
         OnConditionChanged?.Invoke(this);
     }
-}
-
-/// <summary>All agents, by index and by id; agents that are gone keep their index.</summary>
-internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChanged)
-{
-    private readonly List<Agent> _agents = [];
-    private readonly PagedList<Agent, AgentView> _order = new(static agent => agent.View);
-
-    // Agents whose ids were assigned by an earlier master; usually there are none.
-    private readonly Dictionary<AgentId, Agent> _inherited = [];
-
-    public int Count => _agents.Count;
-
-    public Agent this[int index] => _agents[index];
-
-    public IReadOnlyList<Agent> All => _agents;
-
-    public ViewList<AgentView> Views => _order.Views;
-
-    public IEnumerable<int> Prepare() => _order.Prepare();
-
-    public void Add(Agent agent)
-    {
-        _agents.Add(agent);
-        agent.OnConditionChanged = onConditionChanged;
-        var hasInheritedId = !ids.TryReadAgentNumber(agent.Id, out _);
-        if (hasInheritedId)
-        {
-            _inherited.TryAdd(agent.Id, agent);
-        }
-
-        agent.PageSlot = _order.Add(agent);
-    }
-
-    public bool TryFind(AgentId? id, [NotNullWhen(true)] out Agent? agent)
-    {
-        if (id is not { } given)
-        {
-            agent = null;
-            return false;
-        }
-
-        // The number in an agent's id is its index: both start at 0, and no agent is ever removed
-        // from the list.
-        if (ids.TryReadAgentNumber(given, out var number) && number < _agents.Count)
-        {
-            agent = _agents[(int)number];
-            return true;
-        }
-
-        agent = null;
-        return _inherited.Count > 0 && _inherited.TryGetValue(given, out agent);
-    }
-
-    /// <summary>Finds an agent that the master lists as registered.</summary>
-    public bool TryFindRegistered(AgentId? id, [NotNullWhen(true)] out Agent? agent) =>
-        TryFind(id, out agent) && agent.IsRegistered;
-
-    /// <summary>Finds an agent that is registered, or may still re-register.</summary>
-    public bool TryFindKnown(AgentId id, [NotNullWhen(true)] out Agent? agent) =>
-        TryFind(id, out agent)
-        && (agent.IsRegistered
-            || agent.Status is AgentStatus.Unreachable or AgentStatus.Awaited);
 }
 
 /// <summary>The outstanding offers of one agent, oldest first, as an intrusive linked list, because

@@ -10,6 +10,8 @@ internal sealed class AgentRegistration(Simulator simulator)
 {
     public AgentRemoval Losses { get; } = new(simulator);
 
+    public FormerAgents Former { get; } = new(simulator);
+
     /// <summary>Adds an agent to a group; hostnames are numbered across all agents.</summary>
     public Agent Add(AgentGroupOptions group)
     {
@@ -115,6 +117,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// </summary>
     public void Register(Agent agent)
     {
+        Former.MakeRoom();
         simulator.AgentTable.Add(agent);
         agent.Processes?.Touch();
         if (!simulator.Maintenance.TryAdmit(agent))

@@ -182,6 +182,25 @@ internal sealed class AgentRemoval(Simulator simulator)
         simulator.OperatorStreams?.Publish(OperatorEvents.AgentRemoved(agent));
     }
 
+    /// <summary>Drops all that an agent which never comes back had itself.</summary>
+    public void ForgetAgentSide(Agent agent)
+    {
+        agent.IsPartitioned = false;
+        simulator.AgentOutages.Forget(agent);
+        foreach (var task in agent.Tasks.ToArray())
+        {
+            simulator.TaskLifecycle.Stop(task);
+            simulator.StatusUpdateManager.Drop(task);
+        }
+
+        simulator.Executors.ForgetAll(agent.Executors);
+        agent.TasksLostByMaster.Clear();
+        simulator.Operations.DropAll(agent.Operations);
+        agent.Drain = null;
+        agent.DrainKnownToAgent = null;
+        agent.IsDeactivated = false;
+    }
+
     private static ClusterTask[] TrackedTasks(Agent agent) =>
         [.. agent.Tasks.Where(task => task.Place == TaskPlace.Tracked)];
 
@@ -248,23 +267,5 @@ internal sealed class AgentRemoval(Simulator simulator)
                 Failure = new() { AgentId = agent.Id },
             });
         }
-    }
-
-    private void ForgetAgentSide(Agent agent)
-    {
-        agent.IsPartitioned = false;
-        simulator.AgentOutages.Forget(agent);
-        foreach (var task in agent.Tasks.ToArray())
-        {
-            simulator.TaskLifecycle.Stop(task);
-            simulator.StatusUpdateManager.Drop(task);
-        }
-
-        simulator.Executors.ForgetAll(agent.Executors);
-        agent.TasksLostByMaster.Clear();
-        simulator.Operations.DropAll(agent.Operations);
-        agent.Drain = null;
-        agent.DrainKnownToAgent = null;
-        agent.IsDeactivated = false;
     }
 }

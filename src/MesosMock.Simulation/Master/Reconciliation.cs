@@ -79,19 +79,16 @@ internal sealed class Reconciliation(Simulator simulator)
     private (TaskState State, string Text, Instant? UnreachableSince) FindState(
         Framework framework, TaskId taskId, AgentId? agentId)
     {
-        if (!simulator.AgentTable.TryFind(agentId, out var agent))
-        {
-            return (TaskState.Unknown, UnknownTask, null);
-        }
-
-        if (agent.IsRegistered && FindDrawnLossTime(framework, taskId, agent) is { } taskLostAt)
+        if (simulator.AgentTable.TryFindRegistered(agentId, out var agent)
+            && FindDrawnLossTime(framework, taskId, agent) is { } taskLostAt)
         {
             var unreachable = AnswerFor(AgentStatus.Unreachable);
             return (unreachable.State, unreachable.Text, taskLostAt);
         }
 
-        var (state, text) = AnswerFor(agent.Status);
-        var agentLostAt = state is TaskState.Unreachable ? agent.UnreachableAt : null;
+        var (status, unreachableAt) = simulator.Agents.Former.LookUp(agentId);
+        var (state, text) = AnswerFor(status);
+        var agentLostAt = state is TaskState.Unreachable ? unreachableAt : null;
         return (state, text, agentLostAt);
     }
 

@@ -15,6 +15,8 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class ClusterView
 {
+    private readonly int _agentsEver;
+
     internal ClusterView(Simulator simulator)
     {
         Master = simulator.Master;
@@ -24,6 +26,7 @@ public sealed partial class ClusterView
         Ratios = simulator.Ratios;
         AgentRatios = simulator.AgentRatios;
         AllAgents = simulator.AgentTable.Views;
+        _agentsEver = simulator.AgentTable.Count;
         Frameworks = ViewList<FrameworkView>.Of(
             simulator.FrameworkTable.Known, static framework => framework.View);
         CompletedFrameworks = ViewList<FrameworkView>.Of(
@@ -145,8 +148,8 @@ public sealed partial class ClusterView
     public AgentEmulationOptions AgentRatios { get; }
 
     /// <summary>
-    /// Every agent of the run in the order of the numbers in their ids, including removed ones; see
-    /// <see cref="AgentView.Status"/>.
+    /// The agents in the order of the numbers in their ids, including at least the last 1,000 that
+    /// are removed, gone or replaced; see <see cref="AgentView.Status"/>.
     /// </summary>
     public ViewList<AgentView> AllAgents { get; }
 
@@ -243,6 +246,10 @@ public sealed partial class ClusterView
     /// <summary>Which parts of the snapshot the ACLs let a response show. The snapshot itself is
     /// always complete.</summary>
     public ViewRights Rights { get; private set; } = ViewRights.All;
+
+    /// <summary>How many agents there have been, for the digests of a record. It is no property,
+    /// since consoles do not get it.</summary>
+    internal int CountAgentsEver() => _agentsEver;
 
     /// <inheritdoc cref="Cluster.ViewForConsole"/>
     internal static ClusterView ForConsole(Simulator simulator, string? described) => new(simulator)

@@ -61,6 +61,7 @@ internal sealed class OfferDeclineLoop : FrameworkRule
     private void CountDecline(AgentId agent, long entry)
     {
         var declines = _declines.GetValueOrDefault(agent).Increment(Now, entry, Repeats.Minute);
+        DropForgotten(_declines);
         _declines[agent] = declines.ResetIfReached(DeclinesMin);
         if (declines.Count == DeclinesMin)
         {

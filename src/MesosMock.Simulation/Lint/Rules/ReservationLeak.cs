@@ -101,6 +101,7 @@ internal sealed class ReservationLeak : FrameworkRule
 
         if (launched.Length == 0)
         {
+            DropForgotten(_reservedAhead);
             _reservedAhead[agent] = (resources, entry);
             return;
         }
@@ -184,6 +185,7 @@ internal sealed class ReservationLeak : FrameworkRule
 
         if (!_reservations.TryGetValue(next.Agent.Id, out var ofAgent))
         {
+            DropForgotten(_reservations);
             ofAgent = [];
             _reservations.Add(next.Agent.Id, ofAgent);
         }

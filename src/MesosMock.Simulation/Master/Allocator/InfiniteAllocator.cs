@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulator)
 {
-    private readonly List<int> _candidateIndexes = [];
+    private readonly List<Agent> _candidates = [];
 
     public override void Add(Agent agent)
     {
@@ -41,16 +41,16 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
         {
             foreach (var subscription in framework.Roles)
             {
-                subscription.Slots.Mark(agent.Index);
+                subscription.Slots.Mark(agent);
             }
         }
     }
 
     public override void Reconsider(RoleSubscription subscription, Agent agent) =>
-        subscription.Slots.Mark(agent.Index);
+        subscription.Slots.Mark(agent);
 
     public override void Reconsider(RoleSubscription subscription) =>
-        subscription.Slots.MarkAll(Simulator.AgentTable.Count);
+        subscription.Slots.MarkAll(Simulator.AgentTable.All);
 
     public override void Run()
     {
@@ -130,11 +130,11 @@ internal sealed class InfiniteAllocator(Simulator simulator) : Allocator(simulat
                 continue;
             }
 
-            _candidateIndexes.Clear();
-            subscription.Slots.TakeCandidates(_candidateIndexes);
-            foreach (var index in _candidateIndexes)
+            _candidates.Clear();
+            subscription.Slots.TakeCandidates(_candidates);
+            foreach (var agent in _candidates)
             {
-                OfferIfEligible(subscription, Simulator.AgentTable[index]);
+                OfferIfEligible(subscription, agent);
             }
         }
     }

@@ -6,50 +6,53 @@ namespace MesosMock.Simulation.Master;
 /// whether the next allocation run considers the agent. Unchanged agents cost nothing.</summary>
 internal sealed class AgentSlots
 {
-    private readonly List<int> _candidates = [];
-    private Slot[] _slots = [];
+    private const int PageSize = 32;
+
+    private readonly List<Agent> _candidates = [];
+
+    // The slots by agent index. They are in pages, so that those of former agents can be freed.
+    private Slot[]?[] _pages = [];
 
     public int FilterCount { get; private set; }
 
     public int CandidateCount => _candidates.Count;
 
-    public void MarkAll(int agentCount)
+    public void MarkAll(IReadOnlyList<Agent> agents)
     {
-        for (var index = 0; index < agentCount; index++)
+        for (var i = 0; i < agents.Count; i++)
         {
-            Mark(index);
+            Mark(agents[i]);
         }
     }
 
-    public void Mark(int index)
+    public void Mark(Agent agent)
     {
-        ref var slot = ref At(index);
+        ref var slot = ref At(agent.Index);
         if (!slot.IsCandidate)
         {
             slot.IsCandidate = true;
-            _candidates.Add(index);
+            _candidates.Add(agent);
         }
     }
 
     /// <summary>Takes all agents that are marked for the next allocation run, in the order in which
     /// they were marked.</summary>
-    public void TakeCandidates(List<int> into)
+    public void TakeCandidates(List<Agent> into)
     {
         into.AddRange(_candidates);
-        foreach (var index in _candidates)
+        foreach (var agent in _candidates)
         {
-            _slots[index].IsCandidate = false;
+            At(agent.Index).IsCandidate = false;
         }
 
         _candidates.Clear();
     }
 
-    public bool HasOffer(Agent agent) => agent.Index < _slots.Length && At(agent.Index).HasOffer;
+    public bool HasOffer(Agent agent) => Read(agent.Index).HasOffer;
 
     public void SetOffer(Agent agent, bool hasOffer) => At(agent.Index).HasOffer = hasOffer;
 
-    public OfferFilter? Filter(Agent agent) =>
-        agent.Index < _slots.Length ? At(agent.Index).Filter : null;
+    public OfferFilter? Filter(Agent agent) => Read(agent.Index).Filter;
 
     public bool IsFiltered(Agent agent, ResourceSet resources) =>
         Filter(agent) is { } filter && filter.Blocks(resources);
@@ -82,9 +85,30 @@ internal sealed class AgentSlots
 
     public void ClearFilters()
     {
-        foreach (ref var slot in _slots.AsSpan())
+        foreach (var page in _pages)
         {
-            Clear(ref slot);
+            foreach (ref var slot in page.AsSpan())
+            {
+                Clear(ref slot);
+            }
+        }
+    }
+
+    /// <summary>Lets go of forgotten agents, and frees the pages that say nothing.</summary>
+    public void Trim()
+    {
+        foreach (var agent in _candidates.Where(agent => agent.IsForgotten))
+        {
+            At(agent.Index).IsCandidate = false;
+        }
+
+        _candidates.RemoveAll(agent => agent.IsForgotten);
+        foreach (ref var page in _pages.AsSpan())
+        {
+            if (page is not null && Array.TrueForAll(page, slot => slot.IsEmpty))
+            {
+                page = null;
+            }
         }
     }
 
@@ -99,15 +123,25 @@ internal sealed class AgentSlots
         slot.Filter = null;
     }
 
+    private Slot Read(int index)
+    {
+        var number = index / PageSize;
+        return number < _pages.Length && _pages[number] is { } page
+            ? page[index % PageSize]
+            : default;
+    }
+
     private ref Slot At(int index)
     {
-        if (index >= _slots.Length)
+        var number = index / PageSize;
+        if (number >= _pages.Length)
         {
-            var spareSlots = index / 8;
-            Array.Resize(ref _slots, index + 1 + spareSlots);
+            var sparePages = number / 8;
+            Array.Resize(ref _pages, number + 1 + sparePages);
         }
 
-        return ref _slots[index];
+        var page = _pages[number] ??= new Slot[PageSize];
+        return ref page[index % PageSize];
     }
 
     private struct Slot
@@ -115,6 +149,8 @@ internal sealed class AgentSlots
         public OfferFilter? Filter;
         public bool HasOffer;
         public bool IsCandidate;
+
+        public readonly bool IsEmpty => Filter is null && !HasOffer && !IsCandidate;
     }
 }
 

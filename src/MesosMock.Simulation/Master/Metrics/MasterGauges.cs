@@ -35,7 +35,8 @@ internal static class MasterGauges
             agents.Count(agent => agent.IsRegistered && !agent.IsOfferable));
         yield return (
             $"{Agents}_unreachable",
-            agents.Count(agent => agent.Status == AgentStatus.Unreachable));
+            agents.Count(agent => agent.Status == AgentStatus.Unreachable)
+                + simulator.Agents.Former.CountForgotten(AgentStatus.Unreachable));
 
         // A framework counts as active exactly while it is connected; the mock has no separate
         // deactivation.

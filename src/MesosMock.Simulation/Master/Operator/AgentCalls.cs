@@ -47,7 +47,9 @@ internal static class AgentCalls
         if (!simulator.AgentTable.TryFind(id, out var agent)
             || agent.Status == AgentStatus.Removed)
         {
-            return CallReply.NotFound($"Agent '{id.Value}' not found");
+            return simulator.Agents.Former.TryMarkGone(id)
+                ? CallReply.Done
+                : CallReply.NotFound($"Agent '{id.Value}' not found");
         }
 
         simulator.Agents.Losses.MarkGone(agent);

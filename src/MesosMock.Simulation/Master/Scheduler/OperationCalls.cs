@@ -92,10 +92,7 @@ internal static class OperationCalls
             return (OperationState.Unknown, "Operation is unknown and no 'agent_id' was provided");
         }
 
-        var status = simulator.AgentTable.TryFind(agentId, out var agent)
-            ? agent.Status
-            : AgentStatus.Removed;
-        return status switch
+        return simulator.Agents.Former.LookUp(agentId).Status switch
         {
             AgentStatus.Registered or AgentStatus.Disconnected =>
                 (OperationState.Unknown, "Operation is unknown"),
