@@ -27,6 +27,12 @@ if (args is ["kept"])
     return;
 }
 
+if (args is ["churn"])
+{
+    ChurnMemory.Run(Console.Out);
+    return;
+}
+
 // Runs in process: a separate build for each benchmark would need the network.
 var config = DefaultConfig.Instance.AddJob(
     Job.ShortRun.WithToolchain(InProcessEmitToolchain.Instance).AsDefault());
