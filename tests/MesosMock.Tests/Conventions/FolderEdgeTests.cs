@@ -95,7 +95,12 @@ public sealed partial class FolderEdgeTests
 
     private static ILookup<string, SourceFile> FoldersOf(string project) => SourceTree.Files
         .Where(file => file.Path.Split('/')[1] == $"MesosMock.{project}")
-        .ToLookup(file => file.Path.Split('/') is [_, _, var folder, _, ..] ? folder : Root);
+        .ToLookup(file => file.Path.Split('/') switch
+        {
+            [_, _, "Observing", var observer, _, ..] => observer,
+            [_, _, var folder, _, ..] => folder,
+            _ => Root,
+        });
 
     private static IEnumerable<string> Uses(SourceFile[] users, SourceFile[] used)
     {
