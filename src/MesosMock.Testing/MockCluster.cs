@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using MesosMock.Demo;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Testing;

@@ -1,6 +1,6 @@
 using System.Collections.ObjectModel;
-using MesosMock.Scenarios.Processes;
 using MesosMock.Scenarios.Reports;
+using MesosMock.Scenarios.Supervision;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Testing;

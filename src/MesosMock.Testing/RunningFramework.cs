@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Common;
 using MesosMock.Simulation.Actions;
 

@@ -1,4 +1,4 @@
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.Testing;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.CommandLine;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Processes;
 using MesosMock.Server.ZooKeeper;
 

@@ -1,5 +1,5 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
 

@@ -1,4 +1,4 @@
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;

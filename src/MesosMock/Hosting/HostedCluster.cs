@@ -1,4 +1,4 @@
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Lint;

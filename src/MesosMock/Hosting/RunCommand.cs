@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Processes;
 using MesosMock.Simulation.Lint;
 using Microsoft.Extensions.Logging;

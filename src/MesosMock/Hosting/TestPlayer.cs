@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using Microsoft.Extensions.Logging;
 

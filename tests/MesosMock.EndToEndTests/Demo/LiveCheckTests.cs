@@ -1,6 +1,7 @@
 using System.Net;
 using MesosMock.Console.Data;
 using MesosMock.Scenarios.Grading;
+using MesosMock.Scenarios.Live;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Demo;

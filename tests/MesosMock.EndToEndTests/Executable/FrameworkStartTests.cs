@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using MesosMock.Scenarios.Processes;
 using MesosMock.Scenarios.Running;
+using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.EndToEndTests.Executable;
 

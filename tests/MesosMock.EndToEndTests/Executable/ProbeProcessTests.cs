@@ -1,4 +1,4 @@
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
 using Microsoft.Extensions.Logging.Abstractions;

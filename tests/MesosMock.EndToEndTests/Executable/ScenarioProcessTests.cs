@@ -1,4 +1,4 @@
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Common;
 
 namespace MesosMock.EndToEndTests.Executable;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.SystemTests.Commands;
 

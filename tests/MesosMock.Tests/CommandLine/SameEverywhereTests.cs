@@ -1,5 +1,5 @@
 using MesosMock.Demo;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 using Microsoft.Extensions.Time.Testing;
 
 namespace MesosMock.Tests.CommandLine;

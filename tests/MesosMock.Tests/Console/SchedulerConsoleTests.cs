@@ -187,7 +187,7 @@ public sealed class SchedulerConsoleTests
     public void Only_an_unterminated_line_of_scheduler_output_counts_as_a_debugger_prompt(
         string output, string? expected)
     {
-        var log = new MesosMock.Scenarios.Processes.OutputLog();
+        var log = new MesosMock.Scenarios.Supervision.OutputLog();
 
         log.Append(output, isError: false);
 

@@ -46,7 +46,8 @@ public sealed partial class LayerTests
     [InlineData("MesosMock.Client", "Access Control")]
     [InlineData("MesosMock.Configuration", "Toml Tables Keys . Import")]
     [InlineData("MesosMock.Console", "Remote Themes Data Commands Panes Shell")]
-    [InlineData("MesosMock.Scenarios", "Files Processes Running Reports Export Grading Exploring")]
+    [InlineData(
+        "MesosMock.Scenarios", "Files Supervision Running Reports Export Grading Live Exploring")]
     public void A_source_folder_never_uses_a_type_from_a_folder_of_a_higher_layer(
         string project, string order)
     {

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text;
-using MesosMock.Scenarios.Processes;
+using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.CommandLine;
 

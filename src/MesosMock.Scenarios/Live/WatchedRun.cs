@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using MesosMock.Server.Control;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Distinguishes the actions of scenarios from the actions of the user who is
 /// watching.</summary>

@@ -1,7 +1,7 @@
 using MesosMock.Server.Control;
 using MesosMock.Simulation.Emulation;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Runs the export of a story on a fresh interactive mock, so the verdict is the same as
 /// for the exported file.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Runs the commands of <c>--work</c>, <c>--reset</c> and <c>--probe</c>.</summary>
 /// <param name="settings">Provides the commands' placeholders and environment variables.</param>

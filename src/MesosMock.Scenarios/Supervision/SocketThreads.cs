@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Configures which thread handles socket events.</summary>
 internal static class SocketThreads

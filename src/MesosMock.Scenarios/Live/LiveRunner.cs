@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Runs scenarios that target and judge only the services of a
 /// <see cref="LiveFramework"/>.</summary>

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Measures how long a framework's processes were ready to run but got no processor, or
 /// were suspended from outside. Only Linux reports that. The thread that has waited longest

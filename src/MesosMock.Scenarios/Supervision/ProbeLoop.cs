@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Runs the framework's health probe once.</summary>
 /// <param name="output">Receives the probe's output.</param>

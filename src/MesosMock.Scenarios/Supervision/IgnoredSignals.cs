@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Keeps child processes from inheriting ignored signals: .NET ignores SIGPIPE, and a
 /// background job SIGINT and SIGQUIT. For a handled signal a child gets the default.</summary>

@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Notices that the framework dies at its start or does not subscribe, and tells the user.
 /// It changes no verdict. Thread-safe.</summary>

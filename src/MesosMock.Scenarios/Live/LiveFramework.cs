@@ -4,7 +4,7 @@ using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
 using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>A framework on a cluster that <c>grade</c> has not configured. The mock may end tasks
 /// by itself there, so only long-running tasks are judged, as in the stories of actions.</summary>

@@ -1,6 +1,6 @@
 using MesosMock.Simulation.Emulation;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Adapts the mock's own configuration to a replay. Ratios, rules and faults that the
 /// scenario has left out would add other failures to the one that it repeats.</summary>

@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>
 /// Lets a replay begin as soon as the framework runs as many services as on the previous cluster.

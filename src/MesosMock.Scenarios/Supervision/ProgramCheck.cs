@@ -1,7 +1,7 @@
 using System.Text;
 using MesosMock.Server.Common;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Diagnoses why a program cannot be started, before trying. Afterwards there is only an
 /// exit code, which the program itself could have chosen.</summary>

@@ -1,7 +1,7 @@
 using MesosMock.Server.Loop;
 using MesosMock.Simulation.Journal;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Owns all that one mock runs for the framework under test: its process, its state
 /// folder, its free port, its probe, and the commands of <c>--work</c> and

@@ -1,7 +1,7 @@
 using System.Net;
 using MesosMock.Server.Agents;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Hands out the values of <c>{free_port}</c>. Thread-safe.</summary>
 internal static class FreePorts

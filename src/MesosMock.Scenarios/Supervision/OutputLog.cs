@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>The latest output lines of a process, safe for a terminal. Thread-safe.</summary>
 /// <param name="isVerbatim">Keeps empty and long lines and control characters, for a test that

@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>The framework's commands that a <see cref="Supervisor"/> runs. They come only from the
 /// command line or test code, never from a file or a request.</summary>

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Starts this program again. It need not be on the PATH, as with <c>dotnet run</c>.
 /// </summary>

@@ -1,6 +1,6 @@
 using MesosMock.Server.Loop;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Replaces the cluster for <c>scheduler replay</c>.</summary>
 internal interface IReplayHost

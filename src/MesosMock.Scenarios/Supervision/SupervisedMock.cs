@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>A server with its supervisor. All code that hosts mocks starts and ends them through
 /// this class.</summary>

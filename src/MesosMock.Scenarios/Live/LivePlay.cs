@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>One run of a check on an interactive mock. That cluster may have faults of its own, so
 /// a bad verdict counts only if nothing else can have caused it.</summary>

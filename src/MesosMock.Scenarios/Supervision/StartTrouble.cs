@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>A start of the framework that has failed, or takes long.</summary>
 /// <param name="ExitCode">Null while the process runs.</param>

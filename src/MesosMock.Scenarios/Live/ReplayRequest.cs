@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Prepares a replay as a scenario, for which <c>mesosmock -- COMMAND</c> replaces its
 /// cluster by a fresh one.</summary>

@@ -1,4 +1,4 @@
-namespace MesosMock.Scenarios.Processes;
+namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Starts the framework once.</summary>
 /// <param name="onOutput">Receives the framework's output in chunks, and whether each chunk is from

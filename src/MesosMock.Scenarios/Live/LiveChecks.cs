@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Scenarios.Grading;
+namespace MesosMock.Scenarios.Live;
 
 /// <summary>Runs the checks of <c>grade</c> on an interactive mock, one at a time.</summary>
 /// <param name="Server">The mock. Nothing else may run scenarios on it.</param>
