@@ -26,14 +26,14 @@ public sealed class MockCluster : IAsyncDisposable
     private readonly Supervisor _supervisor;
 
     private MockCluster(
-        Uri url, SupervisedMock? mock, ControlClient control, Expectations expectations)
+        Uri url, SupervisedMock? mock, ControlClient control, ClusterWaits expectations)
     {
         Url = url;
         MasterUrls = [url];
         Mock = mock;
         _supervisor = mock?.Supervisor ?? new Supervisor(new(), TimeProvider.System);
         Control = control;
-        Expectations = expectations;
+        ClusterWaits = expectations;
         Faults = new(control);
         Ratios = new(control);
         Time = new(control);
@@ -83,7 +83,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>The actions on events and calls that a fault holds in transit.</summary>
     public MessageActions Messages { get; }
 
-    internal Expectations Expectations { get; }
+    internal ClusterWaits ClusterWaits { get; }
 
     /// <summary>The mock in this process; null for a mock in another process.</summary>
     internal SupervisedMock? Mock { get; }
@@ -136,7 +136,7 @@ public sealed class MockCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. Expectations
+    /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. ClusterWaits
     /// ignore what happened there before.
     /// </summary>
     /// <param name="url">Address of the mock's control API, usually the address of the
@@ -169,7 +169,7 @@ public sealed class MockCluster : IAsyncDisposable
             // entry.
             var now = await control.WaitAsync(
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
-            var expectations = new Expectations(control, url)
+            var expectations = new ClusterWaits(control, url)
             {
                 DefaultTimeout = options.Timeout,
                 JournalFolder = options.JournalFolder,
@@ -274,7 +274,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Selects tasks.</summary>
     /// <param name="matches">IDs, names, or fields such as <c>state=RUNNING</c>. <c>*</c> and
     /// <c>?</c> are wildcards. Empty selects all.</param>
-    public TaskSelection Tasks(params string[] matches) => new(Control, Expectations, matches);
+    public TaskSelection Tasks(params string[] matches) => new(Control, ClusterWaits, matches);
 
     /// <summary>Selects outstanding offers.</summary>
     /// <param name="matches">IDs or fields such as <c>agent=S1</c>. <c>*</c> and <c>?</c> are
@@ -401,7 +401,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan? within = null,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        Expectations.HoldsAsync(expression, within, after, cancellationToken);
+        ClusterWaits.HoldsAsync(expression, within, after, cancellationToken);
 
     /// <summary>Waits for matching calls from a scheduler, and fails if they do not come.</summary>
     /// <param name="type">For example <c>ACKNOWLEDGE</c>.</param>
@@ -425,7 +425,7 @@ public sealed class MockCluster : IAsyncDisposable
         CancellationToken cancellationToken = default)
     {
         var fields = Fields(("task", task), ("agent", agent), ("framework", framework));
-        return Expectations.HoldsAsync(
+        return ClusterWaits.HoldsAsync(
             $"call({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
@@ -459,7 +459,7 @@ public sealed class MockCluster : IAsyncDisposable
             ("state", stateName),
             ("reason", reason),
             ("framework", framework));
-        return Expectations.HoldsAsync(
+        return ClusterWaits.HoldsAsync(
             $"event({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
@@ -475,7 +475,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan during,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        Expectations.NeverHoldsAsync(expression, during, after, cancellationToken);
+        ClusterWaits.NeverHoldsAsync(expression, during, after, cancellationToken);
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
@@ -490,7 +490,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The mock is older than 0.4.0.</exception>
     public Task ExpectSteadyAsync(
         TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        Expectations.IsSteadyAsync(within, cancellationToken);
+        ClusterWaits.IsSteadyAsync(within, cancellationToken);
 
     /// <summary>
     /// Expects that the linter has found nothing so far (docs/reference/catalogues/LINT.md).
@@ -504,7 +504,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// </exception>
     public Task ExpectNoFindingsAsync(
         string severity = "warning", CancellationToken cancellationToken = default) =>
-        Expectations.HasNoFindingsAsync(severity, cancellationToken);
+        ClusterWaits.HasNoFindingsAsync(severity, cancellationToken);
 
     /// <summary>
     /// Expects a steady framework before an action and after the end of its failure, and no error
@@ -519,12 +519,12 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
     public Task ExpectRecoveryAsync(
         string action, TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        Expectations.RecoversAsync(action, within, cancellationToken);
+        ClusterWaits.RecoversAsync(action, within, cancellationToken);
 
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url)
     {
-        var expectations = new Expectations(control, url) { DefaultTimeout = DefaultTimeout };
+        var expectations = new ClusterWaits(control, url) { DefaultTimeout = DefaultTimeout };
         return new MockCluster(url, mock: null, control, expectations);
     }
 
@@ -534,7 +534,7 @@ public sealed class MockCluster : IAsyncDisposable
     {
         try
         {
-            var stops = Expectations.Frameworks.Select(started => started.DisposeAsync().AsTask());
+            var stops = ClusterWaits.Frameworks.Select(started => started.DisposeAsync().AsTask());
             await Task.WhenAll(stops).ConfigureAwait(false);
         }
         finally
@@ -564,7 +564,7 @@ public sealed class MockCluster : IAsyncDisposable
         var endPoint = mock.Server.SpareControlEndPoint ?? mock.Server.EndPoint;
         var controlUrl = new Uri(ClientSetup.UrlOf(mock.Server, endPoint));
         var control = ControlClient.Create(controlUrl, access with { Insecure = true });
-        var expectations = new Expectations(control, url)
+        var expectations = new ClusterWaits(control, url)
         {
             DefaultTimeout = options.Timeout,
             JournalFolder = options.JournalFolder,
@@ -581,7 +581,7 @@ public sealed class MockCluster : IAsyncDisposable
     internal RunningFramework Keep(RunningFramework framework)
     {
         _supervisor.Supervise(framework.Process);
-        Expectations.Frameworks.Enqueue(framework);
+        ClusterWaits.Frameworks.Enqueue(framework);
         return framework;
     }
 

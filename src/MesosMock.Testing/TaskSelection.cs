@@ -3,10 +3,10 @@ namespace MesosMock.Testing;
 /// <summary>Selected tasks, and the actions on them.</summary>
 public sealed class TaskSelection : Selection<TaskSelection>
 {
-    private readonly Expectations _expectations;
+    private readonly ClusterWaits _expectations;
 
     internal TaskSelection(
-        ControlClient control, Expectations expectations, params string[] matches)
+        ControlClient control, ClusterWaits expectations, params string[] matches)
         : base(control, "task", matches) => _expectations = expectations;
 
     /// <summary>

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Scenarios.Files;
 
 /// <summary>A scenario's assumptions about its framework.</summary>
-internal sealed record Assumptions : Expectation
+internal sealed record Assumptions : JudgeSettings
 {
     /// <summary>The name of the framework under test; null for the first that subscribes.</summary>
     public string? Name { get; init; }

@@ -17,7 +17,7 @@ internal sealed class ScenarioInterpreter
     private bool _isWaitingForFramework;
 
     public ScenarioInterpreter(
-        Scenario scenario, IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
+        Scenario scenario, IScenarioHost host, IClusterJournal journal, TestedFramework subject)
     {
         _run = new ScenarioRun(scenario, host, journal, subject);
         _waits = new WaitSteps(_run);

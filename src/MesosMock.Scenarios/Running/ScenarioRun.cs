@@ -5,7 +5,7 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>The state that the steps of a running scenario share, and its result.</summary>
 internal sealed class ScenarioRun(
-    Scenario scenario, IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
+    Scenario scenario, IScenarioHost host, IClusterJournal journal, TestedFramework subject)
 {
     // Maps the id of a scenario step to the sequence number of its journal entry.
     private readonly Dictionary<string, long> _marks = [];
@@ -22,7 +22,7 @@ internal sealed class ScenarioRun(
 
     public IClusterJournal Journal { get; } = journal;
 
-    public FrameworkUnderTest Subject { get; } = subject;
+    public TestedFramework Subject { get; } = subject;
 
     public ScenarioVariables Variables { get; } = new(scenario.Variables, subject);
 

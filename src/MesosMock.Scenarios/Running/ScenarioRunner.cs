@@ -31,7 +31,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private readonly Supervisor? _supervisor;
     private readonly RunPlan _plan;
     private readonly TimeProvider _time;
-    private readonly FrameworkUnderTest _subject;
+    private readonly TestedFramework _subject;
     private readonly long _start;
 
     private readonly TaskCompletionSource _subscribed =
@@ -60,7 +60,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _plan = plan;
         _time = time;
         _start = time.GetTimestamp();
-        _subject = new FrameworkUnderTest(this, server.Journal);
+        _subject = new TestedFramework(this, server.Journal);
         supervisor?.RestartRule = _subject.IsRestartedAfter;
         server.Watch(AfterTurn);
     }

@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="given">The variables from the scenario file.</param>
 /// <param name="subject">Provides the built-in variables.</param>
 internal sealed partial class ScenarioVariables(
-    IReadOnlyDictionary<string, string> given, FrameworkUnderTest subject)
+    IReadOnlyDictionary<string, string> given, TestedFramework subject)
 {
     private readonly Dictionary<string, string> _values = new(given);
 

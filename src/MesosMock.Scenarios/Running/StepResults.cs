@@ -2,7 +2,7 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>The verdicts of a scenario's steps so far, with their evidence.</summary>
 internal sealed class StepResults(
-    IScenarioHost host, IClusterJournal journal, FrameworkUnderTest subject)
+    IScenarioHost host, IClusterJournal journal, TestedFramework subject)
 {
     private readonly Dictionary<string, StepResult> _results = [];
 

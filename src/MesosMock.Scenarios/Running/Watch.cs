@@ -144,7 +144,7 @@ internal sealed class Watch(
     private bool MayLackOffers() =>
         Doubt is null && !expression.NeedsLinter && Problem is null or { MayNeedOffer: true };
 
-    private HealthHistory RecordPoll(bool holds, FrameworkUnderTest subject)
+    private HealthHistory RecordPoll(bool holds, TestedFramework subject)
     {
         if (_ownPolls is null)
         {
@@ -195,7 +195,7 @@ internal sealed class Watch(
         };
     }
 
-    private bool EndsAtExit(FrameworkUnderTest subject) =>
+    private bool EndsAtExit(TestedFramework subject) =>
         subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(SettledByExit);
 
     private string ExplainUnmet(Limits limits, TimeSpan elapsed)

@@ -23,7 +23,7 @@ internal sealed class ConsoleOption(string noun)
     /// <param name="cancellationToken">Ends the run.</param>
     /// <returns>The exit code of the last verdict.</returns>
     public static async Task<int> PlayAsync(
-        IConsoleTest test,
+        IPlayable test,
         RunPlan plan,
         string? config,
         TextWriter output,
@@ -66,7 +66,7 @@ internal sealed class ConsoleOption(string noun)
     public IEnumerable<string> WarnOfIgnored(ParseResult line, IEnumerable<Option> options) =>
         IsGiven(line) ? TextOptions.WarnOfIgnored(line, options, $"with {_console.Name}") : [];
 
-    private static int ExitCodeOf(PlayOutcome outcome, IConsoleTest test) => outcome.Verdict switch
+    private static int ExitCodeOf(PlayOutcome outcome, IPlayable test) => outcome.Verdict switch
     {
         Verdict.Skipped => ExitCodes.Interrupted,
         Verdict.Fail => ExitCodes.Refused,
@@ -76,7 +76,7 @@ internal sealed class ConsoleOption(string noun)
     };
 
     private static async Task<PlayOutcome> ServeAsync(
-        IConsoleTest test,
+        IPlayable test,
         RunPlan plan,
         ConsoleSettings settings,
         CancellationToken cancellationToken)

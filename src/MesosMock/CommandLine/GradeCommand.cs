@@ -136,7 +136,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var run = _options.Framework.Read(line, framework, folder);
         var limited = run.Framework with { CommandTimeMax = FrameworkPlan.CommandTimeUsual };
         return await ConsoleOption.PlayAsync(
-            new CheckTest(plan),
+            new PlayableCheck(plan),
             run with { Framework = limited },
             _options.ConfigOf(line),
             context.Output,

@@ -166,7 +166,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         Print(context.Error, _console.WarnOfIgnored(line, _reports.Options));
         using var folder = new PrivateFolder();
         return await ConsoleOption.PlayAsync(
-            new ScenarioTest(Prepare(line, first), Reload),
+            new PlayableScenario(Prepare(line, first), Reload),
             _frameworkOptions.Read(line, framework, folder),
             line.GetValue(_cluster.Config),
             context.Output,

@@ -21,7 +21,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private readonly FrameworkTraits _traits;
     private readonly Cluster _cluster;
     private readonly Linter _linter;
-    private readonly FrameworkUnderTest _subject;
+    private readonly TestedFramework _subject;
     private readonly TimeSpan _heartbeatInterval;
     private FlawedFramework? _framework;
     private StreamShape _shape = StreamShape.Usual;

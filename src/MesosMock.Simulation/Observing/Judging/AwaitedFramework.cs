@@ -218,7 +218,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             JudgedUpTo = simulator.Journal.Last;
         }
 
-        Judge = new Judge(framework, new Expectation(), simulator, history);
+        Judge = new Judge(framework, new JudgeSettings(), simulator, history);
         Judge.Evidence.Notes = notes ?? [];
         Judge.BackdateLastChange();
         _hasBaseline = false;

@@ -29,7 +29,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <see cref="KillsByDesign"/>.</summary>
     public FrameworkDesign Design { get; set; } = new();
 
-    /// <inheritdoc cref="Expectation.MustKeepTasks"/>
+    /// <inheritdoc cref="JudgeSettings.MustKeepTasks"/>
     public bool MustKeepTasks { get; set; }
 
     public void OnSteady(TaskSurvey tasks, Presence presence)

@@ -29,7 +29,7 @@ internal sealed class Judge
     private List<ClusterTask> _liveJobs = [];
 
     public Judge(
-        Framework framework, Expectation expected, Simulator simulator, HealthHistory history)
+        Framework framework, JudgeSettings expected, Simulator simulator, HealthHistory history)
     {
         _simulator = simulator;
         _presence = new(framework, simulator);
@@ -45,7 +45,7 @@ internal sealed class Judge
         _changedAt = Now;
     }
 
-    public Expectation Expected { get; private set; } = new();
+    public JudgeSettings Expected { get; private set; } = new();
 
     public HealthHistory History => _recorder.History;
 
@@ -111,7 +111,7 @@ internal sealed class Judge
 
     /// <summary>Sets what the judge expects in a new test, and forgets earlier harm to healthy
     /// tasks.</summary>
-    public void Expect(Expectation expected, bool learnsAnew)
+    public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
         Design = expected.IsBystander ? new() : _simulator.Options.Design;

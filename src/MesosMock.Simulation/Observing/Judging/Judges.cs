@@ -76,7 +76,7 @@ internal sealed class Judges(Simulator simulator)
         foreach (var watched in _watched.Where(watched => watched.Judge != shared))
         {
             var framework = watched.Judge.Framework;
-            var expected = ExpectationOf(framework);
+            var expected = SettingsOf(framework);
             var isKeptForWaits = watched.Judge == Awaited.Judge;
             if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
             {
@@ -163,7 +163,7 @@ internal sealed class Judges(Simulator simulator)
         return judge is { Framework.CanAnswer: true } ? judge : null;
     }
 
-    private Expectation ExpectationOf(Framework framework) =>
+    private JudgeSettings SettingsOf(Framework framework) =>
         new() { IsBystander = _watched is [var first, ..] && first.Judge.Framework != framework };
 
     private void AddNewFrameworks(bool learnsWork)
@@ -173,7 +173,7 @@ internal sealed class Judges(Simulator simulator)
         {
             if (framework.CanAnswer && !judged.Contains(framework.Id))
             {
-                var expected = ExpectationOf(framework);
+                var expected = SettingsOf(framework);
                 var judge = new Judge(framework, expected, simulator, new HealthHistory());
                 judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
                 _watched.Add(new WatchedFramework(judge));

@@ -37,7 +37,7 @@ internal static class Steadiness
 }
 
 /// <summary>What a judge should expect of its framework.</summary>
-internal record Expectation
+internal record JudgeSettings
 {
     public FrameworkKind Kind { get; init; }
 

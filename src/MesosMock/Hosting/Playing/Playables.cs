@@ -5,7 +5,7 @@ namespace MesosMock.Hosting;
 
 /// <summary>The scenario or <c>grade</c> check that <c>--console</c> plays, as often as the user
 /// asks.</summary>
-internal interface IConsoleTest
+internal interface IPlayable
 {
     CheckEntry Entry { get; }
 
@@ -22,7 +22,7 @@ internal interface IConsoleTest
 /// <summary>A scenario file as the test that <c>--console</c> plays.</summary>
 /// <param name="first">The file as it was at the start.</param>
 /// <param name="load">Reloads the file.</param>
-internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : IConsoleTest
+internal sealed class PlayableScenario(Scenario first, Func<LoadedScenario> load) : IPlayable
 {
     private Scenario _scenario = first;
 
@@ -53,7 +53,7 @@ internal sealed class ScenarioTest(Scenario first, Func<LoadedScenario> load) : 
 
 /// <summary>One check of <c>grade</c>. The first run is a full grade of that check; later runs use
 /// what the first learned about the framework.</summary>
-internal sealed class CheckTest(GradePlan plan) : IConsoleTest
+internal sealed class PlayableCheck(GradePlan plan) : IPlayable
 {
     private FrameworkFacts? _facts;
 

@@ -12,7 +12,7 @@ namespace MesosMock.Hosting;
 /// <param name="console">Shows the current cluster.</param>
 /// <param name="loggers">Creates the loggers.</param>
 internal sealed class TestPlayer(
-    IConsoleTest test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers)
+    IPlayable test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers)
     : IReplayHost, IAsyncDisposable
 {
     // A further request for a replay is refused while one waits.

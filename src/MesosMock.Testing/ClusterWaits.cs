@@ -8,7 +8,7 @@ using MesosMock.Simulation.Journal;
 namespace MesosMock.Testing;
 
 /// <summary>Waits for what a test expects, and reports what happened instead.</summary>
-internal sealed class Expectations(ControlClient control, Uri url)
+internal sealed class ClusterWaits(ControlClient control, Uri url)
 {
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
 
@@ -24,7 +24,7 @@ internal sealed class Expectations(ControlClient control, Uri url)
     /// <summary>Folder for journals; null for the system's temporary folder.</summary>
     public string? JournalFolder { get; init; }
 
-    /// <summary>Expectations count only the calls and events after this journal entry.</summary>
+    /// <summary>ClusterWaits count only the calls and events after this journal entry.</summary>
     public long Start { get; init; }
 
     /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>

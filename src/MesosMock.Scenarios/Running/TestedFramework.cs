@@ -9,7 +9,7 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>Tracks the framework under test through all scenarios on one mock. Reports the state of
 /// the framework's process to the judge, and keeps the timeline.</summary>
-internal sealed class FrameworkUnderTest(IScenarioHost host, IClusterJournal journal)
+internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journal)
     : IScenarioFacts
 {
     private readonly JournalCursor _cursor = new(journal, 0);
