@@ -175,8 +175,8 @@ internal sealed class SeenBugs
         var start = step.Action.Entry.Time + from;
         var laterChanges =
             _written.SelectMany(StepList.FindPlannedChanges).Where(time => time > start).ToList();
-        var isSeenByLastLook = laterChanges.Count == 0 && step == _written[^1];
-        if (isSeenByLastLook)
+        var isSeenByLastPoll = laterChanges.Count == 0 && step == _written[^1];
+        if (isSeenByLastPoll)
         {
             return null;
         }

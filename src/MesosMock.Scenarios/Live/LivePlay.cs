@@ -12,7 +12,7 @@ namespace MesosMock.Scenarios.Live;
 internal sealed class LivePlay(
     LiveChecks live, Check check, FrameworkId id, Action<long?> onProgress)
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan StartTimeMin = TimeSpan.FromSeconds(60);
 
     private readonly LiveFramework _framework = new(id);
@@ -86,7 +86,7 @@ internal sealed class LivePlay(
                 return;
             }
 
-            await Task.Delay(LookInterval, live.Time, stop.Token)
+            await Task.Delay(PollInterval, live.Time, stop.Token)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

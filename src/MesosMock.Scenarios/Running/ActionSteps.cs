@@ -159,7 +159,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             Disturb(line);
 
             // The action may have made the cluster stop at a breakpoint.
-            run.LookForStop();
+            run.PollForStop();
         }
     }
 

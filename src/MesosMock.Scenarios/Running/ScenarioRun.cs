@@ -101,18 +101,18 @@ internal sealed class ScenarioRun(
         }
 
         Cluster = cluster;
-        LookForStop();
+        PollForStop();
         Now = now - _origin.Value - Stops.Total;
         Process.Advance(Now);
         Subject.Observe(Host.IsStopped, Stops.IsStopped);
     }
 
     /// <summary>Detects whether a watching user has paused the cluster to inspect it.</summary>
-    public void LookForStop()
+    public void PollForStop()
     {
         if (Host.IsWatched)
         {
-            Subject.Skip(Stops.Look(Cluster.Simulator));
+            Subject.Skip(Stops.Poll(Cluster.Simulator));
         }
     }
 

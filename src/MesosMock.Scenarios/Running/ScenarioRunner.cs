@@ -43,7 +43,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
     private volatile bool _isInterrupted;
-    private TimeSpan _nextLookAt;
+    private TimeSpan _nextPollAt;
     private TimeSpan _nextProgressAt;
 
     /// <summary>Uses a mock that the caller has started, and that the caller ends.</summary>
@@ -155,7 +155,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return result with
         {
             Output = output,
-            LikelyCause = _supervisor?.StartWatch?.Look()?.LikelyCause,
+            LikelyCause = _supervisor?.StartWatch?.Poll()?.LikelyCause,
             LogFile = output.Count == 0 ? null : _plan.Framework.LogFile,
         };
     }
@@ -282,7 +282,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         var now = _time.GetElapsedTime(_start);
-        if (now >= _nextLookAt || interpreter.IsUrgent || _isInterrupted)
+        if (now >= _nextPollAt || interpreter.IsUrgent || _isInterrupted)
         {
             interpreter.Advance(cluster, _isInterrupted);
             if (_subject.Name is not null)
@@ -302,7 +302,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             var end = _time.GetElapsedTime(_start);
             var evaluationTime = end - now;
             var pause = evaluationTime * PauseFactor;
-            _nextLookAt = end + Durations.Min(pause, TickInterval);
+            _nextPollAt = end + Durations.Min(pause, TickInterval);
         }
     }
 

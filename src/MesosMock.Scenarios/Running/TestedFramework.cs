@@ -221,7 +221,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             Finished = _recorder.Finished,
             RepeatsAllowed = RepeatsAllowed,
         };
-        _judge?.Look(_facts);
+        _judge?.Poll(_facts);
 
         // The stories see the same moment, so that they have their verdicts when a step has.
         _simulator.Observers.Stories.Poll();
@@ -254,7 +254,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
         _hasNewWork = line == Step.Work && Problem is null or { Kind: ProblemKind.RecentChange };
         _judge?.OnAction(givesWork: line == Step.Work);
-        _judge?.Look(_facts);
+        _judge?.Poll(_facts);
         _isDisturbed |= line != Step.Work;
         WasStopped |= line is Step.Restart or Step.Pause;
     }
@@ -267,7 +267,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         {
             _isDisturbed = false;
             _judge?.Expect(Assumptions, learnsAnew: true);
-            _judge?.Look(_facts);
+            _judge?.Poll(_facts);
         }
 
         _hasNewWork = false;

@@ -39,7 +39,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private readonly HashSet<string> _lostLaunches = [];
     private double _now;
     private bool _isIncomplete;
-    private bool _hasLooked;
+    private bool _hasPolled;
 
     public IReadOnlyList<FinishedTask> Finished => _finished.Values;
 
@@ -71,7 +71,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
                 TaskName = task.Info.Name,
-                IsLaunch = _hasLooked,
+                IsLaunch = _hasPolled,
             };
             _live[task] = lane;
             AddUpTo(_tasks, lane, LanesMax);
@@ -87,11 +87,11 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             _finished[(task.Id, task.LaunchedAt)] = new FinishedTask(task.Info.Name, WasLost: true);
         }
 
-        _hasLooked = true;
+        _hasPolled = true;
 
         bool IsNew(ClusterTask task)
         {
-            var hasEndedBeforeStart = !_hasLooked && task.State.IsTerminal();
+            var hasEndedBeforeStart = !_hasPolled && task.State.IsTerminal();
             return !_live.ContainsKey(task) && !hasEndedBeforeStart;
         }
     }
@@ -169,7 +169,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
             // Begin the agent's new timeline row as registered, unless the agent has had its
             // current state since the scenario began.
-            if (_hasLooked)
+            if (_hasPolled)
             {
                 lane.Stretches.Add(new Stretch(From: 0, Phase.Well, LaneStates.Registered));
             }

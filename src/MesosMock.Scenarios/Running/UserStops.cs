@@ -9,7 +9,7 @@ internal sealed class UserStops
     private readonly HashSet<string> _ownBreakpoints = [];
     private bool _hasAskedForStop;
     private bool _isInOwnStop;
-    private TimeSpan _lookedAt;
+    private TimeSpan _polledAt;
 
     public bool IsStopped { get; private set; }
 
@@ -26,12 +26,12 @@ internal sealed class UserStops
     }
 
     /// <returns>How long the cluster was stopped since the last poll.</returns>
-    public TimeSpan Look(Simulator simulator)
+    public TimeSpan Poll(Simulator simulator)
     {
         var now = simulator.Observers.RealTime.Now;
-        var stoppedFor = IsStopped ? now - _lookedAt : TimeSpan.Zero;
+        var stoppedFor = IsStopped ? now - _polledAt : TimeSpan.Zero;
         Total += stoppedFor;
-        _lookedAt = now;
+        _polledAt = now;
 
         var breakpoints = simulator.Breakpoints;
         _isInOwnStop = breakpoints.IsStopped && (_isInOwnStop || _hasAskedForStop);

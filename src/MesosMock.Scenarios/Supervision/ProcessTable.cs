@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Supervision;
 /// <summary>Lists the running processes on Linux or macOS.</summary>
 internal static partial class ProcessTable
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Finds the descendants of a process, and the orphans in its session.</summary>
     /// <param name="root">The process; null if its ID may have been reused by now.</param>
@@ -51,7 +51,7 @@ internal static partial class ProcessTable
                 return;
             }
 
-            await Task.WhenAny(exit, Task.Delay(LookInterval, cancellationToken));
+            await Task.WhenAny(exit, Task.Delay(PollInterval, cancellationToken));
         }
 
         await exit;

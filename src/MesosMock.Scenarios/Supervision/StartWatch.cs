@@ -30,17 +30,17 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        using var looks = new PeriodicTimer(Interval, time);
-        while (await looks.WaitForNextTickAsync(cancellationToken))
+        using var polls = new PeriodicTimer(Interval, time);
+        while (await polls.WaitForNextTickAsync(cancellationToken))
         {
-            Look();
+            Poll();
         }
     }
 
     /// <summary>Shows the likely cause in the process's view, and reports a new kind of
     /// trouble.</summary>
     /// <returns>Null if there is no trouble now.</returns>
-    public StartTrouble? Look()
+    public StartTrouble? Poll()
     {
         lock (_lock)
         {

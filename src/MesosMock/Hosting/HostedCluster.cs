@@ -12,7 +12,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 {
     // The delay before the framework is given work, so that its own API can start, as in grade.
     private static readonly TimeSpan WorkDelay = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly SupervisedMock _mock;
     private readonly ReplayRequest? _replays;
@@ -269,9 +269,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         // The polls without a debugger prompt before the cluster resumes; the prompt disappears
         // briefly after each debugger command.
-        const int LooksBeforeResume = 5;
-        using var looks = new PeriodicTimer(LookInterval, TimeProvider.System);
-        while (await looks.WaitForNextTickAsync(cancellationToken))
+        const int PollsBeforeResume = 5;
+        using var polls = new PeriodicTimer(PollInterval, TimeProvider.System);
+        while (await polls.WaitForNextTickAsync(cancellationToken))
         {
             if (process.View.Prompt is null || await Server.ReadAsync(IsStopped))
             {
@@ -279,11 +279,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             }
 
             await ActAsync(BreakActions.StopTime);
-            var looksWithoutPrompt = 0;
-            while (looksWithoutPrompt < LooksBeforeResume)
+            var pollsWithoutPrompt = 0;
+            while (pollsWithoutPrompt < PollsBeforeResume)
             {
-                await looks.WaitForNextTickAsync(cancellationToken);
-                looksWithoutPrompt = process.View.Prompt is null ? looksWithoutPrompt + 1 : 0;
+                await polls.WaitForNextTickAsync(cancellationToken);
+                pollsWithoutPrompt = process.View.Prompt is null ? pollsWithoutPrompt + 1 : 0;
             }
 
             if (await Server.ReadAsync(IsStoppedWithoutHit))
@@ -309,7 +309,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         while (!await Server.ReadAsync(HasSubscriber))
         {
-            await Task.Delay(LookInterval, TimeProvider.System, cancellationToken);
+            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken);
         }
 
         await Task.Delay(WorkDelay, TimeProvider.System, cancellationToken);

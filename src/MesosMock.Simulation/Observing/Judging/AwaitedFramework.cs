@@ -16,7 +16,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private bool _isWanted;
     private bool _hasBaseline;
     private bool _isDisturbed;
-    private TimeSpan _lookedAt = TimeSpan.MinValue;
+    private TimeSpan _polledAt = TimeSpan.MinValue;
     private TimeSpan _pause;
     private TimeSpan _idlePause;
 
@@ -45,7 +45,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     public void BeforeAction()
     {
-        LookBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
+        PollBetweenWaits(judges.IsSmallEnoughForCensus ? TimeSpan.Zero : _idlePause);
         if (!_hasBaseline)
         {
             // The stories' judge takes the baseline for this action.
@@ -83,7 +83,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     {
         if (!AreStoriesOpen)
         {
-            LookBetweenWaits(_idlePause);
+            PollBetweenWaits(_idlePause);
         }
     }
 
@@ -91,11 +91,11 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// that.</summary>
     public void OnAwaited()
     {
-        var isFirstLook = !_isWanted || (Judge is null && !AreStoriesOpen);
+        var isFirstPoll = !_isWanted || (Judge is null && !AreStoriesOpen);
         _isWanted = true;
-        if (isFirstLook || (!AreStoriesOpen && Now >= _lookedAt + _pause))
+        if (isFirstPoll || (!AreStoriesOpen && Now >= _polledAt + _pause))
         {
-            Look(isPolled: false);
+            Poll(isPolled: false);
         }
     }
 
@@ -120,14 +120,14 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     }
 
     /// <param name="isPolled">Whether the stories have just polled their judges.</param>
-    public void Look(bool isPolled)
+    public void Poll(bool isPolled)
     {
         if (!_isWanted && !_hasBaseline)
         {
             return;
         }
 
-        _lookedAt = Now;
+        _polledAt = Now;
         _pause = judges.Pause;
         _idlePause = IdlePause + judges.FullPause;
         ChooseFramework();
@@ -142,7 +142,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         {
             var facts = simulator.Observers.Scheduler.FactsFor(judge);
             judge.TakesCensus = judges.IsSmallEnoughForCensus;
-            judge.Look(facts with { MayBeReplaced = !_hasBaseline });
+            judge.Poll(facts with { MayBeReplaced = !_hasBaseline });
         }
 
         if (_hasBaseline)
@@ -159,11 +159,11 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     private bool IsOfOtherFramework(Judge other) => other.Framework != Judge?.Framework;
 
-    private void LookBetweenWaits(TimeSpan pause)
+    private void PollBetweenWaits(TimeSpan pause)
     {
-        if (_hasBaseline && Now >= _lookedAt + pause)
+        if (_hasBaseline && Now >= _polledAt + pause)
         {
-            Look(isPolled: false);
+            Poll(isPolled: false);
         }
     }
 

@@ -14,7 +14,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     private bool _mayReplaceTasks;
     private Problem? _harm;
 
-    private long _launchesAtLastLook;
+    private long _launchesAtLastPoll;
 
     // How many of the framework's healthy tasks had ended at its last launch.
     private int _endedAtLaunch;
@@ -36,7 +36,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     {
         Tasks = tasks.Services;
         _stream = presence.Stream;
-        _launchesAtLastLook = presence.Framework.Launches;
+        _launchesAtLastPoll = presence.Framework.Launches;
         _ended.Clear();
         _endedAtLaunch = 0;
         _steadyAt = simulator.Now;
@@ -56,7 +56,7 @@ internal sealed class HealthyTasks(Simulator simulator)
     }
 
     /// <returns>The harm that the framework has done since it was steady; null for none.</returns>
-    public Problem? Look(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
+    public Problem? Poll(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
         if (MustKeepTasks && _harm is null)
         {
@@ -192,13 +192,13 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     private void NoteLaunches(Framework framework, bool hasKilled)
     {
-        var hasLaunched = framework.Launches != _launchesAtLastLook;
+        var hasLaunched = framework.Launches != _launchesAtLastPoll;
         if (hasLaunched && !hasKilled)
         {
             _endedAtLaunch = _ended.Count;
         }
 
-        _launchesAtLastLook = framework.Launches;
+        _launchesAtLastPoll = framework.Launches;
     }
 
     private void NoteDisturbances(ClusterTask task)

@@ -33,7 +33,7 @@ internal sealed class Judge
     {
         _simulator = simulator;
         _presence = new(framework, simulator);
-        _presence.Look(mayChangeId: false);
+        _presence.Poll(mayChangeId: false);
         _healthy = new(simulator);
         _health = new(simulator);
         _excuses = new(_presence, simulator);
@@ -133,7 +133,7 @@ internal sealed class Judge
     }
 
     /// <summary>After an action, restarts the period for which the framework must stay healthy.
-    /// Call <see cref="Look"/> next.</summary>
+    /// Call <see cref="Poll"/> next.</summary>
     /// <param name="givesWork">Whether the action has given the framework work, and broken
     /// nothing.</param>
     public void OnAction(bool givesWork = false)
@@ -181,7 +181,7 @@ internal sealed class Judge
     {
         Refresh(HostFacts.Unknown);
         _answers.Learn();
-        _healthy.Look(_presence, _tasks, copies: []);
+        _healthy.Poll(_presence, _tasks, copies: []);
         var before = Steady;
         var steady = SetBaseline(learnsWork);
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
@@ -210,7 +210,7 @@ internal sealed class Judge
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
     /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
-    public void Look(HostFacts host)
+    public void Poll(HostFacts host)
     {
         var absence = Refresh(host);
         if (host.ExitCode is { } code && _presence.Stream is null)
@@ -288,7 +288,7 @@ internal sealed class Judge
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
         var keepsTasks = Expected.Kind is FrameworkKind.Service or FrameworkKind.Queue;
         var mayChangeId = !keepsTasks || (HasNoWork && !IsQueue) || isUnused;
-        var absence = _presence.Look(mayChangeId);
+        var absence = _presence.Poll(mayChangeId);
         if (Design.Replicas is not null && Steady is null)
         {
             _jobsAreReplicas = !Framework.Tasks.Any(task => task.IsService(_simulator));
@@ -420,7 +420,7 @@ internal sealed class Judge
             return null;
         }
 
-        var harm = _healthy.Look(_presence, _tasks, baseline.Copies);
+        var harm = _healthy.Poll(_presence, _tasks, baseline.Copies);
         if (harm is not { Guess: not Guess.None } || !HasStatedHealth)
         {
             return harm;

@@ -20,7 +20,7 @@ internal sealed class Judges(Simulator simulator)
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
     private readonly List<WatchedFramework> _watched = [];
-    private TimeSpan _nextLookAt;
+    private TimeSpan _nextPollAt;
 
     public AwaitedFramework Awaited => field ??= new(simulator, this);
 
@@ -38,26 +38,26 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>The uncapped pause between the judges' polls, which grows with the number of
     /// tasks.</summary>
-    public TimeSpan FullPause => PausePerTask * CostOfLook();
+    public TimeSpan FullPause => PausePerTask * CostOfPoll();
 
     /// <summary>The pause until the next poll while somebody waits for a verdict.</summary>
     public TimeSpan Pause => TimeSpan.FromTicks(Math.Min(FullPause.Ticks, PauseMax.Ticks));
 
     public bool IsSmallEnoughForCensus =>
         simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
-        && CostOfLook() <= Steadiness.CensusTasksMax;
+        && CostOfPoll() <= Steadiness.CensusTasksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
     /// <summary>Whether enough time has passed for the judges to poll again without slowing the
     /// cluster.</summary>
-    public bool MayLook => simulator.Observers.RealTime.Now >= _nextLookAt;
+    public bool MayPoll => simulator.Observers.RealTime.Now >= _nextPollAt;
 
     /// <summary>Takes the present state of each framework as its baseline.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     public void AssumeBaselines(bool learnsWork)
     {
-        PlanNextLook();
+        PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
         if (ServesWaits && _watched.FirstOrDefault() is { } tested
             && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
@@ -120,14 +120,14 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>Lets the judges inspect the current state of all frameworks.</summary>
     /// <returns>The judgement on the framework that does worst.</returns>
-    public Judgement Look()
+    public Judgement Poll()
     {
-        PlanNextLook();
+        PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
         foreach (var judge in All)
         {
             judge.TakesCensus = takesCensus;
-            judge.Look(simulator.Observers.Scheduler.FactsFor(judge));
+            judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
         }
 
         // Drop departed frameworks that are not to blame: while a verdict stays unclear, any number
@@ -140,16 +140,16 @@ internal sealed class Judges(Simulator simulator)
         AddNewFrameworks(learnsWork: false);
         if (ServesWaits)
         {
-            Awaited.Look(isPolled: true);
+            Awaited.Poll(isPolled: true);
         }
 
         return Verdicts.Worst(_watched.ConvertAll(Decide));
     }
 
-    private void PlanNextLook()
+    private void PlanNextPoll()
     {
         var unhurried = IsSmallEnoughForCensus ? CensusCost * FullPause : FullPause;
-        _nextLookAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : unhurried);
+        _nextPollAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : unhurried);
     }
 
     /// <summary>The judge of the waits, if its baseline also serves the stories; else null. A new
@@ -189,7 +189,7 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>Estimates the cost of the judges' poll: one unit per framework and per
     /// task.</summary>
-    private int CostOfLook()
+    private int CostOfPoll()
     {
         var frameworks = simulator.FrameworkTable.Known;
         var tasks = frameworks.Sum(framework => framework.Tasks.Count

@@ -8,7 +8,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
-    private long _launchesAtLastLook;
+    private long _launchesAtLastPoll;
 
     /// <summary>The newest object that any master had for the framework; a new master may not know
     /// it yet.</summary>
@@ -47,7 +47,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     /// <param name="mayChangeId">Whether the framework loses nothing by changing its id.</param>
     /// <returns>Why the framework is not present under its earlier id; null if it is.</returns>
-    public Problem? Look(bool mayChangeId)
+    public Problem? Poll(bool mayChangeId)
     {
         Follow(simulator.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
         if (!IsListening() && FindSuccessor() is { } successor)
@@ -83,7 +83,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     private void Follow(Framework record)
     {
-        var launches = record == Framework ? _launchesAtLastLook : 0;
+        var launches = record == Framework ? _launchesAtLastPoll : 0;
         var streamBefore = Stream;
         Framework = record;
         if (record.StreamId is { } stream)
@@ -92,7 +92,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         }
 
         Stream = IsTakenOver ? null : record.StreamId;
-        _launchesAtLastLook = record.Launches;
+        _launchesAtLastPoll = record.Launches;
         if (Stream is not null && Stream != streamBefore)
         {
             Subscriptions++;

@@ -35,7 +35,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private bool _hasHadFailure;
     private bool _hasChanged;
     private Instant _changedAt;
-    private TimeSpan _lookedAt;
+    private TimeSpan _polledAt;
 
     // The story that was recorded most recently, and when its recording stopped.
     private StoryDraft? _lastFollowed;
@@ -67,7 +67,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             // interval would never elapse.
             if (NeedsTurns && _hasChanged && simulator.Clock.IsPaused)
             {
-                Look();
+                PollJudges();
             }
 
             var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
@@ -109,7 +109,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         if (NeedsTurns)
         {
-            Look();
+            PollJudges();
         }
 
         TakeBaselines(isForAction: true);
@@ -231,7 +231,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         judges.OnAction();
         Progress.OnAction();
         entries.ForEach(entry => Observe(entry));
-        Look();
+        PollJudges();
     }
 
     public void Observe(in JournalEntry entry)
@@ -310,8 +310,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         Causes.Due = null;
         RecordLaunches();
-        var isLookDue = _hasChanged || Now - _lookedAt >= IdlePause;
-        if (!isLookDue || !judges.MayLook)
+        var isPollDue = _hasChanged || Now - _polledAt >= IdlePause;
+        if (!isPollDue || !judges.MayPoll)
         {
             return;
         }
@@ -325,7 +325,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         if (NeedsTurns)
         {
-            Look();
+            PollJudges();
         }
         else if (_hasChanged)
         {
@@ -341,9 +341,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public void Poll()
     {
         RecordLaunches();
-        if (NeedsTurns && judges.MayLook)
+        if (NeedsTurns && judges.MayPoll)
         {
-            Look();
+            PollJudges();
         }
     }
 
@@ -569,14 +569,14 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     /// <summary>Polls the judges, and passes their judgement to the stories that are being
     /// recorded.</summary>
-    private void Look()
+    private void PollJudges()
     {
-        var judgement = judges.Look();
+        var judgement = judges.Poll();
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var running = StoryEnd.DescribeRunning(judges);
         _undecided.ForEach(story => story.OnJudgement(judgement, changedAt, running, _followed));
         _hasChanged = false;
-        _lookedAt = Now;
+        _polledAt = Now;
 
         var decided = _undecided.FindAll(story => IsDecided(story, judgement));
         decided.ForEach(StopFollowing);

@@ -14,7 +14,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     : ITestHost
 {
     private static readonly TimeSpan SubscribeTimeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The scenario loaded from the file that <c>--scenario</c> names; null without
     /// one.</summary>
@@ -139,7 +139,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
                 return framework;
             }
 
-            await Task.Delay(LookInterval, live.Time, cancellationToken);
+            await Task.Delay(PollInterval, live.Time, cancellationToken);
         }
 
         return null;
