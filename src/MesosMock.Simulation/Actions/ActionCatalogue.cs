@@ -145,6 +145,13 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// notice until it needs some.</summary>
     internal bool WithholdsOffers { get; init; }
 
+    /// <summary>Whether the action's agents return by themselves, also if the line names no time
+    /// for that.</summary>
+    internal bool ReturnsByDefault { get; init; }
+
+    /// <summary>Whether the action only schedules a window in which its agents are down.</summary>
+    internal bool SchedulesOutage { get; init; }
+
     /// <summary>Whether the action only stops the cluster for inspection, or resumes it.</summary>
     internal bool IsDebugging { get; init; }
 

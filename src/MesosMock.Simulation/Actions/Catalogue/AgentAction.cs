@@ -48,6 +48,7 @@ internal sealed class AgentAction(ActionInfo info)
             + "Later the agent returns with its tasks.")
         {
             Role = ActionRole.AgentFailure,
+            ReturnsByDefault = true,
             Parameters =
             [
                 AgentParameters.Detect,

@@ -5,19 +5,18 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>An operator's three calls for a maintenance window (docs/maintenance.md).</summary>
 internal static class MaintenanceAction
 {
-    public const string Name = "agents maintenance";
-
     private const string In = "in";
     private const string For = "for";
 
     public static readonly AgentAction Action = new(new ActionInfo(
-        Name,
+        "agents maintenance",
         "schedule agent maintenance…",
         "Schedules maintenance of the agent's machine, which sends inverse offers to the "
         + "frameworks that use the agent. In the window the machine is down and its tasks are "
         + "lost. Then the agent returns with a new id.")
     {
         Role = ActionRole.AgentFailure,
+        SchedulesOutage = true,
         StoryTitle = (targets, _) => $"schedule maintenance of {targets}",
         IsRare = true,
         UndoWarning = key => $"{key} ends the window; lost tasks stay lost.",

@@ -33,7 +33,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
 
-        var name = action.Action.Info.Name;
+        var info = action.Action.Info;
         var setsNoRatioAboveZero = action.Action is SetRatios && ratios is [];
         var shortage = simulator.ResourcePressure.Shortage;
         var isOfShortage = action.Action is ShortageAction;
@@ -48,16 +48,16 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
                    where agent.Outage is not null && Role != ActionRole.Repair
                    select (agent, agent.Outage),
             ],
-            HasDefaultReturn = name == "agents partition"
+            HasDefaultReturn = info.ReturnsByDefault
                 && !action.Arguments.Given.Contains(AgentAction.ReturnAfter),
             Shortage = isOfShortage ? shortage : null,
             EndsAt = rules is [] && !isOfShortage ? simulator.Now + FindLength() : null,
-            Scheduled = name == MaintenanceAction.Name ? agents : [],
+            Scheduled = info.SchedulesOutage ? agents : [],
             IsRepair = Role == ActionRole.Repair || setsNoRatioAboveZero || endsShortage,
             NeedsTask = ratios.Any(ratio => !ratio.Key.IsOfResources)
                 || Role == ActionRole.AgentFailure
                 || rules.Any(rule => rule.Definition.Target == FaultTargetKind.Agent),
-            NeedsDemand = action.Action.Info.WithholdsOffers && !endsShortage,
+            NeedsDemand = info.WithholdsOffers && !endsShortage,
             HasReachedFramework = Role is not (ActionRole.Failure or ActionRole.AgentFailure)
                 || action.Action.Info.Noun == SchedulerActions.Noun,
             HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
