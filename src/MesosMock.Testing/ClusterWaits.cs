@@ -24,7 +24,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     /// <summary>Folder for journals; null for the system's temporary folder.</summary>
     public string? JournalFolder { get; init; }
 
-    /// <summary>ClusterWaits count only the calls and events after this journal entry.</summary>
+    /// <summary>Expectations count only the calls and events after this journal entry.</summary>
     public long Start { get; init; }
 
     /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>

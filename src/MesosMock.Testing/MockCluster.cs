@@ -33,7 +33,7 @@ public sealed class MockCluster : IAsyncDisposable
         Mock = mock;
         _supervisor = mock?.Supervisor ?? new Supervisor(new(), TimeProvider.System);
         Control = control;
-        ClusterWaits = expectations;
+        Waits = expectations;
         Faults = new(control);
         Ratios = new(control);
         Time = new(control);
@@ -83,7 +83,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>The actions on events and calls that a fault holds in transit.</summary>
     public MessageActions Messages { get; }
 
-    internal ClusterWaits ClusterWaits { get; }
+    internal ClusterWaits Waits { get; }
 
     /// <summary>The mock in this process; null for a mock in another process.</summary>
     internal SupervisedMock? Mock { get; }
@@ -136,7 +136,7 @@ public sealed class MockCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. ClusterWaits
+    /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. Expectations
     /// ignore what happened there before.
     /// </summary>
     /// <param name="url">Address of the mock's control API, usually the address of the
@@ -274,7 +274,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Selects tasks.</summary>
     /// <param name="matches">IDs, names, or fields such as <c>state=RUNNING</c>. <c>*</c> and
     /// <c>?</c> are wildcards. Empty selects all.</param>
-    public TaskSelection Tasks(params string[] matches) => new(Control, ClusterWaits, matches);
+    public TaskSelection Tasks(params string[] matches) => new(Control, Waits, matches);
 
     /// <summary>Selects outstanding offers.</summary>
     /// <param name="matches">IDs or fields such as <c>agent=S1</c>. <c>*</c> and <c>?</c> are
@@ -401,7 +401,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan? within = null,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        ClusterWaits.HoldsAsync(expression, within, after, cancellationToken);
+        Waits.HoldsAsync(expression, within, after, cancellationToken);
 
     /// <summary>Waits for matching calls from a scheduler, and fails if they do not come.</summary>
     /// <param name="type">For example <c>ACKNOWLEDGE</c>.</param>
@@ -425,7 +425,7 @@ public sealed class MockCluster : IAsyncDisposable
         CancellationToken cancellationToken = default)
     {
         var fields = Fields(("task", task), ("agent", agent), ("framework", framework));
-        return ClusterWaits.HoldsAsync(
+        return Waits.HoldsAsync(
             $"call({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
@@ -459,7 +459,7 @@ public sealed class MockCluster : IAsyncDisposable
             ("state", stateName),
             ("reason", reason),
             ("framework", framework));
-        return ClusterWaits.HoldsAsync(
+        return Waits.HoldsAsync(
             $"event({type}{fields}) >= {count}", within, after, cancellationToken);
     }
 
@@ -475,7 +475,7 @@ public sealed class MockCluster : IAsyncDisposable
         TimeSpan during,
         long? after = null,
         CancellationToken cancellationToken = default) =>
-        ClusterWaits.NeverHoldsAsync(expression, during, after, cancellationToken);
+        Waits.NeverHoldsAsync(expression, during, after, cancellationToken);
 
     /// <summary>
     /// Expects the framework that subscribed first to be <c>steady</c>, as scenarios define it
@@ -490,7 +490,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The mock is older than 0.4.0.</exception>
     public Task ExpectSteadyAsync(
         TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        ClusterWaits.IsSteadyAsync(within, cancellationToken);
+        Waits.IsSteadyAsync(within, cancellationToken);
 
     /// <summary>
     /// Expects that the linter has found nothing so far (docs/reference/catalogues/LINT.md).
@@ -504,7 +504,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// </exception>
     public Task ExpectNoFindingsAsync(
         string severity = "warning", CancellationToken cancellationToken = default) =>
-        ClusterWaits.HasNoFindingsAsync(severity, cancellationToken);
+        Waits.HasNoFindingsAsync(severity, cancellationToken);
 
     /// <summary>
     /// Expects a steady framework before an action and after the end of its failure, and no error
@@ -519,7 +519,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
     public Task ExpectRecoveryAsync(
         string action, TimeSpan? within = null, CancellationToken cancellationToken = default) =>
-        ClusterWaits.RecoversAsync(action, within, cancellationToken);
+        Waits.RecoversAsync(action, within, cancellationToken);
 
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url)
@@ -534,7 +534,7 @@ public sealed class MockCluster : IAsyncDisposable
     {
         try
         {
-            var stops = ClusterWaits.Frameworks.Select(started => started.DisposeAsync().AsTask());
+            var stops = Waits.Frameworks.Select(started => started.DisposeAsync().AsTask());
             await Task.WhenAll(stops).ConfigureAwait(false);
         }
         finally
@@ -581,7 +581,7 @@ public sealed class MockCluster : IAsyncDisposable
     internal RunningFramework Keep(RunningFramework framework)
     {
         _supervisor.Supervise(framework.Process);
-        ClusterWaits.Frameworks.Enqueue(framework);
+        Waits.Frameworks.Enqueue(framework);
         return framework;
     }
 

@@ -67,7 +67,7 @@ public static class MockScenario
             };
             if (hasFailed)
             {
-                throw await cluster.ClusterWaits.FailAsync(report, scenario.Server.Cluster.Seed)
+                throw await cluster.Waits.FailAsync(report, scenario.Server.Cluster.Seed)
                     .ConfigureAwait(false);
             }
 

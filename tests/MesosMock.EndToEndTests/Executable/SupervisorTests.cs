@@ -68,7 +68,7 @@ public sealed class SupervisorTests : IDisposable
         seen.Scheduler.View?.Output.Select(line => line.Text) ?? [];
 
     private static IEnumerable<string> LinesOf(MockCluster cluster) =>
-        cluster.Expectations.Frameworks.SelectMany(framework => framework.Output);
+        cluster.Waits.Frameworks.SelectMany(framework => framework.Output);
 
     private async Task AssertSupervisedAsync(
         MasterServer server, Func<Observers, IEnumerable<string>> linesOf)
