@@ -1,7 +1,6 @@
 using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
-using MesosMock.Simulation.Lint;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Processes;
-using MesosMock.Simulation.Lint;
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
 using Serilog.Extensions.Logging;

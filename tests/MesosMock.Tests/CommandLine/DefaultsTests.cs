@@ -1,11 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Text.RegularExpressions;
-using MesosMock.Scenarios.Grading;
-using MesosMock.Server.Control;
-using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
-using MesosMock.Tests.Goldens;
 
 namespace MesosMock.Tests.CommandLine;
 

@@ -1,7 +1,3 @@
-using MesosMock.Demo;
-using MesosMock.Scenarios.Supervision;
-using Microsoft.Extensions.Time.Testing;
-
 namespace MesosMock.Tests.CommandLine;
 
 /// <summary>Standard input, a shell's variables and the speed mean the same in each command.

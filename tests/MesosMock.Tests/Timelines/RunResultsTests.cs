@@ -2,10 +2,8 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 using MesosMock.Simulation.Lint;
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
-using Microsoft.Extensions.Time.Testing;
 
 namespace MesosMock.Tests.Timelines;
 

@@ -1,4 +1,3 @@
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 

@@ -1,4 +1,3 @@
-
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Finds obstacles in the mock that keep a framework from fixing a problem.</summary>

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Lint;
-
 namespace MesosMock.Hosting;
 
 /// <summary>A cluster whose results are kept, in this process or in another.</summary>

@@ -1,8 +1,3 @@
-using MesosMock.Simulation.Journal;
-using MesosMock.Simulation.Judging;
-using MesosMock.Simulation.Lint;
-using MesosMock.Simulation.Stories;
-using MesosMock.Simulation.Time;
 using MesosMock.Simulation.Timelines;
 
 namespace MesosMock.Hosting;

@@ -1,8 +1,3 @@
-using MesosMock.Simulation.Judging;
-using MesosMock.Simulation.Lint;
-using MesosMock.Simulation.Stories;
-using MesosMock.Simulation.Time;
-
 namespace MesosMock.Hosting;
 
 /// <summary>What one cluster has found so far.</summary>
