@@ -131,7 +131,7 @@ internal static partial class FailureText
     public static string Format(FailedExpectation failed, ReportedCluster state)
     {
         var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"JudgeSettings not met {failed.Time} ");
+        text.Append(CultureInfo.InvariantCulture, $"Expectation not met {failed.Time} ");
         text.Append(CultureInfo.InvariantCulture, $"(cluster {state.Address}, ");
         text.Append(CultureInfo.InvariantCulture, $"seed {state.Seed})").Append('\n');
         var expected = failed.After is > 0
