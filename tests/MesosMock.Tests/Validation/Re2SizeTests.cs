@@ -47,6 +47,14 @@ public sealed class Re2SizeTests
     public void A_regex_that_is_too_large_for_a_master_is_refused(string pattern) =>
         Assert.Contains("is too complex", Re2Pattern.Validate(pattern, sizeMax: 100));
 
+    [Fact]
+    public void A_short_regex_with_thousands_of_branches_is_refused()
+    {
+        var nested = Enumerable.Range(0, 98).Aggregate("a", (inner, _) => $"(?:{inner}|)*");
+
+        Assert.Contains("is too complex", Re2Pattern.Validate($"(?:{nested}b){{9}}", sizeMax: 100));
+    }
+
     [Theory]
     [InlineData("n1|n10|n2|n|m1", "n n1 n10 n2 m1", "n0 n20 m 1")]
     [InlineData("(?i:a)x|ay|[éè]x|[^é]y", "Ax ay èx èy", "éy bx")]

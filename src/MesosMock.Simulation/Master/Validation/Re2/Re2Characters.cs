@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 
 namespace MesosMock.Simulation.Master;
@@ -162,8 +163,11 @@ internal sealed record Re2Characters : Re2Node
             }
 
             var keys = members.Select(member => member.Key).Order(StringComparer.Ordinal);
+
+            // A hash, since each enclosing union would otherwise keep another copy of all keys.
+            var key = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('|', keys)));
             return new(
-                $"({string.Join('|', keys)})",
+                Convert.ToHexString(key),
                 members.Max(member => member.Size),
                 members.Count > FewMembers ? Remember(Includes) : Includes);
 

@@ -9,6 +9,9 @@ internal abstract record Re2Node
     /// repetitions expanded. <see cref="Re2ProgramSize"/> adds the jumps between them.</summary>
     public long Size { get; protected init; }
 
+    /// <summary>The most states of the automaton that only branch.</summary>
+    public long Branches { get; protected init; }
+
     /// <summary>The largest product of nested repetition counts within this node of a regular
     /// expression.</summary>
     public long Copies { get; protected init; } = 1;
@@ -71,6 +74,7 @@ internal sealed record Re2Sequence : Re2Node
         foreach (var part in parts)
         {
             Size += part.Size;
+            Branches += part.Branches;
             Copies = Math.Max(Copies, part.Copies);
             Depth = Math.Max(Depth, part.Depth);
         }
@@ -102,6 +106,7 @@ internal sealed record Re2Choice : Re2Node
     {
         Alternatives = alternatives;
         Size = alternatives.Sum(alternative => alternative.Size);
+        Branches = alternatives.Sum(alternative => alternative.Branches + 1) - 1;
         Copies = alternatives.Max(alternative => alternative.Copies);
         Depth = alternatives.Max(alternative => alternative.Depth) + 1;
     }
@@ -120,6 +125,7 @@ internal sealed record Re2Capture : Re2Node
     {
         Inner = inner;
         Size = inner.Size + 2;
+        Branches = inner.Branches;
         Copies = inner.Copies;
         Depth = inner.Depth + 1;
     }
@@ -142,6 +148,7 @@ internal sealed record Re2Repetition : Re2Node
         Max = max;
         var copies = Math.Max(max ?? min, 1);
         Size = inner.Size * copies;
+        Branches = (inner.Branches + 1) * copies;
         Copies = inner.Copies * copies;
         Depth = inner.Depth + 1;
     }

@@ -17,7 +17,8 @@ internal static class Re2ProgramSize
     public static long Of(Re2Node pattern, int sizeMax)
     {
         var size = FrameSize + pattern.Size + SearchSize - CountSavedByAnchors(pattern);
-        return size > (long)sizeMax * ExcessMax ? size : size + CountJumps(pattern);
+        var states = Math.Max(size, pattern.Branches);
+        return states > (long)sizeMax * ExcessMax ? states : size + CountJumps(pattern);
     }
 
     /// <summary>RE2 compiles neither the anchors around a pattern (re2/compile.cc, IsAnchorStart),
