@@ -69,34 +69,10 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         ? null
         : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
 
-    // A watchdog script that kills the session $0 and its descendants when its stdin closes. That
-    // happens when the mock's process ends, even by SIGKILL. Each process is stopped first, so that
-    // it starts no other. After the name, /proc/ID/stat has the state, parent, group and session.
-    private const string Guard = """
-        read line && exit
-        exec > /dev/null 2>&1
-        kill -STOP -$0
-        found=" "
-        until [ "$found" = "$before" ]; do
-          before=$found
-          for file in /proc/[0-9]*/stat; do
-            read -r stat < $file || continue
-            id=${stat%% *}
-            set -- ${stat##*) }
-            case $found in *" $id "*) continue ;; esac
-            case $found in *" $2 "* | *" $4 "*) ;; *) [ "$4" = $0 ] || continue ;; esac
-            kill -STOP $id
-            found="$found$id "
-          done
-        done
-        kill -9 $found
-        kill -9 -$0
-        """;
-
     private readonly bool _hasGroup;
     private readonly bool _hasProc;
     private readonly Process? _process;
-    private readonly Process? _guard;
+    private readonly Watchdog? _watchdog;
     private readonly JobObject? _job;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
@@ -155,9 +131,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         try
         {
+            // The watchdog starts first, so that the program never runs for long without it.
+            _watchdog = _hasGroup && SetsidPath is { } setsid ? new Watchdog(setsid) : null;
             _process = Process.Start(start)!; // a program that cannot be started throws
+            _watchdog?.Guard(_process.Id);
             _job = JobObject.Enclose(_process);
-            _guard = _hasGroup ? StartGuard(_process.Id) : null;
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput, isError: false),
                 ReadAsync(_process.StandardError, isError: true));
@@ -170,6 +148,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             // The report shows the error as the program's output.
             _onOutput?.Invoke($"{error.Message}\n", true);
             StartError = error;
+            _watchdog?.Dispose();
         }
 
         if (_hasGroup)
@@ -275,8 +254,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         Kill(_process);
-        _guard?.Kill();
-        _guard?.Dispose();
+        _watchdog?.Dispose();
         Array.ForEach(_signals, signal => signal.Dispose());
         await WaitAsync();
         lock (_disposal)
@@ -291,22 +269,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     [LibraryImport("libc", EntryPoint = "getpgid")]
     private static partial int GetGroup(int process);
-
-    private static Process? StartGuard(int group)
-    {
-        if (SetsidPath is null)
-        {
-            return null;
-        }
-
-        var start = new ProcessStartInfo(SetsidPath, ["--", "/bin/sh", "-c", Guard, $"{group}"])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        return Process.Start(start);
-    }
 
     private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
 

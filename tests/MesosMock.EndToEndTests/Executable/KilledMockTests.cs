@@ -24,6 +24,12 @@ public sealed class KilledMockTests
             await File.ReadAllTextAsync(file.Path) is [.., '\n'] ? null : "it has not started");
         var id = int.Parse(await File.ReadAllTextAsync(file.Path));
 
+        // The mock takes this action only once it has finished starting the framework.
+        await Patience.UntilAsync(async () =>
+            await MockProcess.RunAsync("ctl", "--port", $"{mock.Port}", "scheduler", "pause")
+                is (not 0, _, var errors) ? errors : null);
+        await MockProcess.RunAsync("ctl", "--port", $"{mock.Port}", "scheduler", "resume");
+
         await mock.StopAsync(signal);
 
         await RealScheduler.WaitForStateAsync('Z', id);
