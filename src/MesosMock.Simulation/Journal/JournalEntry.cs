@@ -78,6 +78,9 @@ public readonly record struct JournalEntry
     /// expressions read them.</summary>
     internal Repeated<string> LaunchedNames { get; init; }
 
+    /// <summary>Whether the store has cut the entry's texts and lists to save memory.</summary>
+    internal bool IsShortened { get; init; }
+
     /// <summary>What has happened to a stream, if the entry is of that kind.</summary>
     internal StreamChange StreamChange { get; init; }
 

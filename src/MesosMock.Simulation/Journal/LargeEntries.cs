@@ -87,6 +87,7 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         Detail = Shorten(entry.Detail),
         LaunchedNames = [],
         Content = null,
+        IsShortened = true,
     };
 
     private static long SizeOf(string? text) => (long)sizeof(char) * (text?.Length ?? 0);

@@ -65,6 +65,18 @@ public sealed class WaitExpressionTests
         Assert.All(expression.DescribeUnmet(), miss => Assert.Contains("has forgotten", miss));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_count_of_zero_does_not_hold_if_a_shortened_entry_may_have_matched(bool isCut)
+    {
+        Assert.True(WaitExpression.TryParse("event(UPDATE, name=db) == 0", out var none, out _));
+
+        none!.Observe(Failed with { IsShortened = isCut });
+
+        Assert.Equal(!isCut, none.IsMet(_ => 0));
+    }
+
     [Fact]
     public void An_unmet_wait_names_the_journal_entry_that_matches_the_most_fields()
     {

@@ -103,8 +103,12 @@ internal sealed class EntryCondition(
         {
             Count++;
             LastFinding = kind == JournalKind.Lint ? entry.Text : null;
+            return;
         }
-        else if (matches >= _nearestMatches)
+
+        // The part that would have matched may be the one that was cut.
+        _hasMissedEntries |= entry.IsShortened;
+        if (matches >= _nearestMatches)
         {
             _nearestMatches = matches;
             _nearestText = entry.Text;
