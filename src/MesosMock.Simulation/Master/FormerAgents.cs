@@ -69,7 +69,7 @@ internal sealed class FormerAgents(Simulator simulator)
     public void MakeRoom()
     {
         var agents = simulator.AgentTable.All;
-        if (agents.Count < _sweepAtCount)
+        if (agents.Count < _sweepAtCount || simulator.Options.IsOfOlderRecord)
         {
             return;
         }
@@ -131,11 +131,11 @@ internal sealed class FormerAgents(Simulator simulator)
         simulator.Agents.Losses.ForgetAgentSide(agent);
         if (agent.Status != AgentStatus.Removed)
         {
-            Register(KeyOf(agent.Id), agent.IsPresent ? agent.UnreachableAt : null);
+            Remember(KeyOf(agent.Id), agent.IsPresent ? agent.UnreachableAt : null);
         }
     }
 
-    private void Register(ulong key, Instant? unreachableAt)
+    private void Remember(ulong key, Instant? unreachableAt)
     {
         if (_oldestFirst.Count == RegistryMax)
         {
