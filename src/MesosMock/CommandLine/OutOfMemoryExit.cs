@@ -37,8 +37,15 @@ internal static class OutOfMemoryExit
         var earlier = Interlocked.CompareExchange(ref _exitingThread, thread, comparand: 0);
         if (earlier == 0)
         {
-            errors.WriteLine(Message);
-            Environment.Exit(ExitCodes.Usage);
+            try
+            {
+                errors.WriteLine(Message);
+            }
+            finally
+            {
+                // The line may need memory, too.
+                Environment.Exit(ExitCodes.Usage);
+            }
         }
         else if (earlier != thread)
         {
