@@ -160,13 +160,13 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         path ??= result.GetValue(_cluster.Config);
         var flags = ReadOverrides(result);
         var (state, stateProblem) = _state.Read(result);
-        if (path is not null && IsDrivenByTest(result))
+        var scenario = result.GetValue(_scenario);
+        if (scenario is null && IsDrivenByTest(result))
         {
             var usual = TestConfiguration.Fallbacks(hasAgents: state is not null);
             flags = [.. flags.UnionBy(usual, flag => flag.Key)];
         }
 
-        var scenario = result.GetValue(_scenario);
         var loaded = _masterFlags.Load(result, fallbacks => scenario is { Length: > 0 }
             ? TestConfiguration.LoadScenario(scenario, [.. flags, .. fallbacks])
             : LoadFromSources(path, flags, state, fallbacks));

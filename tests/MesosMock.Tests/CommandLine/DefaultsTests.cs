@@ -160,10 +160,8 @@ public sealed class DefaultsTests
                     new() { ConfigFile = path, LikeMesos = way == DotNetLikeMesos }).Cluster;
         }
 
-        // A binding names the agents itself if there is no file.
-        string[] agents = path is null ? ["--agents=3"] : [];
         string[] words = way == Binding
-            ? ["--json", "--exit-with", "1", "--like-mesos", .. agents]
+            ? ["--json", "--exit-with", "1", "--like-mesos"]
             : Commands[way];
         string[] config = path is null ? [] : ["-c", path];
         string[] line = words is ["demo"] ? [.. words, .. config] : [.. config, .. words];
