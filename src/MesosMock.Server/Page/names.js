@@ -13,7 +13,7 @@ const AURORA_PREFIX = new RegExp(
 const ANY_UUID = new RegExp(UUID, "g");
 const CHRONOS_ID = /ct:\d{4}(\d{9}):(\d+):([\w.-]+):[\w-]*/g;
 const LONG_ID = /(?<![\w./-])[\w.-]{31,}[A-Za-z0-9]/g;
-const LONG_NUMBER = /(?=[a-fA-F]*\d)[0-9a-fA-F]{8,}([-_.]\d{1,4}(?![0-9A-Za-z]|(\.\d{1,3}){3}))*/g;
+const LONG_NUMBER = /(?=[a-fA-F]{0,15}\d)[0-9a-fA-F]{8,}([-_.]\d{1,4}(?![0-9A-Za-z]|(\.\d{1,3}){3}))*/g;
 
 /** Shortens an id, or all ids in a text. */
 function shorten(text) {

@@ -170,7 +170,7 @@ internal static partial class ShortNames
 
     /// <summary>Matches at least eight hexadecimal digits, and the short numbers after them up to
     /// an IP address.</summary>
-    [GeneratedRegex("(?=[a-fA-F]*[0-9])[0-9a-fA-F]{8,}"
+    [GeneratedRegex("(?=[a-fA-F]{0,15}[0-9])[0-9a-fA-F]{8,}"
         + @"([-_.][0-9]{1,4}(?![0-9A-Za-z]|(\.[0-9]{1,3}){3}))*")]
     private static partial Regex LongNumber();
 
