@@ -76,7 +76,7 @@ test("without a control API it says so, and has figures and endpoints", async t 
 
   await sees(page, "#notice", "The control API is switched off");
   await sees(page, "#figures li", /^2agents/);
-  await page.locator("summary").click();
+  await page.locator("summary", { hasText: "Endpoints" }).click();
   await page.getByRole("link", { name: "/master/state", exact: true }).waitFor();
   assert.deepEqual(page.requests, [`${mock.url}/`]);
 });

@@ -25,7 +25,7 @@ test("it follows the cluster, is accessible, and asks no other address", async t
   await sees(page, "#events", "agent S1 partitioned");
   assert.ok(await page.locator("#welcome").isHidden());
   await button(page, "web-2").click();
-  await page.locator("summary").click();
+  await page.locator("summary", { hasText: "Endpoints" }).click();
   await assertAccessible(page);
   await page.setViewportSize({ width: 320, height: 640 });
   await assertFits(page);
