@@ -42,6 +42,10 @@ internal sealed record ChildOptions
     /// <summary>Whether signals are handled here. False for a library, which must leave them to the
     /// program that uses it.</summary>
     public bool HandlesSignals { get; init; } = true;
+
+    /// <summary>A watchdog for programs that run one after the other; null to start one for this
+    /// program alone.</summary>
+    public Watchdog? SharedWatchdog { get; init; }
 }
 
 /// <summary>A program of the user, with all processes that it starts.</summary>
@@ -71,6 +75,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private readonly bool _hasGroup;
     private readonly bool _hasProc;
+    private readonly bool _sharesWatchdog;
     private readonly Process? _process;
     private readonly Watchdog? _watchdog;
     private readonly JobObject? _job;
@@ -99,6 +104,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _time = time;
         _onOutput = options.OnOutput;
         _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
+        _sharesWatchdog = options.SharedWatchdog is not null;
 
         if (options.HandlesSignals)
         {
@@ -124,6 +130,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         // Python would buffer its output, since it goes to a pipe.
         start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
+        Watchdog.Mark(start);
         foreach (var (name, value) in settings.Variables)
         {
             start.Environment[name] = value;
@@ -132,7 +139,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         try
         {
             // The watchdog starts first, so that the program never runs for long without it.
-            _watchdog = _hasGroup && SetsidPath is { } setsid ? new Watchdog(setsid) : null;
+            _watchdog = _hasGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
             _process = Process.Start(start)!; // a program that cannot be started throws
             _watchdog?.Guard(_process.Id);
             _job = JobObject.Enclose(_process);
@@ -148,7 +155,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             // The report shows the error as the program's output.
             _onOutput?.Invoke($"{error.Message}\n", true);
             StartError = error;
-            _watchdog?.Dispose();
+            EndGuard();
         }
 
         if (_hasGroup)
@@ -177,6 +184,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     public int? Id => ExitCode is null ? _process?.Id : null;
 
     public bool IsGone => _process is null || (_process.HasExited && !HasOrphans(_process));
+
+    /// <returns>Null on a system without <c>setsid</c>.</returns>
+    public static Watchdog? StartWatchdog() => SetsidPath is null ? null : new(SetsidPath);
 
     /// <summary>Completes when the process has exited and, unless another process holds the pipes
     /// open, its output has been read.</summary>
@@ -254,7 +264,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         Kill(_process);
-        _watchdog?.Dispose();
+        EndGuard();
         Array.ForEach(_signals, signal => signal.Dispose());
         await WaitAsync();
         lock (_disposal)
@@ -271,6 +281,18 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private static partial int GetGroup(int process);
 
     private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
+
+    private void EndGuard()
+    {
+        if (_sharesWatchdog)
+        {
+            _watchdog?.Release();
+        }
+        else
+        {
+            _watchdog?.Dispose();
+        }
+    }
 
     /// <summary>Finds the descendants outside the process group; its members would get each signal
     /// twice.</summary>

@@ -15,6 +15,9 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
     // Commands that still run, or have left something running, such as a database.
     private readonly ConcurrentDictionary<ChildProcess, bool> _running = [];
 
+    // A watchdog for each run would take more processor time than a small probe itself.
+    private Watchdog? _probeWatchdog;
+
     /// <summary>Whether an exit code says that a program could not be started.</summary>
     public static bool IsNotStarted(int exitCode) => NotStartedCodes.Contains(exitCode);
 
@@ -49,11 +52,12 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
     }
 
     /// <summary>Runs the <c>--probe</c> command once, as a <see cref="ProbeRun"/>. No child of the
-    /// command outlives it.</summary>
+    /// command outlives it. Only one run may be in progress.</summary>
     public async Task<(ProbeState State, int ExitCode)> ProbeAsync(
         string line, OutputLog output, CancellationToken cancellationToken)
     {
-        var child = Start(line, output);
+        _probeWatchdog ??= ChildProcess.StartWatchdog();
+        var child = Start(line, output, _probeWatchdog);
         await child.WaitAsync().WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var exitCode = child.ExitCode;
@@ -69,13 +73,18 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
 
     /// <summary>Ends the processes that the commands left running. No call may be in
     /// progress.</summary>
-    public async ValueTask DisposeAsync() =>
+    public async ValueTask DisposeAsync()
+    {
         await Task.WhenAll(_running.Keys.Select(child => child.DisposeAsync().AsTask()));
+        _probeWatchdog?.Dispose();
+        _probeWatchdog = null;
+    }
 
-    private ChildProcess Start(string line, OutputLog output)
+    private ChildProcess Start(string line, OutputLog output, Watchdog? watchdog = null)
     {
         var values = settings();
         var start = ProgramStart.OfShell(line, values.FillWithAddress);
-        return new ChildProcess(start, values, time, new ChildOptions { OnOutput = output.Append });
+        var options = new ChildOptions { OnOutput = output.Append, SharedWatchdog = watchdog };
+        return new ChildProcess(start, values, time, options);
     }
 }

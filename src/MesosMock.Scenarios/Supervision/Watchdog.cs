@@ -7,23 +7,35 @@ namespace MesosMock.Scenarios.Supervision;
 /// <param name="setsidPath">The program that keeps the terminal's signals from the shell.</param>
 internal sealed class Watchdog(string setsidPath) : IDisposable
 {
+    // A daemon has left its parent and its session. Only this variable shows where it came from.
+    private const string MarkName = "MESOSMOCK_PARENT";
+
     // After the name, /proc/ID/stat has the state, the parent, the group and the session. The 20th
     // field there is the start time, which tells whether another process has got the ID. Each
     // process is stopped first, so that it starts no other.
     private const string Script = """
         exec > /dev/null 2>&1
-        read root || exit
+        mark=$1
+        root=none
         read_start() {
           started=
           read -r stat < /proc/$root/stat && set -- ${stat##*) } && started=${20}
         }
+        while read session; do
+          root=$session
+          read_start
+          first=$started
+        done
         read_start
-        first=$started
-        read line
-        read_start
-        [ -z "$started" ] || [ "$started" = "$first" ] || exit
+        [ -z "$started" ] || [ "$started" = "$first" ] || root=none
         kill -STOP -$root
         found=" "
+        for file in $(grep -lzxF "$mark" /proc/[0-9]*/environ); do
+          id=${file#/proc/}
+          id=${id%/environ}
+          kill -STOP $id
+          found="$found$id "
+        done
         before=
         until [ "$found" = "$before" ]; do
           before=$found
@@ -44,30 +56,48 @@ internal sealed class Watchdog(string setsidPath) : IDisposable
         kill -9 -$root
         """;
 
-    private readonly Process _shell = Process.Start(
-        new ProcessStartInfo(setsidPath, ["--", "/bin/sh", "-c", Script.ReplaceLineEndings("\n")])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!; // a program that cannot be started throws
+    private static readonly string MarkValue = $"{Guid.NewGuid():N}";
 
+    private readonly Process _shell = Start(setsidPath);
+
+    /// <summary>Lets each watchdog of this mock find a program's descendants.</summary>
+    public static void Mark(ProcessStartInfo start) => start.Environment[MarkName] = MarkValue;
+
+    /// <summary>Guards a session instead of the one before.</summary>
     /// <param name="session">The ID of the process that leads the session.</param>
-    public void Guard(int session)
-    {
-        try
-        {
-            _shell.StandardInput.WriteLine($"{session}");
-        }
-        catch (IOException)
-        {
-            // There is no /bin/sh. The program runs all the same, and ends with an orderly exit.
-        }
-    }
+    public void Guard(int session) => Tell($"{session}");
+
+    /// <summary>Guards no session any more, since its ID may be reused.</summary>
+    public void Release() => Tell("none");
 
     public void Dispose()
     {
         _shell.Kill();
         _shell.Dispose();
+    }
+
+    private static Process Start(string setsidPath)
+    {
+        var script = Script.ReplaceLineEndings("\n");
+        string[] arguments = ["--", "/bin/sh", "-c", script, "sh", $"{MarkName}={MarkValue}"];
+        var start = new ProcessStartInfo(setsidPath, arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        return Process.Start(start)!; // a program that cannot be started throws
+    }
+
+    private void Tell(string line)
+    {
+        try
+        {
+            _shell.StandardInput.WriteLine(line);
+        }
+        catch (IOException)
+        {
+            // There is no /bin/sh. The program runs all the same, and ends with an orderly exit.
+        }
     }
 }

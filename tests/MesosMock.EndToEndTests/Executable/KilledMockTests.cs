@@ -14,15 +14,14 @@ public sealed class KilledMockTests
     [InlineData("KILL", $"timeout 600 {Inner}; true")]
     [InlineData("KILL", $"setsid {Inner}; true")]
     [InlineData("KILL", $"(timeout 600 {Inner} &); sleep 600")]
+    [InlineData("KILL", $"(setsid {Inner} &); sleep 600")]
     [InlineData("TERM", $"timeout 600 {Inner}; true")]
     public async Task No_descendant_of_the_framework_outlives_the_mock(string signal, string line)
     {
         using var file = new TemporaryFile("");
         await using var mock =
             await MockProcess.StartAsync("--env", $"IDS={file.Path}", "--", "sh", "-c", line);
-        await Patience.UntilAsync(async () =>
-            await File.ReadAllTextAsync(file.Path) is [.., '\n'] ? null : "it has not started");
-        var id = int.Parse(await File.ReadAllTextAsync(file.Path));
+        var id = await ReadIdAsync(file);
 
         // The mock takes this action only once it has finished starting the framework.
         await Patience.UntilAsync(async () =>
@@ -33,5 +32,27 @@ public sealed class KilledMockTests
         await mock.StopAsync(signal);
 
         await RealScheduler.WaitForStateAsync('Z', id);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_later_run_of_the_probe_does_not_outlive_a_killed_mock()
+    {
+        using var file = new TemporaryFile("");
+        using var runs = new TemporaryFile("");
+        var probe = $"[ -s {runs.Path} ] && {{ echo $$ > {file.Path}; exec env -i sleep 600; }}; "
+            + $"echo > {runs.Path}";
+        await using var mock = await MockProcess.StartAsync("--probe", probe);
+        var id = await ReadIdAsync(file);
+
+        await mock.StopAsync("KILL");
+
+        await RealScheduler.WaitForStateAsync('Z', id);
+    }
+
+    private static async Task<int> ReadIdAsync(TemporaryFile file)
+    {
+        await Patience.UntilAsync(async () =>
+            await File.ReadAllTextAsync(file.Path) is [.., '\n'] ? null : "it has not started");
+        return int.Parse(await File.ReadAllTextAsync(file.Path));
     }
 }
