@@ -26,4 +26,19 @@ public sealed class DemoCommandTests
         Assert.Equal(0, code);
         Assert.Matches(@"demo: web-1\.\d+ is TASK_FAILED: it is replaced", errors);
     }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_demo_framework_waits_for_a_slow_start_after_the_speed_is_lowered()
+    {
+        // At its first speed, the framework would give up on each task within these 3 s.
+        using var file = new TemporaryFile("emulation.task_state.delay_task_starting = 3");
+        await using var mock =
+            await MockProcess.StartAsync("demo", "--speed", "200", "-c", file.Path);
+        await mock.Control.DoAsync("heal");
+        await mock.Control.WaitAsync(ServicesRun);
+
+        await mock.Control.DoAsync("tasks force task:web-1 FAILED");
+
+        await mock.Control.WaitAsync("count(task(state=RUNNING,name=web-1)) == 1");
+    }
 }
