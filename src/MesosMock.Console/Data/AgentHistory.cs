@@ -35,7 +35,7 @@ internal sealed class AgentHistory
         }
 
         UpdateFailedAgents(view);
-        foreach (var agent in view.AllAgents.Take(AgentsMax))
+        foreach (var agent in InOrderOfInterest(view).Take(AgentsMax))
         {
             if (!_cells.TryGetValue(agent.Id.Value, out var cells))
             {
@@ -83,6 +83,13 @@ internal sealed class AgentHistory
             line.Add(Tone.Dim, " +").AddCount(count - room);
         }
     }
+
+    /// <summary>In a small cluster whose agents keep changing, the former ones must not take the
+    /// place of those that run.</summary>
+    private static IEnumerable<AgentView> InOrderOfInterest(ClusterView view) =>
+        view.Agents.Count >= AgentsMax
+            ? view.AllAgents
+            : view.Agents.Concat(view.AllAgents.Where(agent => !agent.IsRegistered).Reverse());
 
     /// <summary>Writes a cell of an agent's history, which keeps its colour even in the selected
     /// row.</summary>

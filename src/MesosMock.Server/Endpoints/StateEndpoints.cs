@@ -66,7 +66,7 @@ internal sealed class StateEndpoint(MasterServerOptions options)
         Json.Member(WireNames.ActivatedAgents, (double)active, ref json);
         Json.Member(WireNames.DeactivatedAgents, (double)inactive, ref json);
         Json.Member(
-            WireNames.UnreachableAgents, (double)view.UnreachableAgents.Count, ref json);
+            WireNames.UnreachableAgents, (double)view.CountUnreachableAgents(), ref json);
         Json.Message("domain"u8, info.Domain, ref json);
         Json.Member("leader"u8, info.Pid, ref json);
         WriteLeader(info, ref json);

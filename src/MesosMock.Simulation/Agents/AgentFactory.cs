@@ -48,7 +48,7 @@ internal sealed class AgentFactory
             id = new AgentId(_ids[indexInGroup]);
         }
 
-        var index = _simulator.AgentTable.Count;
+        var index = _simulator.AgentTable.CountEver;
         var group = _advertisedIps.Length > 1
             ? _group with { AdvertiseIp = AgentTexts.Of(_advertisedIps, indexInGroup) }
             : _group;
@@ -91,7 +91,7 @@ internal sealed class AgentFactory
     {
         var id = simulator.Ids.NewAgentId();
         var info = recovery.Info with { Id = id };
-        return new(simulator.AgentTable.Count, id, info, recovery.Total)
+        return new(simulator.AgentTable.CountEver, id, info, recovery.Total)
         {
             Ip = former.Ip,
             Listener = former.Listener,

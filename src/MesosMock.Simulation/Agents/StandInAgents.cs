@@ -176,7 +176,7 @@ internal sealed class StandInAgents(Simulator simulator)
         var (ip, port) = command.Listener;
         var ownIp = ip == simulator.Options.AgentIp ? null : ip;
         var atAddress = group with { Ip = ownIp, Port = port };
-        var number = simulator.AgentTable.Count;
+        var number = simulator.AgentTable.CountEver;
         var factory = new AgentFactory(simulator, atAddress, number) { KeepsPorts = true };
         var agent = factory.Make(number);
         agent.StandIn = StandInState.Running;

@@ -15,7 +15,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     /// <summary>Adds an agent to a group; hostnames are numbered across all agents.</summary>
     public Agent Add(AgentGroupOptions group)
     {
-        var number = simulator.AgentTable.Count;
+        var number = simulator.AgentTable.CountEver;
         var agent = new AgentFactory(simulator, group, number).Make(number);
         Register(agent);
         return agent;

@@ -14,7 +14,7 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
     private readonly Dictionary<AgentId, Agent> _inherited = [];
 
     /// <summary>How many agents there have been, which is the index of the next one.</summary>
-    public int Count { get; private set; }
+    public int CountEver { get; private set; }
 
     /// <exception cref="ArgumentOutOfRangeException">No agent has this index any more.</exception>
     public Agent this[int index] =>
@@ -30,7 +30,7 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
     public void Add(Agent agent)
     {
         _agents.Add(agent);
-        Count++;
+        CountEver++;
         agent.OnConditionChanged = onConditionChanged;
         var hasInheritedId = !ids.TryReadAgentNumber(agent.Id, out _);
         if (hasInheritedId)
@@ -63,7 +63,7 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
         }
 
         // The number in an agent's id is its index.
-        if (ids.TryReadAgentNumber(given, out var number) && number < Count)
+        if (ids.TryReadAgentNumber(given, out var number) && number < CountEver)
         {
             agent = FindByIndex((int)number);
             return agent is not null;
@@ -87,7 +87,7 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
     /// is only one place to look at while none is forgotten.</summary>
     private Agent? FindByIndex(int index)
     {
-        var forgotten = Count - _agents.Count;
+        var forgotten = CountEver - _agents.Count;
         var low = Math.Max(index - forgotten, 0);
         var high = Math.Min(index, _agents.Count - 1);
         while (low <= high)

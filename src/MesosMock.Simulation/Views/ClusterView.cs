@@ -16,6 +16,7 @@ namespace MesosMock.Simulation.Views;
 public sealed partial class ClusterView
 {
     private readonly int _agentsEver;
+    private readonly int _forgottenUnreachable;
 
     internal ClusterView(Simulator simulator)
     {
@@ -26,7 +27,8 @@ public sealed partial class ClusterView
         Ratios = simulator.Ratios;
         AgentRatios = simulator.AgentRatios;
         AllAgents = simulator.AgentTable.Views;
-        _agentsEver = simulator.AgentTable.Count;
+        _agentsEver = simulator.AgentTable.CountEver;
+        _forgottenUnreachable = simulator.Agents.Former.CountForgotten(AgentStatus.Unreachable);
         Frameworks = ViewList<FrameworkView>.Of(
             simulator.FrameworkTable.Known, static framework => framework.View);
         CompletedFrameworks = ViewList<FrameworkView>.Of(
@@ -250,6 +252,9 @@ public sealed partial class ClusterView
     /// <summary>How many agents there have been, for the digests of a record. It is no property,
     /// since consoles do not get it.</summary>
     internal int CountAgentsEver() => _agentsEver;
+
+    /// <summary>How many agents the master's registry has as unreachable, listed or not.</summary>
+    internal int CountUnreachableAgents() => UnreachableAgents.Count + _forgottenUnreachable;
 
     /// <inheritdoc cref="Cluster.ViewForConsole"/>
     internal static ClusterView ForConsole(Simulator simulator, string? described) => new(simulator)

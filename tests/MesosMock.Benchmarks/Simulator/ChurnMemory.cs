@@ -42,7 +42,7 @@ internal sealed class ChurnMemory
     }
 
     // Each agent beyond the first ones has taken the place of a lost one.
-    private int Lost => _cluster.Simulator.AgentTable.Count - Agents;
+    private int Lost => _cluster.Simulator.AgentTable.CountEver - Agents;
 
     public static void Run(TextWriter output)
     {

@@ -23,7 +23,8 @@ internal sealed class IdsAreUnique(World world) : Rule(world)
     public override void AfterStep()
     {
         var agents = World.Agents.Select(agent => agent.Id).ToHashSet();
-        World.Require(agents.Count == World.Simulator.AgentTable.Count, "two agents have one id");
+        var created = World.Simulator.AgentTable.CountEver;
+        World.Require(agents.Count == created, "two agents have one id");
         foreach (var framework in World.Simulator.FrameworkTable.Completed)
         {
             World.Require(

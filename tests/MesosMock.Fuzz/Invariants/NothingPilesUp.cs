@@ -26,7 +26,7 @@ internal sealed class NothingPilesUp(World world) : Rule(world)
 
     public override void AfterStep()
     {
-        var agents = World.Simulator.AgentTable.Count;
+        var agents = World.Simulator.AgentTable.CountEver;
         var timersMax = OwnTimers + World.Agents.Sum(TimersOf) + World.Frameworks.Sum(TimersOf)
             + World.Options.Agents.Sum(group => group.Count) + World.Options.Resources.Competitors;
         World.Require(

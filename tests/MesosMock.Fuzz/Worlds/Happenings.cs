@@ -11,12 +11,12 @@ internal sealed class Happenings(World world, Random random)
 
     public Command? Next()
     {
-        if (world.Simulator.AgentTable.Count == 0)
+        if (world.Simulator.AgentTable.CountEver == 0)
         {
             return null;
         }
 
-        var agent = world.Simulator.AgentTable[random.Next(world.Simulator.AgentTable.Count)];
+        var agent = world.Simulator.AgentTable[random.Next(world.Simulator.AgentTable.CountEver)];
         var id = agent.Id;
         return random.Next(24) switch
         {

@@ -12,7 +12,7 @@ internal sealed class OperatorCalls(World world, Random random)
 
     public Command Next()
     {
-        var agent = world.Simulator.AgentTable[random.Next(world.Simulator.AgentTable.Count)];
+        var agent = world.Simulator.AgentTable[random.Next(world.Simulator.AgentTable.CountEver)];
         var id = agent.Id;
         return new Command.Operator(random.Next(18) switch
         {

@@ -141,11 +141,11 @@ public sealed class AgentEmulationTests
         Assert.Empty(framework.Offers);
 
         cluster.Advance(5);
-        var early = cluster.Simulator.AgentTable.Count;
+        var early = cluster.Simulator.AgentTable.CountEver;
         cluster.Advance(5);
 
         Assert.InRange(early, 1, 3);
-        Assert.Equal(4, cluster.Simulator.AgentTable.Count);
+        Assert.Equal(4, cluster.Simulator.AgentTable.CountEver);
         Assert.Equal(
             [0, 1, 2, 3], cluster.Simulator.AgentTable.All.Select(agent => agent.Index));
         Assert.Equal(4, cluster.Simulator.AgentTable.All.Select(agent => agent.Hostname).Distinct()

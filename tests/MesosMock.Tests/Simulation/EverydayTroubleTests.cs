@@ -97,7 +97,7 @@ public sealed class EverydayTroubleTests
 
         Assert.Contains(story.Framework.Events, one => one.InverseOffers is not null);
         Assert.Equal(TaskState.Running, story.Advance(9).Last.State);
-        Assert.Equal((TaskState.Lost, 2), (story.Advance(20).Last.State, agents.Count));
+        Assert.Equal((TaskState.Lost, 2), (story.Advance(20).Last.State, agents.CountEver));
         Assert.Equal(story.Advance(2).Agent.Hostname, agents[2].Hostname);
     }
 
@@ -141,7 +141,7 @@ public sealed class EverydayTroubleTests
         story.Advance(11).Cluster.Act(line);
 
         Assert.Equal(story.Advance(1).Agent.Hostname, agents[2].Hostname);
-        Assert.Equal((false, 3), (story.Advance(60).Agent.IsPresent, agents.Count));
+        Assert.Equal((false, 3), (story.Advance(60).Agent.IsPresent, agents.CountEver));
     }
 
     [Fact]

@@ -92,6 +92,39 @@ public sealed class FormerAgentTests
         Assert.Equal(TaskState.GoneByOperator, Reconcile(cluster, framework).State);
     }
 
+    [Theory]
+    [InlineData("DRAIN_AGENT")]
+    [InlineData("DEACTIVATE_AGENT")]
+    public void An_agent_that_was_unreachable_long_ago_is_still_known(string type)
+    {
+        var cluster = new TestCluster(TestCluster.Options(Agents));
+        cluster.Act("agents new-id agent:S0 --down 5m");
+        cluster.Advance(300);
+        ReplaceAgents(cluster);
+
+        var member = type.ToLowerInvariant();
+        var agent = $$"""{"agent_id":{"value":"{{cluster.AgentId(0).Value}}"} }""";
+        var reply = cluster.Operate($$"""{"type":"{{type}}","{{member}}":{{agent}}}""");
+
+        Assert.Empty(cluster.Cluster.View.UnreachableAgents);
+        Assert.Equal(1, cluster.Cluster.View.CountUnreachableAgents());
+        Assert.True(reply.IsSuccess, reply.Body);
+    }
+
+    [Fact]
+    public void A_new_agent_has_a_history_in_the_console_however_many_others_were_lost()
+    {
+        var cluster = new TestCluster(TestCluster.Options(Agents));
+        ReplaceAgents(cluster);
+        var history = new AgentHistory();
+        var line = new TextLine();
+
+        history.Watch(cluster.Cluster.View);
+        history.Write(cluster.Cluster.View.Agents[^1], line);
+
+        Assert.Equal("·", line.ToString().Trim());
+    }
+
     [Fact]
     public void A_killed_agent_can_return_however_many_others_were_lost()
     {

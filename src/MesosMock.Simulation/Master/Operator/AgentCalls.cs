@@ -15,7 +15,7 @@ internal static class AgentCalls
     {
         if (!simulator.AgentTable.TryFindKnown(id, out var agent))
         {
-            return CallReply.BadRequest("Unknown agent");
+            return AnswerForUnlisted(id, simulator);
         }
 
         simulator.Agents.SetActive(agent, isActive: false);
@@ -26,7 +26,7 @@ internal static class AgentCalls
     {
         if (!simulator.AgentTable.TryFindKnown(call.AgentId, out var agent))
         {
-            return CallReply.BadRequest("Unknown agent");
+            return AnswerForUnlisted(call.AgentId, simulator);
         }
 
         if (!simulator.Agents.MayDrain(agent))
@@ -87,4 +87,11 @@ internal static class AgentCalls
         var ticks = (period.Nanos ?? 0) / TimeSpan.NanosecondsPerTick;
         return TimeSpan.FromSeconds(seconds) + TimeSpan.FromTicks(ticks);
     }
+
+    /// <summary>A master accepts the call for an unreachable agent. One that the mock has forgotten
+    /// never comes back, so there is nothing to do.</summary>
+    private static CallReply AnswerForUnlisted(AgentId id, Simulator simulator) =>
+        simulator.Agents.Former.LookUp(id).Status == AgentStatus.Unreachable
+            ? CallReply.Done
+            : CallReply.BadRequest("Unknown agent");
 }
