@@ -11,6 +11,8 @@ namespace MesosMock.Console.Data;
 /// <param name="rowsMax">Maximum number of rows; the oldest are dropped.</param>
 internal sealed class TimelineFeed(int rowsMax)
 {
+    private const int TextLengthMax = 4_000;
+
     // Maximum number of remembered task states; beyond it, some updates appear twice.
     private const int StatesMax = 20_000;
 
@@ -132,7 +134,7 @@ internal sealed class TimelineFeed(int rowsMax)
     private void AddOwnRow(in JournalEntry entry)
     {
         _sharedRows.Clear();
-        var row = new TimelineRow(entry);
+        var row = new TimelineRow(Clip(entry));
         if (entry.Kind == JournalKind.Action)
         {
             _pendingAction = row;
@@ -157,12 +159,12 @@ internal sealed class TimelineFeed(int rowsMax)
             var isLateNote = isOfAgent && entry.Time - row.Entry.Time >= NotesTimeMax;
             if (!isLateNote)
             {
-                row.Add(entry);
+                row.Add(Clip(entry));
                 return;
             }
         }
 
-        row = new TimelineRow(entry);
+        row = new TimelineRow(Clip(entry));
         _sharedRows[key] = row;
         AppendRow(row);
     }
@@ -242,4 +244,8 @@ internal sealed class TimelineFeed(int rowsMax)
     private static bool IsProblem(in JournalEntry entry) => entry.State is not null
         && entry.TaskState is not (TaskState.Staging or TaskState.Starting or TaskState.Running
             or TaskState.Killing or TaskState.Finished or TaskState.Killed);
+
+    /// <summary>A row outlives the journal's entry, which would be shortened in time.</summary>
+    private static JournalEntry Clip(in JournalEntry entry) =>
+        LargeEntries.Clip(entry, TextLengthMax);
 }

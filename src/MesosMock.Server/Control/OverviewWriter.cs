@@ -96,17 +96,7 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         && entry.TaskState is not (TaskState.Staging or TaskState.Starting);
 
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
-    private static string Clip(string text)
-    {
-        if (text.Length <= CharactersMax)
-        {
-            return text;
-        }
-
-        var splitsSurrogatePair = char.IsLowSurrogate(text[CharactersMax]);
-        var length = splitsSurrogatePair ? CharactersMax - 1 : CharactersMax;
-        return $"{text[..length]}…";
-    }
+    private static string Clip(string text) => TextLengths.Clip(text, CharactersMax);
 
     private static int CountRunning(FrameworkView framework) =>
         framework.Tasks.Count(task => task.State == TaskState.Running);

@@ -77,6 +77,7 @@ internal sealed class FailureSources(Simulator simulator)
         simulator.TaskRules.Apply(task, simulator);
         simulator.TaskIdentities.Add(task);
         task.Framework.Succession.OnOver(task);
+        simulator.Tasks.Large.OnEnded(task);
         Tell(new($"tasks force {SelectorOf(task)} ERROR", [task])
         {
             Ratio = RatioOf(TaskState.Error),

@@ -25,6 +25,21 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
     private readonly Queue<(long Sequence, long Bytes)> _large = new();
     private long _bytes;
 
+    /// <summary>The entry with the beginning of each text. Long launched names are left out.
+    /// </summary>
+    public static JournalEntry Clip(in JournalEntry entry, int lengthMax) => entry with
+    {
+        Type = Clip(entry.Type, lengthMax),
+        Framework = Clip(entry.Framework, lengthMax),
+        Agent = Clip(entry.Agent, lengthMax),
+        Task = Clip(entry.Task, lengthMax),
+        TaskName = Clip(entry.TaskName, lengthMax),
+        Detail = Clip(entry.Detail, lengthMax),
+        LaunchedNames = entry.LaunchedNames.Any(name => name.Length > lengthMax)
+            ? []
+            : entry.LaunchedNames,
+    };
+
     /// <summary>Counts an entry that the store has just added.</summary>
     public void OnAdded(in JournalEntry entry)
     {
@@ -76,19 +91,8 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         return entry.Content is ActionSummary action ? bytes + SizeOf(action.Facts) : bytes;
     }
 
-    /// <summary>The entry with the beginning of each text, and without its lists.</summary>
-    private static JournalEntry Shorten(in JournalEntry entry) => entry with
-    {
-        Type = Shorten(entry.Type),
-        Framework = Shorten(entry.Framework),
-        Agent = Shorten(entry.Agent),
-        Task = Shorten(entry.Task),
-        TaskName = Shorten(entry.TaskName),
-        Detail = Shorten(entry.Detail),
-        LaunchedNames = [],
-        Content = null,
-        IsShortened = true,
-    };
+    private static JournalEntry Shorten(in JournalEntry entry) =>
+        Clip(entry, ShortLength) with { LaunchedNames = [], Content = null };
 
     private static long SizeOf(string? text) => (long)sizeof(char) * (text?.Length ?? 0);
 
@@ -100,14 +104,6 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         + SizeOf(task.Selector) + SizeOf(task.Agent);
 
     [return: NotNullIfNotNull(nameof(text))]
-    private static string? Shorten(string? text)
-    {
-        if (text is not { Length: > ShortLength })
-        {
-            return text;
-        }
-
-        var splitsPair = char.IsHighSurrogate(text[ShortLength - 1]);
-        return $"{text[..(splitsPair ? ShortLength - 1 : ShortLength)]}…";
-    }
+    private static string? Clip(string? text, int lengthMax) =>
+        text is null ? null : TextLengths.Clip(text, lengthMax);
 }

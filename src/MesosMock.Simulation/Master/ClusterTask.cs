@@ -11,11 +11,18 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class ClusterTask
 {
+    private TaskInfo _info = null!; // Info is required
     private TaskView? _view;
 
     public ClusterTask() => StageTimer = new(this);
 
-    public required TaskInfo Info { get; init; }
+    /// <summary>What the framework launched, unless <see cref="LargeTasks"/> has shortened it.
+    /// </summary>
+    public required TaskInfo Info
+    {
+        get => _info;
+        init => _info = value;
+    }
 
     public required Framework Framework { get; init; }
 
@@ -248,6 +255,8 @@ internal sealed class ClusterTask
         var shortestRunTime = runTime.Sample(0);
         return shortestRunTime.TotalHours >= 1;
     }
+
+    public void ReplaceInfo(TaskInfo info) => Set(ref _info, info);
 
     private void Set<T>(ref T field, T value)
     {

@@ -8,11 +8,23 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class Executor
 {
+    private ExecutorView? _view;
+
     public required Framework Framework { get; init; }
 
     public required Agent Agent { get; init; }
 
-    public required ExecutorInfo Info { get; init; }
+    /// <summary>What the framework launched, unless <see cref="LargeTasks"/> has shortened it.
+    /// </summary>
+    public required ExecutorInfo Info
+    {
+        get;
+        set
+        {
+            field = value;
+            _view = null;
+        }
+    }
 
     public required string Role { get; init; }
 
@@ -42,7 +54,7 @@ internal sealed class Executor
         }
     } = true;
 
-    public ExecutorView View => field ??= new(this);
+    public ExecutorView View => _view ??= new(this);
 
     // ---- the agent's side ----
 

@@ -237,6 +237,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
 
         framework.UnregisteredAt = simulator.Now;
         simulator.FrameworkTable.Complete(framework);
+        simulator.Offers.History.OnRemoved(framework);
         simulator.Agents.CheckDrains();
         simulator.Note(
             framework, $"Removed framework {framework.Id.Value} ({framework.Info.Name})");

@@ -30,17 +30,35 @@ internal sealed class OfferHistory
         List<EndedOfferView> views = [];
         for (var number = Math.Max(0, _count - OffersMax); number < _count; number++)
         {
-            ref var entry = ref _entries[number % OffersMax];
-            entry.View ??= EndedOfferView.Of(entry.Offer, entry.At, entry.Filter, entry.Use);
-            views.Add(entry.View);
+            views.Add(ViewOf(ref _entries[number % OffersMax]));
         }
 
         return views;
     }
 
+    /// <summary>Keeps only snapshots of the offers of a removed framework, since an offer keeps its
+    /// framework in memory, with all its ended tasks.</summary>
+    public void OnRemoved(Framework framework)
+    {
+        foreach (ref var entry in _entries.AsSpan())
+        {
+            if (entry.Offer?.Framework == framework)
+            {
+                entry = new() { View = ViewOf(ref entry) };
+            }
+        }
+    }
+
+    private static EndedOfferView ViewOf(ref Entry entry)
+    {
+        // An entry has its offer until it has a snapshot.
+        entry.View ??= EndedOfferView.Of(entry.Offer!, entry.At, entry.Filter, entry.Use);
+        return entry.View;
+    }
+
     private struct Entry
     {
-        public Offer Offer;
+        public Offer? Offer;
         public Instant At;
         public TimeSpan? Filter;
         public OfferUse? Use;
@@ -99,7 +117,15 @@ internal sealed class OfferUse
 /// <param name="At">When the launch was refused.</param>
 internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Framework, Instant At)
 {
+    // More than a console shows.
+    private const int TextLengthMax = 4_000;
+
     private static readonly TimeSpan ShownAtLeast = TimeSpan.FromSeconds(10);
+
+    /// <summary>The id, cut if it is too long to be valid.</summary>
+    public TaskId Task { get; } = new(TextLengths.Clip(Task.Value, TextLengthMax));
+
+    public string Message { get; } = TextLengths.Clip(Message, TextLengthMax);
 
     /// <summary>How many tasks the framework had launched before the refusal.</summary>
     public required long LaunchesBefore { get; init; }

@@ -112,6 +112,13 @@ internal sealed class TaskSuccession(Framework framework)
         }
     }
 
+    /// <summary>Awaits no replacement of a task any more.</summary>
+    public void Forget(ClusterTask task)
+    {
+        StopWaiting(task);
+        framework.Replicas.OnChange(task);
+    }
+
     private static void Index<TKey>(
         Dictionary<TKey, List<Waiting>> index, TKey key, Waiting waiting)
         where TKey : notnull
@@ -202,8 +209,7 @@ internal sealed class TaskSuccession(Framework framework)
         RefusedCount += task.IsRefused ? 1 : 0;
         if (_waiting.Count > WaitingMax && _waiting.First is { } oldest)
         {
-            StopWaiting(oldest.Task);
-            framework.Replicas.OnChange(oldest.Task);
+            Forget(oldest.Task);
         }
     }
 

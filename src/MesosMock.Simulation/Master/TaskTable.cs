@@ -15,6 +15,8 @@ internal sealed class TaskTable(Simulator simulator)
 
     public TaskOutcomeCounts Ends { get; } = new();
 
+    public LargeTasks Large { get; } = new();
+
     /// <summary>Adds a validly launched task as staging; its scheduler gets no update.</summary>
     public void Add(ClusterTask task)
     {
@@ -456,6 +458,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Place = TaskPlace.Completed;
         task.PageSlot = completed.Add(task);
         simulator.Journal.TaskNames.Remember(task.Info);
+        Large.OnEnded(task);
         while (completed.Count > simulator.Options.CompletedTasksPerFrameworkMax)
         {
             ForgetCompleted(completed.First!); // there is at least the new one

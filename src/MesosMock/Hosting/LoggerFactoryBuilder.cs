@@ -145,10 +145,12 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
 
 /// <summary>
 /// Makes texts of frameworks safe for terminals and files: a line break in a name must not begin a
-/// line of the log.
+/// line of the log. It also cuts them, since the log's queues are limited by count.
 /// </summary>
 internal sealed class SafeProperties : ILogEventEnricher
 {
+    private const int LengthMax = 10_000;
+
     public void Enrich(LogEvent logEvent, ILogEventPropertyFactory propertyFactory)
     {
         List<LogEventProperty>? changed = null;
@@ -159,7 +161,7 @@ internal sealed class SafeProperties : ILogEventEnricher
                 continue;
             }
 
-            var safe = SafeText.Of(text);
+            var safe = SafeText.Of(TextLengths.Clip(text, LengthMax));
             if (!ReferenceEquals(safe, text))
             {
                 changed ??= [];

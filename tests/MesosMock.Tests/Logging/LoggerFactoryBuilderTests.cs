@@ -60,6 +60,21 @@ public sealed class LoggerFactoryBuilderTests
     }
 
     [Fact]
+    public void A_long_text_of_a_framework_is_cut_before_it_waits_in_a_queue()
+    {
+        var sink = new ListSink();
+        using (var factory = LoggerFactoryBuilder.Create(new(), Info, sink))
+        {
+#pragma warning disable CA1848, CA1873 // The way of logging does not matter here.
+            factory.CreateLogger("Machine").LogInformation("{Name}", new string('x', 1_000_000));
+#pragma warning restore CA1848, CA1873
+        }
+
+        var expected = $"\"{new string('x', 10_000)}…\"";
+        Assert.Equal(expected, Assert.Single(sink.Events).RenderMessage());
+    }
+
+    [Fact]
     public void The_log_file_gets_whole_lines()
     {
         using var folder = new TemporaryFolder();

@@ -34,8 +34,9 @@ internal sealed class WorkHistory
     public static IEnumerable<ClusterTask> TasksOf(Framework framework) =>
         framework.UnreachableTasks.Concat(framework.CompletedTasks).Concat(framework.Tasks);
 
-    public static TaskWork WorkOf(ClusterTask task) =>
-        new(SharedNameOf(task), KnownStemOf(task), CommandOf(task));
+    public static TaskWork WorkOf(ClusterTask task) => new(
+        DeterministicRandom.Subject(SharedNameOf(task), KnownStemOf(task)),
+        DeterministicRandom.Subject(CommandOf(task)));
 
     /// <summary>Whether the work of a task was launched again; null if that cannot be
     /// determined.</summary>
@@ -144,8 +145,9 @@ internal sealed class WorkHistory
     }
 }
 
-/// <summary>What two tasks must have in common to do the same work.</summary>
-/// <param name="Name">The name, without a UUID that changes at each launch.</param>
-/// <param name="Stem">The lasting part of the id, if its form is known.</param>
+/// <summary>What two tasks must have in common to do the same work. It has only hashes, since the
+/// texts have any length, and it outlives its tasks.</summary>
+/// <param name="NameAndStem">The name, without a UUID that changes at each launch, and the lasting
+/// part of the id, if its form is known.</param>
 /// <param name="Command">The command with its arguments.</param>
-internal sealed record TaskWork(string Name, string Stem, string Command);
+internal readonly record struct TaskWork(ulong NameAndStem, ulong Command);

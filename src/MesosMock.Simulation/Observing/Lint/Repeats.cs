@@ -46,8 +46,12 @@ internal sealed class RecentMap<T>
     // At least this many values are kept, and at most twice as many.
     private const int Kept = 10_000;
 
+    // Fewer are kept if their keys have more characters than this.
+    private const long CharactersMax = 2_000_000;
+
     private Dictionary<string, T> _newGeneration = [];
     private Dictionary<string, T> _oldGeneration = [];
+    private long _characters;
 
     public bool IsEmpty => _newGeneration.Count == 0;
 
@@ -58,20 +62,27 @@ internal sealed class RecentMap<T>
 
     public void Set(string key, T value)
     {
-        if (_newGeneration.Count >= Kept)
+        if (_newGeneration.Count >= Kept || _characters > CharactersMax)
         {
             // Swap the two dictionaries: the full one now holds the older values, and the other is
             // reused for new ones.
             (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
             _newGeneration.Clear();
+            _characters = 0;
         }
 
+        var countBefore = _newGeneration.Count;
         _newGeneration[key] = value;
+        if (_newGeneration.Count > countBefore)
+        {
+            _characters += key.Length;
+        }
     }
 
     public void Clear()
     {
         _newGeneration.Clear();
         _oldGeneration.Clear();
+        _characters = 0;
     }
 }

@@ -74,7 +74,7 @@ internal sealed class LaunchNoPause : FrameworkRule
             return;
         }
 
-        var command = Framework.Tasks.FindCommand(task);
+        var command = HashOf(Framework.Tasks.FindCommand(task));
         var failure = new Failure(launched, task.LaunchEntry, entry, command);
         var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
         var nameStem = StemOfName(name);
@@ -103,6 +103,11 @@ internal sealed class LaunchNoPause : FrameworkRule
         }
     }
 
+    /// <summary>A chain keeps only a hash, since a command has any size.</summary>
+    private static ulong? HashOf(CommandInfo? command) => command is null
+        ? null
+        : DeterministicRandom.Subject(command.Value ?? "", string.Join('\0', command.Arguments));
+
     private static string StemOfName(string name) =>
         WorkKey.StemOf(name).TrimEnd("0123456789 #").ToString();
 
@@ -129,7 +134,8 @@ internal sealed class LaunchNoPause : FrameworkRule
             && pause < Repeats.Minute;
 
         // If the id has no stem, only the command distinguishes a replacement from other work.
-        var isSameWork = hasStem || SeenTasks.AreSame(before.Command, failure.Command);
+        var isSameCommand = failure.Command is not null && failure.Command == before.Command;
+        var isSameWork = hasStem || isSameCommand;
         var chain = followsFailure && isSameWork ? before.After(pause) : Chain.Empty;
         chain = chain with
         {
@@ -158,10 +164,10 @@ internal sealed class LaunchNoPause : FrameworkRule
     }
 
     private readonly record struct Failure(
-        TimeSpan LaunchedAt, long LaunchEntry, long Entry, CommandInfo? Command);
+        TimeSpan LaunchedAt, long LaunchEntry, long Entry, ulong? Command);
 
     private readonly record struct Chain(
-        Repeats Failures, TimeSpan? FirstPause, bool HasGrown, long LastEntry, CommandInfo? Command)
+        Repeats Failures, TimeSpan? FirstPause, bool HasGrown, long LastEntry, ulong? Command)
     {
         public static Chain Empty => default;
 

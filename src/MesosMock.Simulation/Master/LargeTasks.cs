@@ -1,0 +1,96 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Master;
+
+/// <summary>
+/// Limits the memory of ended tasks, which the master, the judge and the stories keep by count. The
+/// oldest large tasks are shortened in place, which reaches all of these histories at once.
+/// </summary>
+internal sealed class LargeTasks
+{
+    // The most bytes, in protobuf, of a task that does not count as large.
+    private const int UsualMax = 16 << 10;
+
+    // The most bytes of all large tasks that have ended, unless the newest alone has more.
+    private const long BytesMax = 32L << 20;
+
+    private const int NameLengthMax = 1_000;
+
+    private readonly Queue<(ClusterTask Task, int Bytes)> _large = new();
+    private readonly MessageSizes _sizes = new();
+    private long _bytes;
+
+    public void OnEnded(ClusterTask task)
+    {
+        var bytes = _sizes.Of(task.Info);
+        if (bytes <= UsualMax)
+        {
+            return;
+        }
+
+        _bytes += bytes;
+        while (_bytes > BytesMax && _large.TryDequeue(out var oldest))
+        {
+            _bytes -= oldest.Bytes;
+            Shorten(oldest.Task);
+        }
+
+        _large.Enqueue((task, bytes));
+    }
+
+    private void Shorten(ClusterTask task)
+    {
+        var hasReturned = task.Place != TaskPlace.Completed && !task.IsRefused;
+        if (hasReturned)
+        {
+            return;
+        }
+
+        if (task.Executor is { IsTracked: false, TasksOfAgent.Count: 0 } executor)
+        {
+            executor.Info = Shorten(executor.Info);
+        }
+
+        // A master's record has none of these parts (include/mesos/v1/mesos.proto, Task).
+        var info = task.Info with
+        {
+            Data = null,
+            Command = Shorten(task.Info.Command),
+            Executor = task.Info.Executor is { } own ? Shorten(own) : null,
+        };
+        if (_sizes.Of(info) > UsualMax)
+        {
+            // Differs from Mesos, which keeps the rest of a completed task whatever its size.
+            info = KeepIdentity(info);
+        }
+
+        if (info.Name != task.Info.Name)
+        {
+            task.Framework.Succession.Forget(task);
+        }
+
+        task.ReplaceInfo(info);
+    }
+
+    private static ExecutorInfo Shorten(ExecutorInfo info) => new()
+    {
+        Type = info.Type,
+        ExecutorId = info.ExecutorId,
+        FrameworkId = info.FrameworkId,
+        Command = Shorten(info.Command),
+        Resources = info.Resources,
+    };
+
+    private static CommandInfo? Shorten(CommandInfo? command) =>
+        command is null ? null : new() { User = command.User };
+
+    private static TaskInfo KeepIdentity(TaskInfo info) => new()
+    {
+        Name = TextLengths.Clip(info.Name, NameLengthMax),
+        TaskId = info.TaskId,
+        AgentId = info.AgentId,
+        Resources = info.Resources,
+        Command = info.Command,
+        Executor = info.Executor,
+    };
+}
