@@ -61,6 +61,27 @@ public sealed class ProbeProcessTests
         await RealTasks.RealScheduler.WaitForStateAsync('Z', first);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_run_of_the_probe_does_not_read_a_file_of_each_process()
+    {
+        const int Others = 300;
+        const int Runs = 4;
+        using var file = new TemporaryFile("");
+
+        // Each run notes how many reads the mock has made so far; see proc_pid_io(5).
+        var probe = $"sed -n 's/^syscr: //p' /proc/$PPID/io >> {file.Path}";
+        var others = $"for i in $(seq {Others}); do sleep 600 & done; wait";
+        await using var mock =
+            await MockProcess.StartAsync("--probe", probe, "--", "sh", "-c", others);
+        await Patience.UntilAsync(async () =>
+            (await File.ReadAllLinesAsync(file.Path)).Length > Runs + 2 ? null : "too few runs");
+
+        // A file takes two reads. The quietest run counts, since the runtime reads files as well.
+        var totals = (await File.ReadAllLinesAsync(file.Path)).Select(int.Parse).ToList();
+        var reads = totals.Zip(totals.Skip(1), (before, after) => after - before).TakeLast(Runs);
+        Assert.InRange(reads.Min(), 0, 2 * Others);
+    }
+
     [Fact]
     public async Task A_probe_that_ignores_cancellation_times_out_and_is_not_called_again()
     {

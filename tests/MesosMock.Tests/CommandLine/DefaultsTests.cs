@@ -160,8 +160,10 @@ public sealed class DefaultsTests
                     new() { ConfigFile = path, LikeMesos = way == DotNetLikeMesos }).Cluster;
         }
 
+        // The bindings name a number of agents only without a file.
+        string[] agents = path is null ? ["--agents", "3"] : [];
         string[] words = way == Binding
-            ? ["--json", "--exit-with", "1", "--like-mesos"]
+            ? ["--json", "--exit-with", "1", "--like-mesos", .. agents]
             : Commands[way];
         string[] config = path is null ? [] : ["-c", path];
         string[] line = words is ["demo"] ? [.. words, .. config] : [.. config, .. words];
