@@ -27,9 +27,9 @@ if (args is ["kept"])
     return;
 }
 
-if (args is ["churn"])
+if (args is ["losses"])
 {
-    ChurnMemory.Run(Console.Out);
+    LossMemory.Run(Console.Out);
     return;
 }
 

@@ -7,17 +7,17 @@ namespace MesosMock.Benchmarks.Simulator;
 
 /// <summary>Whether the heap stays level while ratios keep failing tasks and agents. The journal,
 /// the linter and the stories are on, as in a server.</summary>
-internal sealed class ChurnMemory
+internal sealed class LossMemory
 {
     private const string Stream = "stream";
     private const int Agents = 100;
-    private const int Tasks = 1_000_000;
-    private const int LostAgents = 50_000;
+    private const int Tasks = 4_000_000;
+    private const int LostAgents = 200_000;
     private const int TasksPerSecond = 200;
     private const int TasksPerOffer = 5;
     private const int JournalEntries = 100_000;
     private const int Speed = 10;
-    private const int Parts = 5;
+    private const int Parts = 8;
 
     private readonly Dictionary<OfferId, WireOffer> _offers = [];
     private readonly List<Effect> _effects = [];
@@ -26,7 +26,7 @@ internal sealed class ChurnMemory
     private FrameworkId _framework;
     private long _launched;
 
-    private ChurnMemory(IJournal journal)
+    private LossMemory(IJournal journal)
     {
         _cluster = new(CreateOptions(), new Instant(0), journal);
         _linter = _cluster.StartLinter(new());
@@ -47,7 +47,7 @@ internal sealed class ChurnMemory
     public static void Run(TextWriter output)
     {
         using var journal = new JournalStore(JournalEntries, null, TimeProvider.System);
-        var run = new ChurnMemory(journal);
+        var run = new LossMemory(journal);
         output.WriteLine("| tasks | lost agents | bytes in use |");
         output.WriteLine("| --- | --- | --- |");
         for (var part = 1; part <= Parts; part++)
