@@ -6,7 +6,7 @@ namespace MesosMock.Server.Http;
 internal delegate void ItemWriter(object item, IBufferWriter<byte> output);
 
 /// <summary>Writes the long lists of one response. Batches of items are encoded in parallel, ahead
-/// of the batch being sent; docs/results/PERFORMANCE.md has the gain, under Cores.</summary>
+/// of the batch being sent; the load tool's command <c>cores</c> measures the gain.</summary>
 /// <param name="pieces">The writer that receives the lists.</param>
 /// <param name="separator">The bytes between two items.</param>
 internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)

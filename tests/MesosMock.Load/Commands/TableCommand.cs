@@ -14,16 +14,16 @@ internal static class TableCommand
         var arguments = new Arguments(
             words, "--server", "--rows", "--runs", "--seconds", "--warm-up");
         var errors = new ErrorList();
-        _ = await MeasureAsync(arguments, errors, ending);
+        _ = await MeasureAsync(arguments, arguments.Text("--rows", ""), errors, ending);
         return errors.Print();
     }
 
     /// <returns>The table of rates, and that of times.</returns>
     public static async Task<(MarkdownTable Rates, MarkdownTable Times)> MeasureAsync(
-        Arguments arguments, ErrorList errors, CancellationToken ending)
+        Arguments arguments, string rowNames, ErrorList errors, CancellationToken ending)
     {
         var server = arguments.Server;
-        var rows = Choose(arguments.Text("--rows", ""));
+        var rows = Choose(rowNames);
         var count = arguments.Count("--runs", 5);
         var length = arguments.Length(warmUp: 2, measured: 2);
         var rates = new MarkdownTable(
