@@ -92,7 +92,7 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
     }
 
     private static JournalEntry Shorten(in JournalEntry entry) =>
-        Clip(entry, ShortLength) with { LaunchedNames = [], Content = null };
+        Clip(entry, ShortLength) with { LaunchedNames = [], Content = null, IsShortened = true };
 
     private static long SizeOf(string? text) => (long)sizeof(char) * (text?.Length ?? 0);
 

@@ -38,7 +38,9 @@ public sealed class JournalStoreTests
             journal.Add(new JournalEntry { Sequence = number, Type = "", Detail = text });
         }
 
-        var details = journal.Read(0, 100, JournalQuery.All).Select(entry => entry.Detail).ToList();
+        var entries = journal.Read(0, 100, JournalQuery.All).ToList();
+        var details = entries.Select(entry => entry.Detail).ToList();
+        Assert.Equal(wholeEntries, entries.Count(entry => !entry.IsShortened));
         Assert.Equal(Math.Min(40, entriesMax), details.Count);
         Assert.All(details.TakeLast(wholeEntries), detail => Assert.Same(text, detail));
         Assert.All(details.SkipLast(wholeEntries), detail => Assert.Equal(81, detail?.Length));
