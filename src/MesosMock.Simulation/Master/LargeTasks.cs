@@ -14,7 +14,7 @@ internal sealed class LargeTasks
     // The most bytes of all large tasks that have ended, unless the newest alone has more.
     private const long BytesMax = 32L << 20;
 
-    private const int NameLengthMax = 1_000;
+    private const int TextLengthMax = 1_000;
 
     private readonly Queue<(ClusterTask Task, int Bytes)> _large = new();
     private readonly MessageSizes _sizes = new();
@@ -40,24 +40,32 @@ internal sealed class LargeTasks
 
     private void Shorten(ClusterTask task)
     {
+        // Such a task is counted again when it ends.
         var hasReturned = task.Place != TaskPlace.Completed && !task.IsRefused;
         if (hasReturned)
         {
             return;
         }
 
-        if (task.Executor is { IsTracked: false, TasksOfAgent.Count: 0 } executor)
+        // The next launch for an executor that still runs is compared with its ExecutorInfo.
+        if (task.Executor is { } executor && IsOver(executor))
         {
             executor.Info = Shorten(executor.Info);
         }
 
-        // A master's record has none of these parts (include/mesos/v1/mesos.proto, Task).
+        // A master's record has none of these parts (include/mesos/v1/mesos.proto, Task). The
+        // command's words stay, since the judge finds a job's retry by them.
         var info = task.Info with
         {
             Data = null,
-            Command = Shorten(task.Info.Command),
+            Command = KeepWords(task.Info.Command),
             Executor = task.Info.Executor is { } own ? Shorten(own) : null,
         };
+        if (_sizes.Of(info) > UsualMax)
+        {
+            info = info with { Command = KeepBeginning(info.Command) };
+        }
+
         if (_sizes.Of(info) > UsualMax)
         {
             // Differs from Mesos, which keeps the rest of a completed task whatever its size.
@@ -72,25 +80,34 @@ internal sealed class LargeTasks
         task.ReplaceInfo(info);
     }
 
+    private static bool IsOver(Executor executor) =>
+        executor.Agent.Executors.Find((executor.Framework.Id, executor.Id)) != executor;
+
     private static ExecutorInfo Shorten(ExecutorInfo info) => new()
     {
         Type = info.Type,
         ExecutorId = info.ExecutorId,
         FrameworkId = info.FrameworkId,
-        Command = Shorten(info.Command),
+        Command = KeepBeginning(info.Command),
         Resources = info.Resources,
     };
 
-    private static CommandInfo? Shorten(CommandInfo? command) =>
-        command is null ? null : new() { User = command.User };
+    private static CommandInfo? KeepWords(CommandInfo? command) =>
+        command is null ? null : command with { Environment = null, Uris = [] };
+
+    private static CommandInfo? KeepBeginning(CommandInfo? command) => command is null
+        ? null
+        : new() { User = command.User, Value = Clip(command.Value ?? "") };
 
     private static TaskInfo KeepIdentity(TaskInfo info) => new()
     {
-        Name = TextLengths.Clip(info.Name, NameLengthMax),
+        Name = Clip(info.Name),
         TaskId = info.TaskId,
         AgentId = info.AgentId,
         Resources = info.Resources,
         Command = info.Command,
         Executor = info.Executor,
     };
+
+    private static string Clip(string text) => TextLengths.Clip(text, TextLengthMax);
 }

@@ -443,6 +443,7 @@ internal sealed class TaskTable(Simulator simulator)
             oldest.Framework.TaskCounts.Count(oldest, sign: -1);
             oldest.Agent.TasksLostByMaster.Remove(oldest);
             oldest.Place = TaskPlace.Completed;
+            Large.OnEnded(oldest);
         }
     }
 

@@ -68,7 +68,7 @@ public sealed class KeptInputTests : IDisposable
     }
 
     [Fact]
-    public void An_old_task_with_large_data_is_still_listed_with_its_labels()
+    public void An_old_task_with_large_data_is_still_listed_with_its_labels_and_command()
     {
         var task = TestFramework.TaskOf(_framework.Offers.Last(), "first") with
         {
@@ -81,6 +81,7 @@ public sealed class KeptInputTests : IDisposable
 
         var listed = _cluster.Cluster.View.Frameworks[0].CompletedTasks[0].Info;
         Assert.Equal(("first", task.Labels, null), (listed.Name, listed.Labels, listed.Data));
+        Assert.Equal(task.Command, listed.Command);
     }
 
     [Theory]
