@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.ComponentModel;
 
 namespace MesosMock.Scenarios.Supervision;
 
@@ -56,7 +57,7 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
     public async Task<(ProbeState State, int ExitCode)> ProbeAsync(
         string line, OutputLog output, CancellationToken cancellationToken)
     {
-        _probeWatchdog ??= ChildProcess.StartWatchdog();
+        _probeWatchdog ??= TryStartWatchdog();
         var child = Start(line, output, _probeWatchdog);
         await child.WaitAsync().WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -78,6 +79,19 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
         await Task.WhenAll(_running.Keys.Select(child => child.DisposeAsync().AsTask()));
         _probeWatchdog?.Dispose();
         _probeWatchdog = null;
+    }
+
+    private static Watchdog? TryStartWatchdog()
+    {
+        try
+        {
+            return ChildProcess.StartWatchdog();
+        }
+        catch (Win32Exception)
+        {
+            // The run then starts a watchdog of its own, and reports it if that fails too.
+            return null;
+        }
     }
 
     private ChildProcess Start(string line, OutputLog output, Watchdog? watchdog = null)

@@ -1,11 +1,11 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>A shell that kills a session and its descendants when the mock's process ends, even by
 /// SIGKILL. It notices that by the end of its standard input.</summary>
-/// <param name="setsidPath">The program that keeps the terminal's signals from the shell.</param>
-internal sealed class Watchdog(string setsidPath) : IDisposable
+internal sealed class Watchdog : IDisposable
 {
     // A daemon has left its parent and its session. Only this variable shows where it came from.
     private const string MarkName = "MESOSMOCK_PARENT";
@@ -58,7 +58,18 @@ internal sealed class Watchdog(string setsidPath) : IDisposable
 
     private static readonly string MarkValue = $"{Guid.NewGuid():N}";
 
-    private readonly Process _shell = Start(setsidPath);
+    // A finalizer would close the input of a forgotten shell, which would then kill all frameworks.
+    private static readonly ConcurrentDictionary<Process, bool> Shells = [];
+
+    private readonly Process _shell;
+
+    /// <param name="setsidPath">The program that keeps the terminal's signals from the shell.
+    /// </param>
+    public Watchdog(string setsidPath)
+    {
+        _shell = Start(setsidPath);
+        Shells[_shell] = true;
+    }
 
     /// <summary>Lets each watchdog of this mock find a program's descendants.</summary>
     public static void Mark(ProcessStartInfo start) => start.Environment[MarkName] = MarkValue;
@@ -74,6 +85,7 @@ internal sealed class Watchdog(string setsidPath) : IDisposable
     {
         _shell.Kill();
         _shell.Dispose();
+        Shells.TryRemove(_shell, out _);
     }
 
     private static Process Start(string setsidPath)
