@@ -39,8 +39,11 @@ public sealed class KilledMockTests
     {
         using var file = new TemporaryFile("");
         using var runs = new TemporaryFile("");
-        var probe = $"[ -s {runs.Path} ] && {{ echo $$ > {file.Path}; exec env -i sleep 600; }}; "
-            + $"echo > {runs.Path}";
+
+        // Without its environment, the run is found only once the mock has finished starting it.
+        // The mock reads its output after that, and this output is more than a pipe holds.
+        var later = $"head -c 200000 /dev/zero; echo $$ > {file.Path}; exec env -i sleep 600";
+        var probe = $"[ -s {runs.Path} ] && {{ {later}; }}; echo > {runs.Path}";
         await using var mock = await MockProcess.StartAsync("--probe", probe);
         var id = await ReadIdAsync(file);
 
