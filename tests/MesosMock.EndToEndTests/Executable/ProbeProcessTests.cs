@@ -67,10 +67,12 @@ public sealed class ProbeProcessTests
         const int Others = 300;
         const int Runs = 4;
         using var file = new TemporaryFile("");
+        using var started = new TemporaryFile("");
 
         // Each run notes how many reads the mock has made so far; see proc_pid_io(5).
-        var probe = $"sed -n 's/^syscr: //p' /proc/$PPID/io >> {file.Path}";
-        var others = $"for i in $(seq {Others}); do sleep 600 & done; wait";
+        var note = $"sed -n 's/^syscr: //p' /proc/$PPID/io >> {file.Path}";
+        var probe = $"[ -s {started.Path} ] && {note}";
+        var others = $"for i in $(seq {Others}); do sleep 600 & done; echo > {started.Path}; wait";
         await using var mock =
             await MockProcess.StartAsync("--probe", probe, "--", "sh", "-c", others);
         await Patience.UntilAsync(async () =>
@@ -79,7 +81,7 @@ public sealed class ProbeProcessTests
         // A file takes two reads. The quietest run counts, since the runtime reads files as well.
         var totals = (await File.ReadAllLinesAsync(file.Path)).Select(int.Parse).ToList();
         var reads = totals.Zip(totals.Skip(1), (before, after) => after - before).TakeLast(Runs);
-        Assert.InRange(reads.Min(), 0, 2 * Others);
+        Assert.InRange(reads.Min(), 1, 2 * Others);
     }
 
     [Fact]
