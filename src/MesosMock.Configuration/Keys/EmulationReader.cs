@@ -36,7 +36,7 @@ internal static class EmulationReader
     {
         var interval = section.Read("interval", values.Agents.Interval, OptionTypes.Interval);
         var agents = ReadSettings(section, values, isOfAgents: true).Agents;
-        return agents with
+        agents = agents with
         {
             Interval = interval,
             DelayAgentDetected = Delay("delay_agent_detected", agents.DelayAgentDetected),
@@ -44,6 +44,12 @@ internal static class EmulationReader
             DelayAgentRegistration = Delay(
                 "delay_agent_registration", agents.DelayAgentRegistration),
         };
+        if (IgnoredSettings.DescribeUnnoticedPartitions(agents) is { } note)
+        {
+            section.Warning("ratio_agent_partitioned", note);
+        }
+
+        return agents;
 
         DurationDistribution Delay(string key, DurationDistribution fallback)
         {

@@ -106,6 +106,9 @@ public sealed record DurationDistribution
         };
     }
 
+    /// <summary>Whether even the longest sample is shorter than a time.</summary>
+    internal bool IsAlwaysBelow(TimeSpan time) => Sample(Math.BitDecrement(1)) < time;
+
     private double LogNormalTicks(double uniform)
     {
         if (uniform == 0)

@@ -30,6 +30,7 @@ public sealed class IgnoredParameterTests
     [InlineData("wire.fragment split=random size=9", "size")]
     [InlineData("wire.fragment split=none gap=1s", "gap")]
     [InlineData("conn.reset skip=1", "the rule")]
+    [InlineData("update.lost probability=0", "the rule")]
     [InlineData("conn.reset max=3", "max")]
     [InlineData("conn.reset cooldown=5s", "cooldown")]
     [InlineData("conn.reset every=1m for=30s", "every")]
@@ -46,6 +47,13 @@ public sealed class IgnoredParameterTests
     [InlineData("agents reconfigure all --new-id --policy additive", "policy")]
     [InlineData("master failover --down 1m", "down")]
     [InlineData("resources shortage 0 for 5s", "for")]
+    [InlineData("ratio set delay_task_lost_recovered=3s", "delay_task_lost_recovered")]
+    [InlineData("ratio set agent_interval=3s", "agent_interval")]
+    [InlineData("ratio set agent_killed=0.1 delay_agent_return=3s", "delay_agent_return")]
+    [InlineData("ratio set resources_interval=3s", "resources_interval")]
+    [InlineData("ratio set delay_resources_return=3s", "delay_resources_return")]
+    [InlineData("ratio set competitor_cpus=2", "competitor_cpus")]
+    [InlineData("ratio set competitor_mem=2", "competitor_mem")]
     public void An_action_names_the_parameter_that_has_no_effect(string line, string key)
     {
         _cluster.Act("resources shortage");
@@ -59,8 +67,38 @@ public sealed class IgnoredParameterTests
     [InlineData("tasks stick all --for 1m parameters.for=3s then=failed")]
     [InlineData("agents partition all --detect 10s")]
     [InlineData("master failover")]
+    [InlineData("ratio set agent_restarted=0.1 agent_interval=3s delay_agent_return=3s")]
+    [InlineData("ratio set competitors=1 competitor_cpus=2")]
+    [InlineData("ratio set delay_agent_return=1m")]
     public void Parameters_that_all_have_an_effect_get_no_note(string line) =>
         Assert.DoesNotContain("no effect", _cluster.Act(line));
+
+    [Theory]
+    [InlineData("ratio set agent_partitioned=0.1", true)]
+    [InlineData("ratio set agent_partitioned=0.1 delay_agent_return=uniform(1s,70s)", true)]
+    [InlineData("ratio set agent_partitioned=0.1 delay_agent_return=uniform(1s,2m)", false)]
+    [InlineData("ratio set agent_killed=0.1", false)]
+    [InlineData("agents partition all", true)]
+    [InlineData("agents partition all --return-after 2m", false)]
+    public void An_action_says_if_the_master_will_not_notice_a_partition(string line, bool says)
+    {
+        _cluster.Act("ratio set delay_agent_detected=75s");
+
+        Assert.Equal(says, _cluster.Act(line).Contains("back before the master notices"));
+    }
+
+    [Theory]
+    [InlineData("15s", 1)]
+    [InlineData("5s", 0)]
+    public void A_file_gets_a_warning_if_the_master_will_notice_no_partition(string ping, int count)
+    {
+        var text = $"master.agent_ping_timeout = '{ping}'\n"
+            + "emulation.agent.ratio_agent_partitioned = 0.1";
+
+        var loaded = ConfigurationLoader.Read("file", Encoding.UTF8.GetBytes(text), []);
+
+        Assert.Equal(count, loaded.Warnings.Count(line => line.Contains("the master notices")));
+    }
 
     [Fact]
     public void No_fault_has_a_note_with_its_defaults() => Assert.All(
@@ -85,5 +123,6 @@ public sealed class IgnoredParameterTests
 
         Assert.DoesNotContain("no effect", cluster.Act("fault add conn.reset flap_every=1s"));
         Assert.DoesNotContain("no effect", cluster.Act("master failover --down 1m"));
+        Assert.DoesNotContain("no effect", cluster.Act("ratio set agent_interval=3s"));
     }
 }

@@ -27,13 +27,22 @@ internal static class AgentParameters
         return context.Simulator.AgentRatios.DelayAgentDetected.Sample(draw);
     }
 
-    /// <summary>A note if a partition ends before the detection time that its line gives; else
-    /// null.</summary>
-    public static string? DescribeLateDetection(ActionContext context) =>
-        context.Arguments.OptionalDistribution(AgentAction.ReturnAfter) is { IsConstant: true } time
-        && time.Sample(0) < context.Arguments.OptionalDuration(Detect.Name)
-            ? $"{Detect.Name} has no effect: the agent is back before the master notices"
-            : null;
+    /// <summary>A note if a partition is sure to end before the master detects it; else null.
+    /// </summary>
+    public static string? DescribeLateDetection(ActionContext context)
+    {
+        const string Unnoticed = "the agent is back before the master notices";
+        if (context.Arguments.OptionalDistribution(AgentAction.ReturnAfter) is not { } absence
+            || DetectionIfCertain(context) is not { } detection
+            || !absence.IsAlwaysBelow(detection))
+        {
+            return null;
+        }
+
+        return context.Arguments.Has(Detect.Name)
+            ? $"{Detect.Name} has no effect: {Unnoticed}"
+            : $"{Unnoticed}, which takes {DurationText.Format(detection)}";
+    }
 
     /// <summary>How long the master takes to detect the lost agent; null if that time is
     /// random.</summary>

@@ -155,7 +155,8 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var undoArguments = resumption ?? (RatioLines.Of(keys, former) + formerEvery);
-        return ActionOutcome.Done($"{string.Join(", ", pairs)}{duration}; was {before}") with
+        var effect = $"{string.Join(", ", pairs)}{duration}; was {before}";
+        return ActionOutcome.Done(AddNotes(effect, changes, context.Simulator)) with
         {
             UndoAction = $"ratio set {undoArguments}",
             IsInEffect = () => changes.Exists(IsActive) || laterValues.Exists(IsNewPermanentValue),
@@ -165,6 +166,21 @@ internal sealed class SetRatios : ClusterAction
 
         bool IsNewPermanentValue(SettingValue change) =>
             HasValue(overrides.Lasting, change) && !HasValue(former, change);
+    }
+
+    /// <summary>A return to the configured value gets no note, since an undo makes those.</summary>
+    private static string AddNotes(string effect, List<SettingValue> changes, Simulator simulator)
+    {
+        if (simulator.Options.IsOfOlderRecord)
+        {
+            return effect;
+        }
+
+        var configured = EmulationValues.Of(simulator.Options);
+        var changed = changes.Where(change => !HasValue(configured, change));
+        var notes = IgnoredSettings.Find(
+            [.. changed.Select(change => change.Key)], simulator.SettingOverrides.Active);
+        return string.Join("; ", notes.Prepend(effect));
     }
 
     private static bool HasValue(EmulationValues values, SettingValue setting) =>

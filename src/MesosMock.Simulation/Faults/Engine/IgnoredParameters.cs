@@ -35,6 +35,11 @@ internal sealed record IgnoredParameters(
     {
         const string Once = "without every, since the fault then has one opportunity";
         var hasOneOpportunity = fault.ActsByItself && rule.Every is null;
+        if (rule.Probability == 0)
+        {
+            yield return ("the rule", "with probability=0");
+        }
+
         if (hasOneOpportunity && rule.Skip > 0)
         {
             yield return ("the rule", "with skip and without every: it skips its one opportunity");

@@ -1,0 +1,57 @@
+namespace MesosMock.Simulation.Emulation;
+
+/// <summary>Finds settings of <c>[emulation]</c> whose effect another setting cancels.</summary>
+internal static class IgnoredSettings
+{
+    /// <summary>A sentence for each changed setting that nothing uses. A file gets none, since its
+    /// times and amounts may be meant for ratios that an action sets.</summary>
+    /// <param name="changed">The settings to look at.</param>
+    /// <param name="values">All settings, after the change.</param>
+    public static IEnumerable<string> Find(
+        IReadOnlyList<EmulationSetting> changed, EmulationValues values)
+    {
+        foreach (var setting in changed)
+        {
+            if (FindCause(setting, values) is { } cause)
+            {
+                yield return $"{setting.Name} has no effect while {cause}";
+            }
+        }
+
+        var concernsPartitions = changed.Any(setting =>
+            setting.Name is "agent_partitioned" or "delay_agent_detected" or "delay_agent_return");
+        if (concernsPartitions && DescribeUnnoticedPartitions(values.Agents) is { } note)
+        {
+            yield return note;
+        }
+    }
+
+    /// <summary>A sentence if no drawn partition lasts until the master detects it; else null.
+    /// </summary>
+    public static string? DescribeUnnoticedPartitions(AgentEmulationOptions agents) =>
+        agents.RatioAgentPartitioned > 0
+        && agents.DelayAgentReturn.IsAlwaysBelow(agents.DelayAgentDetected.Sample(0))
+            ? "a partitioned agent is back before the master notices: delay_agent_return is "
+                + $"{agents.DelayAgentReturn}, and detection takes {agents.DelayAgentDetected}"
+            : null;
+
+    private static string? FindCause(EmulationSetting setting, EmulationValues values)
+    {
+        var (tasks, agents, resources) = values;
+        var returning =
+            agents.RatioAgentPartitioned + agents.RatioAgentRestarted + agents.RatioAgentNewId;
+        return setting.Name switch
+        {
+            "delay_task_lost_recovered" when tasks.RatioTaskLostRecovered == 0 =>
+                "task_lost_recovered is 0",
+            "agent_interval" when agents.RatioSum == 0 => "all ratios of agents are 0",
+            "delay_agent_return" when returning == 0 =>
+                "agent_partitioned, agent_restarted and agent_new_id are 0",
+            "resources_interval" or "delay_resources_return" when resources.RatioLost == 0 =>
+                "resources_lost is 0",
+            "competitor_cpus" or "competitor_mem" when resources.Competitors == 0 =>
+                "competitors is 0",
+            _ => null,
+        };
+    }
+}
