@@ -7,6 +7,7 @@ namespace MesosMock.CommandLine;
 internal static class ConfigCommands
 {
     private const string DefaultPath = "./config.toml";
+    private const string GivenTwice = "the file is given more than once";
     private const int LineMax = 1_000;
 
     public static Command Create(CommandContext context, RunOptions options)
@@ -124,12 +125,29 @@ internal static class ConfigCommands
 
     private static Command CreateValidate(CommandContext context)
     {
-        var file = new Argument<string>("FILE") { Description = "The file to check." };
-        var command = new Command("validate", "Check a file and list all its problems.") { file };
+        var file = new Argument<string?>("FILE")
+        {
+            Arity = ArgumentArity.ZeroOrOne,
+            Description = "The file to check; the same as -c FILE.",
+        };
+        var option = new ClusterFlags().Config;
+        var command = new Command("validate", "Check a file and list all its problems.")
+        {
+            file,
+            option,
+        };
+        command.Validators.Add(result =>
+        {
+            var count = (result.GetResult(file)?.Tokens.Count ?? 0)
+                + (result.GetResult(option)?.Tokens.Count ?? 0);
+            if (count != 1)
+            {
+                result.AddError(count == 0 ? "\"config validate\" needs FILE" : GivenTwice);
+            }
+        });
         command.SetAction(result =>
         {
-            // The file argument is never missing here: command-line parsing has already checked it.
-            var path = result.GetRequiredValue(file);
+            var path = result.GetValue(file) ?? result.GetValue(option)!; // one of them is given
             var loaded = KeyLines.Check(
                 ConfigurationLoader.Load(path, flags: [], readInput: context.ReadInput));
             var startProblems =
@@ -161,7 +179,7 @@ internal static class ConfigCommands
         {
             if (result.GetValue(file) is not null && options.HasFile(result))
             {
-                result.AddError("the file is given more than once");
+                result.AddError(GivenTwice);
             }
         });
         command.SetAction(result =>

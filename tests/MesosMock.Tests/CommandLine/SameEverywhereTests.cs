@@ -12,6 +12,7 @@ public sealed class SameEverywhereTests
     [InlineData("doctor -c -")]
     [InlineData("config explain -c -")]
     [InlineData("config explain -")]
+    [InlineData("config validate -c -")]
     [InlineData("config validate -")]
     [InlineData("grade -c - -- true")]
     [InlineData("explore -c - -- true")]
