@@ -61,7 +61,13 @@ internal sealed record FrameworkPlan
         Passes(placeholder) || Flags.ToWords().Any(word => Placeholders.IsIn(word, placeholder));
 
     /// <summary>Whether the framework's arguments or variables have a placeholder.</summary>
-    public bool Passes(string placeholder) => Variables.Select(variable => variable.Value)
-        .Concat(Command ?? [])
-        .Any(word => Placeholders.IsIn(word, placeholder));
+    public bool Passes(string placeholder) =>
+        PassedWords().Any(word => Placeholders.IsIn(word, placeholder));
+
+    /// <summary>Whether the command or a variable has the placeholder after a <c>$</c>.</summary>
+    public bool HasAsShellVariable(string placeholder) =>
+        PassedWords().Any(word => word.Contains($"${placeholder}", StringComparison.Ordinal));
+
+    private IEnumerable<string> PassedWords() =>
+        Variables.Select(variable => variable.Value).Concat(Command ?? []);
 }

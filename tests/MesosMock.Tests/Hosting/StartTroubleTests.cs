@@ -36,6 +36,14 @@ public sealed class StartTroubleTests
     }
 
     [Fact]
+    public void A_dollar_sign_before_a_placeholder_is_named_as_the_cause()
+    {
+        var plan = new FrameworkPlan { Command = ["./fw", "--master=${url}"] };
+
+        Assert.StartsWith("${url} is left to", StartTrouble.Find(plan, Waiting)?.LikelyCause);
+    }
+
+    [Fact]
     public void A_placeholder_in_a_variable_counts_as_the_masters_address()
     {
         var plan = new FrameworkPlan { Command = ["./fw"], Variables = [new("M", "{address}")] };
