@@ -44,7 +44,8 @@ internal static partial class AgentGroupReader
 
     private static readonly OptionType<string?> Ip = OptionTypes.OrWord(
         OptionTypes.Text(
-            $"an IPv4 or IPv6 address such as \"127.0.0.1\", or \"{AgentTexts.Loopback}\"",
+            "an IPv4 or IPv6 address such as \"127.0.0.1\" (advertise_ip takes a list), or "
+            + $"\"{AgentTexts.Loopback}\"",
             text => text == AgentTexts.Loopback ? null : OptionTypes.IpAddress.Text.Check(text)),
         "own",
         toNullable: value => (string?)value);

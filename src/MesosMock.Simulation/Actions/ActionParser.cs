@@ -391,6 +391,7 @@ internal static class ActionNames
         var form = parameter switch
         {
             { IsPositional: true } => value,
+            { Type: ParameterType.Flag, Default: "true" } => $"--{parameter.Name}=false",
             { Type: ParameterType.Flag } => $"--{parameter.Name}",
             _ => $"--{parameter.Name} {parameter.Default ?? value}",
         };
