@@ -9,7 +9,6 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     // Limits the texts in a lint finding, since frameworks choose ids and texts of any length.
     private const int TextLengthMax = 500;
 
-    private const char TruncationMark = '…';
 
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
 
@@ -115,24 +114,14 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     /// truncated.</summary>
     public static string? StartOfTruncated(string text)
     {
-        var isTruncated = text.Length >= TextLengthMax && text.EndsWith(TruncationMark);
+        var isTruncated = text.Length >= TextLengthMax && text.EndsWith(TextLengths.Mark);
         return isTruncated ? text[..^1] : null;
     }
 
     private static int RankOf(Finding finding) =>
         finding.IsIgnored ? IgnoredRank : (int)finding.Severity;
 
-    private static string Truncate(string text)
-    {
-        if (text.Length <= TextLengthMax)
-        {
-            return text;
-        }
-
-        var splitsSurrogatePair = char.IsLowSurrogate(text[TextLengthMax]);
-        var length = splitsSurrogatePair ? TextLengthMax - 1 : TextLengthMax;
-        return $"{text[..length]}{TruncationMark}";
-    }
+    private static string Truncate(string text) => TextLengths.Clip(text, TextLengthMax);
 
     private LintView CreateView()
     {
