@@ -6,10 +6,17 @@ namespace MesosMock.Simulation.Master;
 /// <summary>The frameworks that a master knows, and removed ones that it remembers.</summary>
 internal sealed class FrameworkTable(int completedMax)
 {
+    // The most bytes, in protobuf, of the removed frameworks that stay listed, unless the newest
+    // alone has more. Differs from Mesos, which only counts them.
+    private const long CompletedBytesMax = 16L << 20;
+
     private readonly Dictionary<string, Framework> _byStream = [];
     private readonly Dictionary<FrameworkId, Framework> _unrecovered = [];
     private readonly Queue<Framework> _completed = new();
+    private readonly Queue<FrameworkId> _completedOrder = new();
     private readonly HashSet<FrameworkId> _completedIds = [];
+    private readonly MessageSizes _sizes = new();
+    private long _completedBytes;
 
     public LinkedDictionary<FrameworkId, Framework> Known { get; } = new();
 
@@ -21,6 +28,10 @@ internal sealed class FrameworkTable(int completedMax)
 
     /// <summary>The last removed frameworks, oldest first.</summary>
     public IReadOnlyCollection<Framework> Completed => _completed;
+
+    /// <summary>How many removed frameworks stay listed; fewer while they are large.</summary>
+    public int CompletedRoom =>
+        _completed.Count < _completedOrder.Count ? _completed.Count : completedMax;
 
     public long Seen { get; private set; }
 
@@ -89,7 +100,9 @@ internal sealed class FrameworkTable(int completedMax)
     public void ForgetCompleted()
     {
         _completed.Clear();
+        _completedOrder.Clear();
         _completedIds.Clear();
+        _completedBytes = 0;
     }
 
     public void Complete(Framework framework)
@@ -101,12 +114,25 @@ internal sealed class FrameworkTable(int completedMax)
             return;
         }
 
-        if (_completed.Count == completedMax)
+        // An id stays refused for as long as in Mesos, even if its framework is no longer listed.
+        if (_completedOrder.Count == completedMax)
         {
-            _completedIds.Remove(_completed.Dequeue().Id);
+            _completedIds.Remove(_completedOrder.Dequeue());
+        }
+
+        _completedOrder.Enqueue(framework.Id);
+        _completedIds.Add(framework.Id);
+
+        _completedBytes += BytesOf(framework);
+        while (_completed.Count == completedMax
+            || (_completed.Count > 0 && _completedBytes > CompletedBytesMax))
+        {
+            _completedBytes -= BytesOf(_completed.Dequeue());
         }
 
         _completed.Enqueue(framework);
-        _completedIds.Add(framework.Id);
     }
+
+    private int BytesOf(Framework framework) => _sizes.Of(framework.Info)
+        + (framework.OfferConstraints is { } constraints ? _sizes.Of(constraints) : 0);
 }

@@ -20,6 +20,17 @@ internal sealed class LargeTasks
     private readonly MessageSizes _sizes = new();
     private long _bytes;
 
+    /// <summary>A command with its arguments. A long one ends in a hash, and gives the same text
+    /// before and after it is shortened, so that the judge still finds the task's retry.</summary>
+    public static string DigestOf(CommandInfo command)
+    {
+        var text = string.Join('\n', command.Arguments.Prepend(command.Value));
+        return text.Length <= TextLengthMax
+            ? text
+            : $"{TextLengths.Clip(text, TextLengthMax / 2)}{DeterministicRandom.Subject(text):x}";
+    }
+
+    /// <summary>Counts a task that is completed or unreachable.</summary>
     public void OnEnded(ClusterTask task)
     {
         var bytes = _sizes.Of(task.Info);
@@ -41,8 +52,13 @@ internal sealed class LargeTasks
     private void Shorten(ClusterTask task)
     {
         // Such a task is counted again when it ends.
-        var hasReturned = task.Place != TaskPlace.Completed && !task.IsRefused;
-        if (hasReturned)
+        var isLive = task.Place switch
+        {
+            TaskPlace.Completed => false,
+            TaskPlace.Unreachable => task.Stage != TaskStage.Ended,
+            _ => !task.IsRefused,
+        };
+        if (isLive)
         {
             return;
         }
@@ -53,8 +69,7 @@ internal sealed class LargeTasks
             executor.Info = Shorten(executor.Info);
         }
 
-        // A master's record has none of these parts (include/mesos/v1/mesos.proto, Task). The
-        // command's words stay, since the judge finds a job's retry by them.
+        // A master's record has none of these parts (include/mesos/v1/mesos.proto, Task).
         var info = task.Info with
         {
             Data = null,
@@ -97,17 +112,15 @@ internal sealed class LargeTasks
 
     private static CommandInfo? KeepBeginning(CommandInfo? command) => command is null
         ? null
-        : new() { User = command.User, Value = Clip(command.Value ?? "") };
+        : new() { User = command.User, Value = DigestOf(command) };
 
     private static TaskInfo KeepIdentity(TaskInfo info) => new()
     {
-        Name = Clip(info.Name),
+        Name = TextLengths.Clip(info.Name, TextLengthMax),
         TaskId = info.TaskId,
         AgentId = info.AgentId,
         Resources = info.Resources,
         Command = info.Command,
         Executor = info.Executor,
     };
-
-    private static string Clip(string text) => TextLengths.Clip(text, TextLengthMax);
 }

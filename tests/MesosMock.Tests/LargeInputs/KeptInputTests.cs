@@ -19,11 +19,11 @@ public sealed class KeptInputTests : IDisposable
     private readonly TestFramework _framework;
 
     public KeptInputTests()
-        : this(failedRatio: 0.5)
+        : this(failedRatio: 0.5, lostRatio: 0)
     {
     }
 
-    private KeptInputTests(double failedRatio)
+    private KeptInputTests(double failedRatio, double lostRatio)
     {
         var options = TestCluster.Options();
         var failing = options.TaskState with
@@ -31,6 +31,7 @@ public sealed class KeptInputTests : IDisposable
             DelayTaskStarting = DurationDistribution.Constant(TimeSpan.Zero),
             DelayTaskNextState = DurationDistribution.Constant(TimeSpan.FromSeconds(0.1)),
             RatioTaskFailed = failedRatio,
+            RatioTaskLost = lostRatio,
         };
         _cluster = new(options with { TaskState = failing }, _journal);
         _cluster.Cluster.StartLinter(new());
@@ -60,11 +61,36 @@ public sealed class KeptInputTests : IDisposable
     [Fact]
     public void Finished_tasks_with_long_names_are_not_all_kept()
     {
-        using var calm = new KeptInputTests(failedRatio: 0);
+        using var calm = new KeptInputTests(failedRatio: 0, lostRatio: 0);
 
         calm.RunTasks("name");
 
         calm.AssertBounded();
+    }
+
+    [Fact]
+    public void Large_tasks_that_are_listed_as_unreachable_for_good_are_not_all_kept()
+    {
+        using var losing = new KeptInputTests(failedRatio: 0, lostRatio: 1);
+
+        losing.RunTasks("data");
+
+        Assert.Equal(Count, losing._cluster.Cluster.View.Frameworks[0].UnreachableTasks.Count);
+        losing.AssertBounded();
+    }
+
+    [Fact]
+    public void A_task_whose_command_was_shortened_still_does_the_same_work()
+    {
+        var task = TestFramework.TaskOf(_framework.Offers.Last(), "first");
+        Run(TaskWith("command", task, TextOf(-1)));
+        var first = _cluster.Cluster.Simulator.FrameworkTable.Known.First().CompletedTasks.First();
+        var work = WorkHistory.WorkOf(first);
+
+        RunTasks("command");
+
+        Assert.InRange(first.Info.Command!.Value!.Length, 1, 1_000);
+        Assert.Equal(work, WorkHistory.WorkOf(first));
     }
 
     [Fact]
@@ -109,18 +135,25 @@ public sealed class KeptInputTests : IDisposable
     [InlineData("labels")]
     public void Large_frameworks_that_were_removed_are_not_all_kept(string field)
     {
-        for (var i = 0; i < Count; i++)
+        // A master lists 50, so each must be larger than the other inputs.
+        const int Frameworks = 50;
+        List<FrameworkId> ids = [];
+        for (var i = 0; i < Frameworks; i++)
         {
+            var text = TextOf(i).PadRight(Length * Count / Frameworks, 'x');
             var info = field == "name"
-                ? TestCluster.InfoOf(TextOf(i))
-                : TestCluster.InfoOf($"f{i}") with { Labels = LabelsOf(TextOf(i)) };
+                ? TestCluster.InfoOf(text)
+                : TestCluster.InfoOf($"f{i}") with { Labels = LabelsOf(text) };
             var framework = _cluster.Subscribe(info);
+            ids.Add(framework.Id);
             Assert.True(framework.Send(CallType.Teardown).IsSuccess);
             framework.Events.Clear();
             Look();
         }
 
         AssertBounded();
+        var table = _cluster.Cluster.Simulator.FrameworkTable;
+        Assert.All(ids, id => Assert.True(table.WasRemoved(id)));
     }
 
     private static string TextOf(int number) => $"{number}-".PadRight(Length, 'x');

@@ -117,9 +117,8 @@ internal sealed class WorkHistory
 
     private static string KnownStemOf(ClusterTask task) => WorkKey.OfLaunch(name: "", task.Id);
 
-    private static string CommandOf(ClusterTask task) => task.Info.Command is { } command
-        ? string.Join('\n', command.Arguments.Prepend(command.Value))
-        : "";
+    private static string CommandOf(ClusterTask task) =>
+        task.Info.Command is { } command ? LargeTasks.DigestOf(command) : "";
 
     /// <summary>A task name's shorter prefixes, such as <c>job-12</c> and <c>job</c> for
     /// <c>job-12-retry</c>.</summary>
