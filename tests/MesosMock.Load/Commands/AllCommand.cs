@@ -8,7 +8,7 @@ internal static class AllCommand
     /// <summary>The names of the benchmark tables in the Markdown page.</summary>
     public static readonly string[] Tables = ["rates", "state", "scale", "start"];
 
-    // The loads that resemble a framework. In others the allocation interval caps the rate.
+    // The loads that resemble a framework.
     private const string Rows = "sequential-1,sequential-10,batch,relaxed-10,calls-4";
 
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
