@@ -316,6 +316,10 @@ internal sealed class TaskLifecycle(Simulator simulator)
         simulator.Timers.Cancel(task.StageTimer);
         simulator.TaskChecks.Stop(task);
         simulator.Timers.Cancel(task.Kill);
+        if (task.Place == TaskPlace.Unreachable)
+        {
+            simulator.Tasks.Large.OnEnded(task);
+        }
     }
 
     private void Stage(ClusterTask task)

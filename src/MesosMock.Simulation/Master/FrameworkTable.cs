@@ -30,7 +30,7 @@ internal sealed class FrameworkTable(int completedMax)
     public IReadOnlyCollection<Framework> Completed => _completed;
 
     /// <summary>How many removed frameworks stay listed; fewer while they are large.</summary>
-    public int CompletedRoom =>
+    public int ListedCompletedMax =>
         _completed.Count < _completedOrder.Count ? _completed.Count : completedMax;
 
     public long Seen { get; private set; }

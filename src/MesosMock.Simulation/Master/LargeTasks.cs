@@ -17,6 +17,7 @@ internal sealed class LargeTasks
     private const int TextLengthMax = 1_000;
 
     private readonly Queue<(ClusterTask Task, int Bytes)> _large = new();
+    private readonly HashSet<ClusterTask> _counted = [];
     private readonly MessageSizes _sizes = new();
     private long _bytes;
 
@@ -24,17 +25,17 @@ internal sealed class LargeTasks
     /// before and after it is shortened, so that the judge still finds the task's retry.</summary>
     public static string DigestOf(CommandInfo command)
     {
-        var text = string.Join('\n', command.Arguments.Prepend(command.Value));
+        var text = TextOf(command);
         return text.Length <= TextLengthMax
             ? text
             : $"{TextLengths.Clip(text, TextLengthMax / 2)}{DeterministicRandom.Subject(text):x}";
     }
 
-    /// <summary>Counts a task that is completed or unreachable.</summary>
+    /// <summary>Counts a task that is completed, or has ended while it is unreachable.</summary>
     public void OnEnded(ClusterTask task)
     {
         var bytes = _sizes.Of(task.Info);
-        if (bytes <= UsualMax)
+        if (bytes <= UsualMax || !_counted.Add(task))
         {
             return;
         }
@@ -43,6 +44,7 @@ internal sealed class LargeTasks
         while (_bytes > BytesMax && _large.TryDequeue(out var oldest))
         {
             _bytes -= oldest.Bytes;
+            _counted.Remove(oldest.Task);
             Shorten(oldest.Task);
         }
 
@@ -51,11 +53,12 @@ internal sealed class LargeTasks
 
     private void Shorten(ClusterTask task)
     {
-        // Such a task is counted again when it ends.
+        // A task that has returned, or still may, is counted again when it ends.
         var isLive = task.Place switch
         {
             TaskPlace.Completed => false,
-            TaskPlace.Unreachable => task.Stage != TaskStage.Ended,
+            TaskPlace.Unreachable =>
+                task.Stage != TaskStage.Ended || task.Agent.TasksLostByMaster.Contains(task),
             _ => !task.IsRefused,
         };
         if (isLive)
@@ -110,9 +113,13 @@ internal sealed class LargeTasks
     private static CommandInfo? KeepWords(CommandInfo? command) =>
         command is null ? null : command with { Environment = null, Uris = [] };
 
-    private static CommandInfo? KeepBeginning(CommandInfo? command) => command is null
-        ? null
-        : new() { User = command.User, Value = DigestOf(command) };
+    private static CommandInfo? KeepBeginning(CommandInfo? command) =>
+        command is not null && TextOf(command).Length > TextLengthMax
+            ? new() { User = command.User, Value = DigestOf(command) }
+            : KeepWords(command);
+
+    private static string TextOf(CommandInfo command) =>
+        string.Join('\n', command.Arguments.Prepend(command.Value));
 
     private static TaskInfo KeepIdentity(TaskInfo info) => new()
     {

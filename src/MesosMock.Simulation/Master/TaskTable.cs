@@ -436,7 +436,11 @@ internal sealed class TaskTable(Simulator simulator)
         unreachable.Add(task);
         task.Framework.TaskCounts.Count(task, sign: 1);
         simulator.Observers.OnTaskChanged(task);
-        Large.OnEnded(task);
+        if (task.Stage == TaskStage.Ended)
+        {
+            Large.OnEnded(task);
+        }
+
         if (unreachable.Count > simulator.Options.UnreachableTasksPerFrameworkMax)
         {
             var oldest = unreachable.First!; // there is more than one

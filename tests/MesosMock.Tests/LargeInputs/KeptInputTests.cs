@@ -80,17 +80,38 @@ public sealed class KeptInputTests : IDisposable
     }
 
     [Fact]
-    public void A_task_whose_command_was_shortened_still_does_the_same_work()
+    public void A_shortened_command_still_tells_the_work_of_its_task_from_other_work()
     {
-        var task = TestFramework.TaskOf(_framework.Offers.Last(), "first");
-        Run(TaskWith("command", task, TextOf(-1)));
-        var first = _cluster.Cluster.Simulator.FrameworkTable.Known.First().CompletedTasks.First();
-        var work = WorkHistory.WorkOf(first);
+        foreach (var end in new[] { "a", "b" })
+        {
+            var task = TestFramework.TaskOf(_framework.Offers.Last(), end);
+            Run(TaskWith("command", task, TextOf(0) + end));
+        }
+
+        var tasks = _cluster.Cluster.Simulator.FrameworkTable.Known.First().CompletedTasks.ToList();
+        var before = tasks.ConvertAll(task => WorkHistory.WorkOf(task).Command);
 
         RunTasks("command");
 
-        Assert.InRange(first.Info.Command!.Value!.Length, 1, 1_000);
-        Assert.Equal(work, WorkHistory.WorkOf(first));
+        Assert.All(tasks, task => Assert.True(task.Info.Command?.Value?.Length <= 1_000));
+        Assert.Equal(before, tasks.Select(task => WorkHistory.WorkOf(task).Command));
+        Assert.NotEqual(before[0], before[1]);
+    }
+
+    [Fact]
+    public void A_large_unreachable_task_that_can_return_stays_whole()
+    {
+        var offer = _framework.Offers.Last();
+        var task = TaskWith("data", TestFramework.TaskOf(offer, "first"), TextOf(0));
+        _framework.Accept([offer.Id], [TestFramework.LaunchOf(task)], refuseSeconds: 0);
+        _cluster.Advance(0.05);
+        _cluster.Act("tasks force task:first UNREACHABLE");
+        _cluster.Advance(1);
+
+        RunTasks("data");
+
+        var listed = Assert.Single(_cluster.Cluster.View.Frameworks[0].UnreachableTasks);
+        Assert.NotNull(listed.Info.Data);
     }
 
     [Fact]
@@ -135,7 +156,7 @@ public sealed class KeptInputTests : IDisposable
     [InlineData("labels")]
     public void Large_frameworks_that_were_removed_are_not_all_kept(string field)
     {
-        // A master lists 50, so each must be larger than the other inputs.
+        // A master keeps only 50 removed frameworks, so 50 must add up to 240 MB.
         const int Frameworks = 50;
         List<FrameworkId> ids = [];
         for (var i = 0; i < Frameworks; i++)
@@ -153,6 +174,8 @@ public sealed class KeptInputTests : IDisposable
 
         AssertBounded();
         var table = _cluster.Cluster.Simulator.FrameworkTable;
+        Assert.Equal(ids[^1], table.Completed.Last().Id);
+        Assert.InRange(table.Completed.Count, 2, Frameworks - 1);
         Assert.All(ids, id => Assert.True(table.WasRemoved(id)));
     }
 

@@ -9,7 +9,6 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     // Limits the texts in a lint finding, since frameworks choose ids and texts of any length.
     private const int TextLengthMax = 500;
 
-
     private readonly Dictionary<(string Rule, string Owner, string Subject), Finding> _kept = [];
 
     // The number of kept findings of each kind. A kind is one rule for one framework.

@@ -472,7 +472,7 @@ public sealed class Linter
         var away = _frameworks.Values.Where(framework => framework.Stream is null)
             .OrderByDescending(framework => framework.LastStream.EndedAt).ToArray();
         var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
-        var removedToKeep = Simulator.FrameworkTable.CompletedRoom + 1;
+        var removedToKeep = Simulator.FrameworkTable.ListedCompletedMax + 1;
         var oldestRemoved = removed.Skip(removedToKeep);
         var oldestAway = away.Skip(RememberedMax);
         foreach (var framework in oldestRemoved.Concat(oldestAway))
