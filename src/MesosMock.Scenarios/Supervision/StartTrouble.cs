@@ -74,10 +74,11 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
     {
         if (!AddressPlaceholders.Any(plan.Passes))
         {
+            var advice = "the command and --env have no placeholder for the master's address; use "
+                + "{url} or {address}, or read MESOSMOCK_URL";
             return Array.Find(AddressPlaceholders, plan.HasAsShellVariable) is { } placeholder
-                ? $"${placeholder} is left to the shell; for the master's address, remove the $"
-                : "the command and --env have no placeholder for the master's address; use {url} "
-                    + "or {address}, or read MESOSMOCK_URL";
+                ? $"{advice}. With its $, ${placeholder} is no placeholder"
+                : advice;
         }
 
         return facts.ExitCode is null

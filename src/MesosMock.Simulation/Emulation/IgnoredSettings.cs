@@ -31,8 +31,9 @@ internal static class IgnoredSettings
     public static string? DescribeUnnoticedPartitions(AgentEmulationOptions agents) =>
         agents.RatioAgentPartitioned > 0
         && agents.DelayAgentReturn.IsAlwaysBelow(agents.DelayAgentDetected.Sample(0))
-            ? "a partitioned agent is back before the master notices: delay_agent_return is "
-                + $"{agents.DelayAgentReturn}, and detection takes {agents.DelayAgentDetected}"
+            ? "a partitioned agent is back before the master notices, which takes "
+                + $"{agents.DelayAgentDetected}; raise delay_agent_return "
+                + $"from {agents.DelayAgentReturn}"
             : null;
 
     private static string? FindCause(EmulationSetting setting, EmulationValues values)

@@ -69,7 +69,6 @@ public sealed class IgnoredParameterTests
     [InlineData("master failover")]
     [InlineData("ratio set agent_restarted=0.1 agent_interval=3s delay_agent_return=3s")]
     [InlineData("ratio set competitors=1 competitor_cpus=2")]
-    [InlineData("ratio set delay_agent_return=1m")]
     public void Parameters_that_all_have_an_effect_get_no_note(string line) =>
         Assert.DoesNotContain("no effect", _cluster.Act(line));
 
@@ -98,6 +97,18 @@ public sealed class IgnoredParameterTests
         var loaded = ConfigurationLoader.Read("file", Encoding.UTF8.GetBytes(text), []);
 
         Assert.Equal(count, loaded.Warnings.Count(line => line.Contains("the master notices")));
+    }
+
+    [Fact]
+    public void A_return_to_the_configured_value_gets_no_note() =>
+        Assert.DoesNotContain("no effect", _cluster.Act("ratio set delay_agent_return=1m"));
+
+    [Fact]
+    public void Firing_a_rule_with_probability_0_says_that_it_has_no_effect()
+    {
+        _cluster.Act("fault add update.lost probability=0");
+
+        Assert.Contains("no effect with probability=0", _cluster.Act("fault fire 1"));
     }
 
     [Fact]

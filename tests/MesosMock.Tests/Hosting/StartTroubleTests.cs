@@ -40,7 +40,7 @@ public sealed class StartTroubleTests
     {
         var plan = new FrameworkPlan { Command = ["./fw", "--master=${url}"] };
 
-        Assert.StartsWith("${url} is left to", StartTrouble.Find(plan, Waiting)?.LikelyCause);
+        Assert.EndsWith("${url} is no placeholder", StartTrouble.Find(plan, Waiting)?.LikelyCause);
     }
 
     [Fact]

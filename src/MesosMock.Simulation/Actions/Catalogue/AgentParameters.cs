@@ -41,7 +41,7 @@ internal static class AgentParameters
 
         return context.Arguments.Has(Detect.Name)
             ? $"{Detect.Name} has no effect: {Unnoticed}"
-            : $"{Unnoticed}, which takes {DurationText.Format(detection)}";
+            : $"{Unnoticed}, which takes {DurationText.Format(detection)}; raise --return-after";
     }
 
     /// <summary>How long the master takes to detect the lost agent; null if that time is

@@ -25,7 +25,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "fault fire",
             ActionRole.Failure,
             "fire fault",
-            "Fires the rule now, or at its next opportunity, whatever its probability.")
+            "Fires the rule now, or at its next opportunity, at any probability above 0.")
         {
             Act = rule =>
             {
@@ -87,6 +87,9 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Role = role,
         Parameters = [Required(Number, ParameterType.Integer, "the rule's number")],
         Undo = UndoKind.Healing,
+        DescribeIgnored = context => role == ActionRole.Failure && IsSwitchedOff(context)
+            ? "the rule has no effect with probability=0"
+            : null,
     };
 
     /// <summary>Whether the action applies to a fault rule that has not ended.</summary>
@@ -133,6 +136,9 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             : ActionRefusal.Impossible(
                 $"fault {number} is {rule.State.ToString().ToLowerInvariant()}");
     }
+
+    private static bool IsSwitchedOff(ActionContext context) =>
+        context.Simulator.Faults.Find(context.Arguments.Integer(Number))?.Options.Probability == 0;
 }
 
 /// <summary>The fault rules that affect targets which are to be healed.</summary>

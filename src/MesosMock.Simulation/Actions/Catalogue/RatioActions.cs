@@ -168,7 +168,8 @@ internal sealed class SetRatios : ClusterAction
             HasValue(overrides.Lasting, change) && !HasValue(former, change);
     }
 
-    /// <summary>A return to the configured value gets no note, since an undo makes those.</summary>
+    /// <summary>Appends a note for each setting without effect. A setting that returns to its
+    /// configured value gets none.</summary>
     private static string AddNotes(string effect, List<SettingValue> changes, Simulator simulator)
     {
         if (simulator.Options.IsOfOlderRecord)
