@@ -40,8 +40,8 @@ public sealed class KilledMockTests
         using var file = new TemporaryFile("");
         using var runs = new TemporaryFile("");
 
-        // Without its environment, the run is found only once the mock has finished starting it.
-        // The mock reads its output after that, and this output is more than a pipe holds.
+        // The run blocks on a full pipe until the mock reads it. By then the watchdog knows the
+        // run's session, which alone identifies a process that has cleared its environment.
         var later = $"head -c 200000 /dev/zero; echo $$ > {file.Path}; exec env -i sleep 600";
         var probe = $"[ -s {runs.Path} ] && {{ {later}; }}; echo > {runs.Path}";
         await using var mock = await MockProcess.StartAsync("--probe", probe);

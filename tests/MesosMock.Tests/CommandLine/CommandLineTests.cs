@@ -94,6 +94,7 @@ public sealed class CommandLineTests
     [InlineData("config int", "unknown command \"int\"; known: init, import, validate, explain; "
         + "did you mean \"init\"?", " config")]
     [InlineData("config validate", "\"config validate\" needs FILE", " config validate")]
+    [InlineData("config validate a -c b", "the file is given more than once", " config validate")]
     [InlineData("config init a b", "unexpected argument \"b\"", " config init")]
     [InlineData("config init --headless", "unknown option \"--headless\"", " config init")]
     [InlineData("config init --port 3", "unknown option \"--port\"", " config init")]

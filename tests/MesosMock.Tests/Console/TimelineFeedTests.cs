@@ -20,6 +20,18 @@ public sealed class TimelineFeedTests
     }
 
     [Fact]
+    public void A_timeline_row_keeps_only_the_beginning_of_a_long_text()
+    {
+        var text = new string('x', 100_000);
+
+        Add(new JournalEntry { Kind = JournalKind.Refusal, Detail = text });
+        Add(Update("TASK_FAILED") with { Detail = text });
+
+        Assert.Equal(2, _feed.Rows.Count);
+        Assert.All(_feed.Rows, row => Assert.InRange(row.Entry.Detail!.Length, 1, 5_000));
+    }
+
+    [Fact]
     public void Routine_status_updates_share_one_timeline_row_until_the_next_action()
     {
         Add(Update("TASK_RUNNING"), Update("TASK_FINISHED"), Update("TASK_RUNNING", "web-2"));
