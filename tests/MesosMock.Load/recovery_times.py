@@ -1,4 +1,4 @@
-"""Times recovery tests of the Python sample, and prints a column for docs/results/PERFORMANCE.md.
+"""Times recovery tests of the Python sample, and prints rows for docs/results/PERFORMANCE.md.
 
 It uses the program on PATH and the binding on PYTHONPATH, and needs pytest with xdist.
 """
@@ -42,13 +42,8 @@ FAILURES = [
 
 
 def write_config(folder: Path, calm_time: str = "5s") -> Path:
-    text = "seed = 1\n"
-    version = subprocess.check_output(["mesosmock", "--version"], text=True)
-    # That version has no table [framework].
-    if "0.4.0" not in version:
-        text += f"[framework]\nreplicas = 3\ncalm_time = '{calm_time}'\n"
     path = folder / "cluster.toml"
-    path.write_text(text)
+    path.write_text(f"seed = 1\n[framework]\nreplicas = 3\ncalm_time = '{calm_time}'\n")
     return path
 
 

@@ -6,7 +6,7 @@ namespace MesosMock.Load.Commands;
 internal static class AllCommand
 {
     /// <summary>The names of the benchmark tables in the Markdown page.</summary>
-    public static readonly string[] Tables = ["rates", "state", "scale", "start"];
+    public static readonly string[] Tables = ["rates", "times", "state", "scale", "start"];
 
     // The loads that resemble a framework.
     private const string Rows = "sequential-1,sequential-10,batch,relaxed-10,calls-4";
@@ -20,10 +20,11 @@ internal static class AllCommand
         // A page without placeholders for the tables is refused before the long run.
         _ = MeasuredPage.Read(path, Tables);
         var errors = new ErrorList();
-        var (rates, _) = await TableCommand.MeasureAsync(arguments, Rows, errors, ending);
+        var (rates, times) = await TableCommand.MeasureAsync(arguments, Rows, errors, ending);
         MarkdownTable[] tables =
         [
             rates,
+            times,
             await StateCommand.MeasureAsync(arguments, errors, ending),
             await ScaleCommand.MeasureAsync(arguments, errors, ending),
             await StartCommand.MeasureAsync(arguments, ending),
