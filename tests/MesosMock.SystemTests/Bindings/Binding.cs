@@ -7,8 +7,6 @@ namespace MesosMock.SystemTests.Bindings;
 /// <param name="FirstTest">The file that the manual shows.</param>
 internal sealed record Binding(string Name, string Language, string Sample, string FirstTest)
 {
-    private const string FirstRelease = "0310462";
-
     private const string Jars = "printf '/usr/share/java/%s.jar:'";
 
     private const string JUnitApi =
@@ -147,7 +145,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
         this with { Root = folder, Install = FindOldCommands(folder)?.Package ?? Install };
 
     private (string Package, string Sources)? FindOldCommands(string folder) =>
-        Path.GetFileName(folder) == FirstRelease ? InFirstRelease : null;
+        Path.GetFileName(folder) == ReleasedFiles.Fourth ? InFirstRelease : null;
 
     private static string CommandsWith(string words) =>
         Blocks.Single(block => block.Text.Contains(words)).Text;

@@ -29,8 +29,10 @@ public sealed class BindingTests
     [FactAfterPacking]
     public async Task Each_released_language_binding_passes_its_test_cases_with_the_current_mock()
     {
-        foreach (var release in ReleaseFolders.With("bindings"))
+        using var copies = new TemporaryFolder();
+        foreach (var commit in ReleasedFiles.With("bindings/"))
         {
+            var release = ReleasedFiles.Copy(commit, copies.Path);
             await AssertPassAsync(Binding.All
                 .Select(binding => binding.ReleasedIn(release))
                 .Select(binding => FindProblemsAsync(binding, ChooseCases(binding, ""))));
@@ -43,8 +45,10 @@ public sealed class BindingTests
     [FactAfterPacking]
     public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
     {
-        foreach (var release in ReleaseFolders.With("bindings"))
+        using var copies = new TemporaryFolder();
+        foreach (var commit in ReleasedFiles.With("bindings/"))
         {
+            var release = ReleasedFiles.Copy(commit, copies.Path);
             await AssertPassAsync(
                 from binding in Binding.All
                 where binding.Name != "java"

@@ -10,9 +10,11 @@ public sealed class ReleasedStandInTests
     [FactWith("python3")]
     public async Task The_suite_and_stand_in_scripts_of_a_past_release_pass_on_the_current_mock()
     {
-        foreach (var release in ReleaseFolders.With("stand-ins"))
+        foreach (var commit in ReleasedFiles.With("stand-ins/"))
         {
+            using var copies = new TemporaryFolder();
             using var folder = new TemporaryFolder();
+            var release = ReleasedFiles.Copy(commit, copies.Path);
             var suite = Path.Combine(release, "stand-ins", "suite.py");
             var start = new ProcessStartInfo("python3", [suite, MockProgram.Path])
             {

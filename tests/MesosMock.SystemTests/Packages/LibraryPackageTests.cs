@@ -10,29 +10,26 @@ namespace MesosMock.SystemTests.Packages;
 public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 {
     private const int TestsOfASample = 3;
-    private const string FirstCommit = "0e4b604";
     private const string FirstVersion = "0.1.0";
+    private const string Sample = "samples/KeepAlive.Tests/";
 
     private static readonly string[] Releases =
-        [.. Directory.GetDirectories(Path.Combine(Checkout.Root, "tests", "Released")).Order()];
+        ReleasedFiles.ThatChanged($"{Sample}KeepAliveFrameworkTests.cs");
 
     private readonly PackageFolder _folder = new();
 
-    public static TheoryData<string> Commits => [.. Releases.Select(NameOf)];
-
-    [Theory]
-    [MemberData(nameof(Commits))]
-    public async Task The_package_keeps_the_whole_public_API_of_a_released_one(string commit)
+    /// <summary>The newest released package has the API of all earlier ones, since it has passed
+    /// this test.</summary>
+    [Fact]
+    public async Task The_package_keeps_the_whole_public_API_of_the_newest_released_one()
     {
-        var folder = Releases.Single(release => NameOf(release) == commit);
-
         // The SDK's marker file for a finished API comparison, which would make it skip the
-        // comparison with the next release.
+        // comparison in the next run.
         var mark = Path.Combine(_folder.Path, "compared");
 
         await _folder.PackAsync(
             "MesosMock.Testing",
-            $"-p:ReleasedPackage={Directory.GetFiles(folder, "*.nupkg").Single()}",
+            $"-p:ReleasedPackage={ReleasedFiles.PackageOf(ReleasedFiles.Cumulative)}",
             $"-p:_ApiCompatValidatePackageSemaphoreFile={mark}");
 
         Assert.True(File.Exists(mark), "the packages were not compared");
@@ -41,9 +38,8 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
     [Fact]
     public async Task A_project_that_knows_only_a_released_package_upgrades_and_passes()
     {
-        const string Package = $"MesosMock.Testing.{FirstVersion}.nupkg";
-        var first = Releases.Single(release => NameOf(release) == FirstCommit);
-        File.Copy(Path.Combine(first, Package), Path.Combine(_folder.Path, Package));
+        var first = ReleasedFiles.PackageOf(ReleasedFiles.First);
+        File.Copy(first, Path.Combine(_folder.Path, Path.GetFileName(first)));
         var project = CopySamples();
         await RunInAsync(project, "dotnet restore");
         library.CopyTo(_folder.Path);
@@ -73,8 +69,6 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static string NameOf(string folder) => Path.GetFileName(folder);
-
     private Task<string> RunInAsync(string project, string command)
     {
         var words = command.Split(' ');
@@ -95,12 +89,12 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             .FullName;
         foreach (var release in Releases)
         {
-            foreach (var file in Directory.GetFiles(release, "*.cs", SearchOption.AllDirectories))
+            foreach (var file in ReleasedFiles.NamesIn(release, Sample))
             {
                 File.WriteAllText(
-                    Path.Combine(target, $"{NameOf(release)}.{Path.GetFileName(file)}"),
-                    WithPatience(File.ReadAllText(file))
-                        .Replace("namespace KeepAlive", $"namespace Release{NameOf(release)}"));
+                    Path.Combine(target, $"{release}.{Path.GetFileName(file)}"),
+                    WithPatience(ReleasedFiles.Read(release, file))
+                        .Replace("namespace KeepAlive", $"namespace Release{release}"));
             }
         }
 

@@ -16,10 +16,7 @@ public sealed class ControlDocumentTests
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);
         var expected = text[..start] + Table() + text[end..];
-        if (Environment.GetEnvironmentVariable("MESOSMOCK_REWRITE") == "1")
-        {
-            File.WriteAllText(path, expected);
-        }
+        Golden.Rewrite(path, expected);
 
         Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
     }

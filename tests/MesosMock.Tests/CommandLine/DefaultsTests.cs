@@ -81,12 +81,9 @@ public sealed class DefaultsTests
         var docs = Path.Combine(Checkout.Root, "docs");
         var path = Directory.GetFiles(docs, "COMMAND_LINE.md", SearchOption.AllDirectories)[0];
         var page = (await File.ReadAllTextAsync(path)).ReplaceLineEndings("\n");
-        if (Golden.IsRewriting)
-        {
-            page = Regex.Replace(page, @"\| started by .*\n(\|.*\n)*", table);
-            await File.WriteAllTextAsync(path, page);
-        }
+        Golden.Rewrite(path, Regex.Replace(page, @"\| started by .*\n(\|.*\n)*", table));
 
+        page = (await File.ReadAllTextAsync(path)).ReplaceLineEndings("\n");
         Assert.Contains(table + "\n", page);
     }
 

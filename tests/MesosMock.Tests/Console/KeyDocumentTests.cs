@@ -14,10 +14,7 @@ public sealed class KeyDocumentTests
         var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         var end = text.IndexOf(End, StringComparison.Ordinal);
         var expected = text[..start] + MainTable() + Table() + ClassicKeys() + text[end..];
-        if (Golden.IsRewriting)
-        {
-            File.WriteAllText(path, expected);
-        }
+        Golden.Rewrite(path, expected);
 
         Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
     }

@@ -37,10 +37,7 @@ public sealed class ThirdPartyTests
 
         var licenceTexts = File.ReadAllText(path).ReplaceLineEndings("\n").Split(TextsHeading)[1];
         var text = TextOf(packages) + TextsHeading + licenceTexts;
-        if (Golden.IsRewriting)
-        {
-            File.WriteAllText(path, text);
-        }
+        Golden.Rewrite(path, text);
 
         Assert.NotEmpty(packages);
         Assert.Equal(text, File.ReadAllText(path).ReplaceLineEndings("\n"));

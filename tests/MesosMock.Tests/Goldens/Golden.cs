@@ -8,11 +8,30 @@ namespace MesosMock.Tests.Goldens;
 /// </summary>
 internal static class Golden
 {
-    private const string RewriteVariable = "MESOSMOCK_REWRITE";
+    public const string RewriteVariable = "MESOSMOCK_REWRITE";
 
-    /// <summary>Whether the golden files are being regenerated instead of compared.</summary>
-    public static bool IsRewriting =>
-        Environment.GetEnvironmentVariable(RewriteVariable) == "1";
+    /// <summary>Writes a generated file if the golden files are being regenerated.</summary>
+    public static void Rewrite(string path, string text)
+    {
+        if (Environment.GetEnvironmentVariable(RewriteVariable) != "1")
+        {
+            return;
+        }
+
+        Assert.True(MayRewrite(path), $"{path} is a released file, and is never rewritten");
+        _ = Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllText(path, text);
+    }
+
+    /// <summary>Whether a file lies outside the releases, which also use unchanged files of the
+    /// checkout.</summary>
+    public static bool MayRewrite(string path)
+    {
+        var file = Path.GetFullPath(path);
+        var name = Path.GetRelativePath(Checkout.Root, file).Replace('\\', '/');
+        return !file.StartsWith(ReleasedFiles.Root, StringComparison.Ordinal)
+            && !ReleasedFiles.All.Any(release => ReleasedFiles.NamesIn(release).Contains(name));
+    }
 
     /// <summary>Compares a text with its golden file, and names the first line that
     /// differs.</summary>
@@ -21,12 +40,7 @@ internal static class Golden
     public static void Verify(string name, string actual)
     {
         var path = Path.Combine(Folder(), name);
-        if (IsRewriting)
-        {
-            _ = Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            File.WriteAllText(path, actual);
-            return;
-        }
+        Rewrite(path, actual);
 
         Assert.True(File.Exists(path), $"{name} is missing; {RewriteVariable}=1 writes it");
         var expected = File.ReadAllText(path).ReplaceLineEndings("\n").Split('\n');

@@ -286,12 +286,8 @@ public sealed class CheckTests
         var expected = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)]
             + $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}"
             + text[text.IndexOf("<!-- end of checks -->", StringComparison.Ordinal)..];
-        if (Environment.GetEnvironmentVariable("MESOSMOCK_REWRITE") == "1")
-        {
-            text = expected;
-            File.WriteAllText(path, text);
-        }
+        Golden.Rewrite(path, expected);
 
-        Assert.Equal(expected, text);
+        Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
     }
 }

@@ -5,14 +5,7 @@ namespace MesosMock.Tests.Released;
 /// <summary>Action lines that users wrote for an earlier release still work.</summary>
 public sealed class ReleasedActionTests
 {
-    public static TheoryData<string> Lines =>
-    [
-        .. ReleasedFiles.All
-            .Select(release => JsonElement.Parse(ReleasedFiles.Read(release, "actions.json")))
-            .SelectMany(released => released.GetProperty("actions").EnumerateArray())
-            .SelectMany(LinesOf)
-            .Distinct(),
-    ];
+    public static TheoryData<string> Lines => [.. ReleasedFiles.LinesOf(CurrentLists.ActionLines)];
 
     [Theory]
     [MemberData(nameof(Lines))]
@@ -21,6 +14,12 @@ public sealed class ReleasedActionTests
         var refusal = ActionLineParser.Parse(line, out _);
 
         Assert.Null(refusal?.Message);
+    }
+
+    internal static async Task<IEnumerable<string>> ListCurrentLinesAsync()
+    {
+        var text = await ReleasedControlApiTests.ReadCurrentAsync("actions.json");
+        return JsonElement.Parse(text).GetProperty("actions").EnumerateArray().SelectMany(LinesOf);
     }
 
     /// <summary>The shortest valid command line of an action, and one for each value of a

@@ -24,17 +24,6 @@ public sealed class ReleasedConfigurationTests
         Assert.Empty(values.Except(loaded.Rows.Select(row => $"{row.Path} = {row.Value}")));
     }
 
-    [Fact]
-    public async Task Config_explain_still_prints_every_released_setting_with_value_and_source()
-    {
-        var released = ReleasedFiles.LinesOf("explain.txt").Select(Correct);
-
-        var answer = await CommandLineHarness.InvokeAsync(["config", "explain"]);
-
-        Assert.Equal(0, answer.Code);
-        Assert.Empty(released.Select(Squeeze).Except(answer.Output.Split('\n').Select(Squeeze)));
-    }
-
     /// <summary>Each setting that a release had, with its section and the value that a
     /// configuration file gives it.</summary>
     private static IEnumerable<string> ReadValues(string release, string? file)
@@ -42,7 +31,7 @@ public sealed class ReleasedConfigurationTests
         // Since 0.4.0 the example sets like_mesos, so its values are not the defaults.
         const string OfExample = "example-values.toml";
         var hasOwnValues =
-            file == "config.example.toml" && File.Exists(ReleasedFiles.PathOf(release, OfExample));
+            file == "config.example.toml" && ReleasedFiles.With(OfExample).Contains(release);
         var values = ReleasedFiles.Read(release, hasOwnValues ? OfExample : "all-keys.toml");
         var section = "";
         foreach (var line in values.Split('\n'))
@@ -62,7 +51,4 @@ public sealed class ReleasedConfigurationTests
     /// illegible on a light terminal. A file that names the old theme still gets it.</summary>
     private static string Correct(string line) =>
         line.Replace("theme = \"dark\"", "theme = \"terminal\"", StringComparison.Ordinal);
-
-    private static string Squeeze(string line) =>
-        string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 }

@@ -4,48 +4,21 @@ namespace MesosMock.Tests.Released;
 /// the actions.</summary>
 public sealed class ReleasedConsoleTests
 {
+    // The keys of 0.3.0, which has every key of the releases before it.
+    private const string ClassicKeys = "classic-keys.txt";
+
     private static readonly KeyMap Classic = new(new ConsoleFacts().Keys, isClassic: true);
 
-    // Maps entries of the released help to single keyboard keys: it wrote several keys in one
-    // entry, and also listed search filters and [keys].
-    private static readonly Dictionary<string, string> Spelled = new()
+    [Fact]
+    public void The_classic_key_map_also_has_the_keys_that_were_released_after_it()
     {
-        ["1-9"] = "1 2 3 4 5 6 7 8 9 Tab Shift-Tab",
-        ["2-9"] = "2 9",
-        [":"] = ": Ctrl-K Ctrl-P",
-        ["q"] = "q Ctrl-C",
-        ["↑↓"] = "Up Down j k",
-        ["↑↓ j k"] = "Up Down j k PgUp PgDn Home End g G",
-        ["←→"] = "Left Right h l",
-        ["⇧←→"] = "Shift-Left Shift-Right",
-        ["F1-F12"] = "",
-        ["size:>10k"] = "",
-        ["kind:fault"] = "",
-    };
-
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public void Every_console_key_of_an_earlier_release_is_still_bound_in_its_pane(string release)
-    {
-        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-keys.txt"));
-        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
-
-        // The key lists of later releases also include console keys that are enabled only in some
-        // states.
-        var listsAll = release is not (ReleasedFiles.Second or ReleasedFiles.Third);
-
         var lost =
-            from line in released
-            let parts = line.Split(": ", 2)
-            from pane in PanesOf(app, parts[0])
-            from key in Spelled.GetValueOrDefault(parts[1], parts[1])
-                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            let bindings = listsAll ? AllEnabled(app, pane) : app.BindingsOf(pane)
-            where Classic.Find(key, bindings) is not { IsRefusal: false } binding
-                || (parts[0] == "everywhere" && !app.Context.Everywhere.Contains(binding))
-            select $"{pane.Title}: {key}";
+            from pane in ReleasedPanes(CurrentLists.Keys)
+            from key in pane.Keys
+            where key.Key.Length > 0 && !KeyMap.Classic.ContainsKey(key.Name)
+            where Classic.Find(key.Key, pane.Bindings) is not { IsRefusal: false }
+            select key;
 
-        Assert.NotEmpty(released);
         Assert.Empty(lost);
     }
 
@@ -63,15 +36,12 @@ public sealed class ReleasedConsoleTests
         Assert.Equal(". P b c d f h o r".Split(' '), changed.Order(StringComparer.Ordinal));
     }
 
-    [Theory]
-    [InlineData(ReleasedFiles.Fourth)]
-    [InlineData(ReleasedFiles.Fifth)]
-    public void Every_key_and_binding_name_of_the_default_console_key_map_is_as_released(
-        string release)
+    [Fact]
+    public void Every_key_and_binding_name_of_the_default_console_key_map_is_as_released()
     {
         var map = new KeyMap(new ConsoleFacts().Keys, isClassic: false);
 
-        Assert.All(ReleasedPanes(release), pane =>
+        Assert.All(ReleasedPanes(CurrentLists.Keys), pane =>
         {
             // A console command that is only in a menu has no keyboard key, but [keys] can bind one
             // to it.
@@ -108,6 +78,21 @@ public sealed class ReleasedConsoleTests
             .Press("Enter").App.Pane.Number);
     }
 
+    internal static IEnumerable<string> ListCurrentKeys()
+    {
+        var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
+        var everywhere = app.Context.Everywhere.Select(binding => LineOf("everywhere", binding));
+        var inPanes =
+            from pane in app.Deck.Panes
+            from binding in pane.Bindings
+            where !binding.IsRefusal
+            select LineOf($"{pane.Number} {pane.Title}", binding);
+        return everywhere.Concat(inPanes);
+
+        static string LineOf(string place, KeyBinding binding) =>
+            $"{place}: {binding.Name}: {binding.Keys}";
+    }
+
     /// <summary>Finds the console keys whose meaning has changed since a release. Of two bindings
     /// with one key, the second applies while the first is disabled.</summary>
     private static IEnumerable<string> FindChanged(ReleasedPane pane, KeyMap map)
@@ -127,10 +112,9 @@ public sealed class ReleasedConsoleTests
         }
     }
 
-    private static IEnumerable<ReleasedPane> ReleasedPanes(string release = ReleasedFiles.Third)
+    private static IEnumerable<ReleasedPane> ReleasedPanes(string list = ClassicKeys)
     {
-        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "console-bindings.txt"));
-        Assert.NotEmpty(released);
+        var released = ReleasedFiles.LinesOf(list);
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
         var panes = app.Deck.Panes.Where(pane => released.Any(line => line[0] == pane.Number));
         foreach (var pane in panes)

@@ -6,16 +6,14 @@ namespace MesosMock.Tests.Released;
 /// use.</summary>
 public sealed class ReleasedControlApiTests
 {
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task The_OpenAPI_document_still_has_everything_that_was_released(string release)
+    [Fact]
+    public async Task The_OpenAPI_document_still_has_everything_that_was_released()
     {
-        using var endpoints = new EndpointHarness(new TestCluster());
-        var released = OpenApiText.Expand(ReleasedFiles.Read(release, "openapi.json"));
+        var released = OpenApiText.Expand(ReadReleased("openapi.json"));
 
-        var (_, body) = await endpoints.AskAsync("/mesosmock/v1/openapi.json");
+        var today = OpenApiText.Expand(await ReadCurrentAsync("openapi.json"));
 
-        Assert.Empty(ReleasedJson.FindLosses(released, OpenApiText.Expand(body)));
+        Assert.Empty(ReleasedJson.FindLosses(released, today));
     }
 
     [Theory]
@@ -35,24 +33,22 @@ public sealed class ReleasedControlApiTests
     }
 
     [Theory]
-    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task The_control_API_still_lists_every_action_of_earlier_releases(string release)
+    [InlineData("actions.json")]
+    [InlineData("state.json")]
+    public async Task The_control_API_keeps_the_fields_and_values_of_earlier_releases(string file)
     {
-        using var endpoints = new EndpointHarness(new TestCluster());
-        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "actions.json"));
+        var released = JsonElement.Parse(ReadReleased(file));
 
-        var (_, body) = await endpoints.AskAsync("/mesosmock/v1/actions");
+        var today = JsonElement.Parse(await ReadCurrentAsync(file));
 
-        using var today = JsonDocument.Parse(body);
-        Assert.Empty(ReleasedJson.FindLosses(released.RootElement, today.RootElement));
+        Assert.Empty(ReleasedJson.FindLosses(released, today));
     }
 
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task The_control_API_still_serves_every_route_of_earlier_releases(string release)
+    [Fact]
+    public async Task The_control_API_still_serves_every_route_of_earlier_releases()
     {
         using var endpoints = new EndpointHarness(new TestCluster());
-        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "openapi.json"));
+        using var released = JsonDocument.Parse(ReadReleased("openapi.json"));
         var routes = released.RootElement.GetProperty("paths").EnumerateObject()
             .SelectMany(path => path.Value.EnumerateObject()
                 .Select(method => (Path: path.Name, Method: method.Name.ToUpperInvariant())));
@@ -68,10 +64,20 @@ public sealed class ReleasedControlApiTests
         }
     }
 
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public async Task The_control_API_state_keeps_the_fields_and_values_of_earlier_releases(
-        string release)
+    /// <summary>Today's answer of the route whose released answer is in a file.</summary>
+    internal static async Task<string> ReadCurrentAsync(string file)
+    {
+        var route = file == "openapi.json" ? file : Path.GetFileNameWithoutExtension(file);
+        using var endpoints = new EndpointHarness(CreateTroubledCluster());
+        var (status, body) = await endpoints.AskAsync($"/mesosmock/v1/{route}");
+        Assert.Equal(200, status);
+        return body;
+    }
+
+    private static string ReadReleased(string file) =>
+        ReleasedFiles.Read(ReleasedFiles.Cumulative, file);
+
+    private static TestCluster CreateTroubledCluster()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 6));
         var framework = cluster.Subscribe("demo", ["dev"]);
@@ -89,13 +95,7 @@ public sealed class ReleasedControlApiTests
         Act(cluster, "fault add call.hang call=kill");
         Act(cluster, "fault heal 5");
         cluster.Advance(10);
-        using var endpoints = new EndpointHarness(cluster);
-        using var released = JsonDocument.Parse(ReleasedFiles.Read(release, "state.json"));
-
-        var (_, body) = await endpoints.AskAsync("/mesosmock/v1/state");
-
-        using var today = JsonDocument.Parse(body);
-        Assert.Empty(ReleasedJson.FindLosses(released.RootElement, today.RootElement));
+        return cluster;
     }
 
     private static void Act(TestCluster cluster, string line) =>

@@ -1,15 +1,20 @@
-using System.Text.Json;
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>The scenario files and baseline files that people keep from earlier releases, and the
-/// reports they read.</summary>
+/// <summary>The scenario files and baseline files that people keep from earlier
+/// releases.</summary>
 public sealed class ReleasedGradeTests
 {
+    internal const string Because = "it stores nothing on disk";
+
+    public static TheoryData<string> Baselines => [.. ReleasedFiles.ThatChanged("baseline.toml")];
+
+    public static TheoryData<string> Exports => [.. ReleasedFiles.ThatChanged("exported.toml")];
+
     [Theory]
     [InlineData("demand", 5, 6)]
-    [InlineData("exported", 4)]
     [InlineData("failover", 6, 7)]
     [InlineData("nightly", 3, 4)]
     [InlineData("rack", 6, 7)]
@@ -17,7 +22,9 @@ public sealed class ReleasedGradeTests
     public void A_scenario_of_an_earlier_release_loads_with_all_steps_and_no_warning(
         string name, params int[] stepsOldestFirst)
     {
-        var files = ReleasesThatChanged(name).Select(release => Load(release, name)).ToArray();
+        var path = $"samples/scenarios/{name}.toml";
+
+        var files = ReleasedFiles.ThatChanged(path).Select(one => Load(one, path)).ToArray();
 
         Assert.Empty(files.SelectMany(file => file.Problems.Concat(file.Warnings)));
         var steps = files.Select(file => file.Scenario?.AllSteps.Count() ?? 0);
@@ -32,16 +39,31 @@ public sealed class ReleasedGradeTests
     public async Task A_scenario_file_of_an_earlier_release_still_gives_the_same_verdict(
         string name, Bug bug, string expected)
     {
-        foreach (var release in ReleasesThatChanged(name))
+        var path = $"samples/scenarios/{name}.toml";
+        foreach (var release in ReleasedFiles.ThatChanged(path))
         {
-            var result = await PlayAsync(release, name, bug);
+            var result = await PlayAsync(release, path, bug);
 
             Assert.Equal(expected, ScenarioResult.WordOf(result.Verdict));
         }
     }
 
     [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
+    [MemberData(nameof(Exports))]
+    public async Task An_export_of_an_earlier_release_still_finds_its_bug(string release)
+    {
+        // One export is of the Python sample, whose tasks have other names.
+        var text = ReleasedFiles.Read(release, "exported.toml").Replace("web-0", "work-0");
+
+        var correct = await HandRun.PlayAsync(text, Bug.None);
+        var buggy = await HandRun.PlayAsync(text, Bug.IgnoresDropped);
+
+        Assert.Equal("pass", ScenarioResult.WordOf(correct.Verdict));
+        Assert.Equal("fail", ScenarioResult.WordOf(buggy.Verdict));
+    }
+
+    [Theory]
+    [MemberData(nameof(Baselines))]
     public async Task A_baseline_file_of_an_earlier_release_still_excuses_its_failure(
         string release)
     {
@@ -52,40 +74,10 @@ public sealed class ReleasedGradeTests
 
         Assert.Empty(problems);
         Assert.Equal((1, 0), (grade.ExitCode, (grade with { Baseline = baseline }).ExitCode));
-        Assert.Equal("it stores nothing on disk", baseline.Entries["scheduler-restart"].Because);
+        Assert.Equal(Because, baseline.Entries["scheduler-restart"].Because);
     }
 
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task The_JSON_grade_report_keeps_all_fields_of_earlier_releases(string release)
-    {
-        var reports = new GradeReports(await GradeAsync());
-
-        Assert.Empty(LostFields(release, "grade-report.json", reports.WriteJson));
-    }
-
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task The_JSON_scenario_report_keeps_all_fields_of_earlier_releases(string release)
-    {
-        var result = await PlayAsync(release, "rack", Bug.KeepsReplacedTasks);
-
-        var reports = new ScenarioReports(
-            [result with { Scenario = result.Scenario with { File = "rack.toml" } }],
-            _ => ["mesosmock"]);
-
-        Assert.Empty(LostFields(release, "scenario-report.json", reports.WriteJson));
-    }
-
-    /// <summary>One release for each distinct version of a scenario file.</summary>
-    private static IEnumerable<string> ReleasesThatChanged(string name) => ReleasedFiles.All
-        .Where(release => File.Exists(ReleasedFiles.PathOf(release, $"scenarios/{name}.toml")))
-        .DistinctBy(release => ReleasedFiles.Read(release, $"scenarios/{name}.toml"));
-
-    private static LoadedScenario Load(string release, string name) => ScenarioReader.Load(
-        ReleasedFiles.PathOf(release, $"scenarios/{name}.toml"), ScenarioOverrides.None);
-
-    private static Task<ScenarioResult> PlayAsync(string release, string name, Bug bug)
+    internal static Task<ScenarioResult> PlayAsync(string release, string name, Bug bug)
     {
         var scenario = Load(release, name).Scenario;
         Assert.NotNull(scenario);
@@ -93,25 +85,9 @@ public sealed class ReleasedGradeTests
             .PlayAsync(scenario, CancellationToken.None);
     }
 
-    private static Task<GradeResult> GradeAsync() => SimulatedGrade.RunAsync(
+    internal static Task<GradeResult> GradeAsync() => SimulatedGrade.RunAsync(
         new(Bug.ForgetsItsId), SimulatedGrade.Only("scheduler-restart"));
 
-    private static IEnumerable<string> LostFields(string release, string file, Action<Stream> write)
-    {
-        using var today = new MemoryStream();
-        write(today);
-        return FieldsOf(JsonElement.Parse(ReleasedFiles.Read(release, file)))
-            .Except(FieldsOf(JsonElement.Parse(today.ToArray())));
-    }
-
-    /// <summary>The path and the type of each value in a JSON report. The values are not compared,
-    /// since texts and times may change.</summary>
-    private static IEnumerable<string> FieldsOf(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.Object => value.EnumerateObject()
-            .SelectMany(field => FieldsOf(field.Value).Select(path => $"/{field.Name}{path}")),
-        JsonValueKind.Array => value.EnumerateArray().SelectMany(FieldsOf).Append(": list"),
-        JsonValueKind.True or JsonValueKind.False => [": boolean"],
-        var kind => [$": {kind}"],
-    };
+    private static LoadedScenario Load(string release, string name) =>
+        ScenarioReader.Load(ReleasedFiles.PathOf(release, name), ScenarioOverrides.None);
 }

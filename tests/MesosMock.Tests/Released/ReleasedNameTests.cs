@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using MesosMock.Simulation.Lint;
 using Timer = MesosMock.Simulation.Common.Timer;
 
 namespace MesosMock.Tests.Released;
@@ -12,7 +11,7 @@ public sealed class ReleasedNameTests
         ["registered", "disconnected", "awaited", "unreachable", "gone", "removed"];
 
     public static TheoryData<string> FaultParameters =>
-        [.. ReleasedFiles.LinesOf("fault-parameters.txt")];
+        [.. ReleasedFiles.LinesOf(CurrentLists.FaultParameters)];
 
     [Theory]
     [MemberData(nameof(FaultParameters))]
@@ -30,34 +29,25 @@ public sealed class ReleasedNameTests
     }
 
     [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public async Task Every_grade_check_of_earlier_releases_is_still_listed_with_its_profile(
-        string release)
+    [InlineData(CurrentLists.Flags)]
+    [InlineData(CurrentLists.LintRules)]
+    [InlineData(CurrentLists.ReportFields)]
+    [InlineData(CurrentLists.Settings)]
+    public async Task This_version_has_every_line_of_a_released_list(string list)
     {
-        var released = ChecksIn(ReleasedFiles.Read(release, "grade-checks.txt"));
+        var today = await CurrentLists.ReadAsync(list);
 
-        var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
-
-        Assert.NotEmpty(released);
-        Assert.Empty(released.Except(["peace quick", .. ChecksIn(answer.Output)]));
-        var renamed = await CommandLineHarness.InvokeAsync(["grade", "--list", "--only", "peace"]);
-        Assert.Equal(["baseline quick"], ChecksIn(renamed.Output));
-
-        static string[] ChecksIn(string list) =>
-        [
-            .. list.Split('\n').Where(line => line is [not ' ', ..]).Select(line =>
-                string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[..2])),
-        ];
+        Assert.Empty(ReleasedFiles.LinesOf(list).Except(today));
     }
 
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.ReleasesSinceSecond), MemberType = typeof(ReleasedFiles))]
-    public void Lint_rules_keep_their_released_names(string release)
+    [Fact]
+    public async Task Every_grade_check_of_earlier_releases_is_still_listed_with_its_profile()
     {
-        var released = File.ReadAllLines(ReleasedFiles.PathOf(release, "lint-rules.txt"));
+        var today = await CurrentLists.ListChecksAsync();
+        var renamed = await CurrentLists.ListChecksAsync("--only", "peace");
 
-        Assert.NotEmpty(released);
-        Assert.Empty(released.Except(LintCatalogue.All.Select(rule => rule.Id)));
+        Assert.Equal(["peace quick"], ReleasedFiles.LinesOf(CurrentLists.Checks).Except(today));
+        Assert.Equal(["baseline quick"], renamed);
     }
 
     [Fact]

@@ -4,6 +4,9 @@ namespace MesosMock.Tests.Released;
 /// bug report. The recording of failures uses every fault and every ratio of its release.</summary>
 public sealed class ReleasedRecordTests
 {
+    public static TheoryData<string> RecentReleases =>
+        [.. ReleasedFiles.All.SkipWhile(release => release != ReleasedFiles.Fourth)];
+
     [Fact]
     public void An_old_recording_unaffected_by_later_fixes_replays_without_a_difference()
     {
@@ -16,16 +19,18 @@ public sealed class ReleasedRecordTests
     }
 
     [Theory]
-    [InlineData(ReleasedFiles.Fourth, 98)]
-    [InlineData(ReleasedFiles.Fifth, 95)]
-    public void A_recording_of_a_recent_release_replays_without_a_difference(
-        string release, long commands)
+    [MemberData(nameof(RecentReleases))]
+    public void A_recording_of_a_recent_release_replays_without_a_difference(string release)
     {
+        var lines = ReleasedFiles.Read(release, "record.jsonl").TrimEnd().Split('\n');
+
         var result = Run(release, "record.jsonl");
 
         Assert.Null(result.Difference);
         Assert.False(result.IsCutShort);
-        Assert.Equal(commands, result.Commands);
+
+        // The first line is the header, and the last one marks the end.
+        Assert.Equal(lines.Length - 2, result.Commands);
     }
 
     /// <summary>The tasks of this recording have UUIDs, by which that release drew their failures.

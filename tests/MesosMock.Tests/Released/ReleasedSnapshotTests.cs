@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Released;
 /// </summary>
 public sealed class ReleasedSnapshotTests
 {
-    public static TheoryData<string> Releases => ReleasedFiles.ReleasesSinceSecond;
+    public static TheoryData<string> Releases => [.. ReleasedFiles.With("snapshots.bin")];
 
     [Theory]
     [MemberData(nameof(Releases))]

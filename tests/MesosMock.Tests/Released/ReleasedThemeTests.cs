@@ -4,32 +4,35 @@ namespace MesosMock.Tests.Released;
 public sealed class ReleasedThemeTests
 {
     public static IEnumerable<object[]> Themes =>
-        from release in ReleasedFiles.All
-        from file in Directory.GetFiles(ReleasedFiles.PathOf(release, "themes"), "*.toml").Order()
-        select new object[] { release, Path.GetFileNameWithoutExtension(file) };
+        from name in ReleasedFiles.All.SelectMany(one => ReleasedFiles.NamesIn(one, "themes/"))
+            .Distinct()
+        from release in ReleasedFiles.ThatChanged(name)
+        select new object[] { release, Path.GetFileNameWithoutExtension(name) };
 
     [Theory]
     [MemberData(nameof(Themes))]
     public void A_console_theme_of_an_earlier_release_loads_and_looks_the_same(
         string release, string name)
     {
-        var (theme, problem) = new ThemeFiles().Find(
-            ReleasedFiles.PathOf(release, $"themes/{name}.toml"));
-
-        Assert.Equal("", problem);
-        var looks = Describe(theme!).Select(line => $"{name} {line}"); // no problem, so there
-
-        // Themes did not change between the first two releases, so both use the first release's
-        // themes.txt.
-        var described = release == ReleasedFiles.Second ? ReleasedFiles.First : release;
-        var released = ReleasedFiles.Read(described, "themes.txt").Split('\n')
+        var released = ReleasedFiles.Read(release, "themes.txt").Split('\n')
             .Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));
+
+        var looks = Describe(ReleasedFiles.PathOf(release, $"themes/{name}.toml"));
+
         Assert.NotEmpty(released);
         Assert.Empty(released.Except(looks));
     }
 
     /// <summary>Describes a console theme: one line for each setting of its TOML tables, and one
     /// for graphs.</summary>
+    internal static IEnumerable<string> Describe(string path)
+    {
+        var (theme, problem) = new ThemeFiles().Find(path);
+        Assert.Equal("", problem);
+        var name = Path.GetFileNameWithoutExtension(path);
+        return Describe(theme!).Select(line => $"{name} {line}"); // no problem, so there
+    }
+
     private static IEnumerable<string> Describe(Theme theme) =>
     [
         .. Enum.GetValues<Tone>().Select(tone =>

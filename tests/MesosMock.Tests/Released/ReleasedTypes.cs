@@ -5,16 +5,17 @@ using System.Reflection.PortableExecutable;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>The public types of the released packages, whose names must stay.</summary>
+/// <summary>The public types of the newest released package, which has those of all earlier
+/// ones. Their names must stay.</summary>
 internal static class ReleasedTypes
 {
-    private static readonly HashSet<string> Names = [.. ReleasedFiles.All.SelectMany(Read)];
+    private static readonly HashSet<string> Names = Read();
 
     public static bool Contains(string ns, string name) => Names.Contains($"{ns}.{name}");
 
-    private static HashSet<string> Read(string release)
+    private static HashSet<string> Read()
     {
-        using var package = ZipFile.OpenRead(ReleasedFiles.PackageOf(release));
+        using var package = ZipFile.OpenRead(ReleasedFiles.PackageOf(ReleasedFiles.Cumulative));
 
         return package.Entries
             .Where(entry => entry.Name.EndsWith(".dll", StringComparison.Ordinal))

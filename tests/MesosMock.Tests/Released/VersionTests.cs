@@ -29,18 +29,17 @@ public sealed class VersionTests
             Regex.Match(lines[0], @" \(\d{4}-\d\d-\d\d, (\w{7})\)$").Groups[1].Value);
 
         Assert.Equal(ReleasedFiles.All, commits.Reverse());
-        Assert.Equal(ReleasedFiles.All.Order(), folders.Order());
+        Assert.Equal(ReleasedFiles.Folders.Select(one => one.Name).Order(), folders.Order());
     }
 
-    [Theory]
-    [MemberData(nameof(ReleasedFiles.Releases), MemberType = typeof(ReleasedFiles))]
-    public void This_version_is_higher_than_that_of_a_released_package(string release)
+    [Fact]
+    public void The_API_is_compared_with_the_package_of_the_newest_release()
     {
-        var name = Path.GetFileNameWithoutExtension(ReleasedFiles.PackageOf(release));
+        var newest = Sections[1][0].Split(' ')[0];
 
-        var released = Version.Parse(name["MesosMock.Testing.".Length..]);
+        var package = Path.GetFileName(ReleasedFiles.PackageOf(ReleasedFiles.Cumulative));
 
-        Assert.True(released < Version.Parse(ProgramVersion.Text), $"{released} is released");
+        Assert.Equal($"MesosMock.Testing.{newest}.nupkg", package);
     }
 
     [Theory]

@@ -1,0 +1,115 @@
+using System.Security.Cryptography;
+
+namespace MesosMock.TestSupport;
+
+/// <summary>
+/// The files of earlier releases. A test that fails on them has found a break of compatibility.
+/// Each folder of <c>tests/Released</c> names its files in a list of checksums. A file is stored
+/// once: in that folder, in the folder of another release, or at its usual place in the checkout.
+/// </summary>
+internal static class ReleasedFiles
+{
+    public const string First = "0e4b604";
+    public const string Second = "3218e98";
+    public const string Third = "8c392f7";
+    public const string Fourth = "0310462";
+    public const string Fifth = "864892c";
+
+    /// <summary>The folder with the newest package, and with the lists of what any release has
+    /// offered.</summary>
+    public const string Cumulative = "all";
+
+    public const string Checksums = "SHA256SUMS";
+
+    /// <summary>Each folder, with the start of the checksum of its list of checksums. A new release
+    /// adds a line, and changes only that of <see cref="Cumulative"/>.</summary>
+    public static IReadOnlyList<(string Name, string Checksum)> Folders { get; } =
+    [
+        (First, "363b2ffa0bd56fc6"),
+        (Second, "7b804e23bfbebb7b"),
+        (Third, "6d5713cf798b25b9"),
+        (Fourth, "f16ca1c0a511e9e9"),
+        (Fifth, "bfe5fecd276731e4"),
+        ("04b9485", "bb8836ebfeb84e46"),
+        (Cumulative, "ce0e7dd51276c5db"),
+    ];
+
+    /// <summary>The commits of the releases, oldest first.</summary>
+    public static IReadOnlyList<string> All { get; } =
+        [.. Folders.Select(folder => folder.Name).Where(name => name != Cumulative)];
+
+    public static string Root => Path.Combine(Checkout.Root, "tests", "Released");
+
+    /// <summary>The releases that have a file whose name starts with a text; at least
+    /// one.</summary>
+    public static string[] With(string start)
+    {
+        string[] found = [.. All.Where(release => NamesIn(release, start).Any())];
+        Assert.NotEmpty(found);
+        return found;
+    }
+
+    /// <summary>Of the releases that have a file, the first one for each of its texts.</summary>
+    public static string[] ThatChanged(string name) =>
+        [.. With(name).DistinctBy(release => ChecksumsOf(release)[name])];
+
+    public static IEnumerable<string> NamesIn(string folder, string start = "") =>
+        ChecksumsOf(folder).Keys.Where(name => name.StartsWith(start, StringComparison.Ordinal));
+
+    /// <summary>Finds the file that has the released bytes, and fails if there is none.</summary>
+    public static string PathOf(string folder, string name)
+    {
+        var checksum = ChecksumsOf(folder)[name];
+        var places = Folders.Select(one => Path.Combine(Root, one.Name)).Append(Checkout.Root);
+        var found = places.Select(place => Path.GetFullPath(name, place))
+            .FirstOrDefault(path => File.Exists(path) && ChecksumOf(path) == checksum);
+        return found ?? throw new InvalidOperationException(DescribeChange(folder, name));
+    }
+
+    public static string PackageOf(string folder) =>
+        PathOf(folder, NamesIn(folder, "MesosMock.Testing.").Single());
+
+    public static string Read(string folder, string name) => File.ReadAllText(PathOf(folder, name));
+
+    /// <summary>The lines of a cumulative list; at least one.</summary>
+    public static string[] LinesOf(string list)
+    {
+        var lines = File.ReadAllLines(PathOf(Cumulative, list));
+        Assert.NotEmpty(lines);
+        return lines;
+    }
+
+    /// <summary>Puts all files of a release together.</summary>
+    /// <returns>A new folder in <paramref name="parent"/>, named after the release.</returns>
+    public static string Copy(string release, string parent)
+    {
+        var folder = Path.Combine(parent, release);
+        foreach (var name in NamesIn(release))
+        {
+            var copy = new FileInfo(Path.Combine(folder, name));
+            copy.Directory!.Create(); // the path is no root
+            File.Copy(PathOf(release, name), copy.FullName);
+        }
+
+        return folder;
+    }
+
+    public static string ChecksumOf(string path) =>
+        Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
+
+    private static Dictionary<string, string> ChecksumsOf(string folder) =>
+        File.ReadLines(Path.Combine(Root, folder, Checksums))
+            .Select(line => line.Split("  ", 2))
+            .ToDictionary(parts => parts[1], parts => parts[0]);
+
+    private static string DescribeChange(string folder, string name)
+    {
+        var isStored = Folders.Any(one => File.Exists(Path.Combine(Root, one.Name, name)));
+        var restore = isStored ? " If you have edited it in tests/Released, undo that." : "";
+        var keep = File.Exists(Path.Combine(Checkout.Root, name))
+            ? " If you have edited today's file, keep the released one: "
+                + $"git archive {folder} {name} | tar -xC tests/Released/{folder}"
+            : "";
+        return $"The released file {folder}/{name} has changed or is missing.{restore}{keep}";
+    }
+}
