@@ -53,6 +53,7 @@ jobs:
 
   image:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - run: docker build -t mesosmock .
@@ -82,6 +83,7 @@ jobs:
 
   pack:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-dotnet@v6
@@ -99,6 +101,7 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: [test, elsewhere, image, arm64, pack]
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
