@@ -214,11 +214,12 @@ internal sealed class ExecutorConnection(
         Send(new Event { Type = EventType.Shutdown });
     }
 
-    /// <summary>Shuts the executor down because its framework was removed. The agent ignores its
-    /// updates from now on.</summary>
+    /// <summary>Shuts the executor down because it has lost its framework or its agent. Its updates
+    /// are ignored from now on.</summary>
     public void ShutDownForGood()
     {
         _isReleased = true;
+        StreamId = Agent.IsRunning ? StreamId : null; // its sockets close with its process
         ShutDown();
         var grace = Executors.ShutdownGraceOf(executor, Agent);
         real.Host.SetRealTimer(new LastGrace(this, process), grace);

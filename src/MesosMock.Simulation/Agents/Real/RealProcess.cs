@@ -43,6 +43,8 @@ internal sealed class RealProcess(long number, ClusterTask first)
     /// launched.</summary>
     public bool AwaitsGroup { get; set; }
 
+    public bool IsShuttingDown { get; set; }
+
     public bool IsPaused { get; set; }
 
     /// <summary>The timer that resumes the paused process; null unless the pause has an

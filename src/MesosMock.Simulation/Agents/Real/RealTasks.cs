@@ -260,8 +260,7 @@ internal sealed class RealTasks(Simulator simulator)
         var agent = process.Agent;
         if (!IsWanted(process))
         {
-            Release(process);
-            return ProcessUse.Over;
+            return Release(process);
         }
 
         if (agent.Outage is { Kind: AgentOutageKind.Killed })
@@ -269,8 +268,7 @@ internal sealed class RealTasks(Simulator simulator)
             agent.TasksLostByMaster.Remove(task);
             simulator.Executors.End(
                 agent, task.Framework.Id, task.AgentExecutorId, WaitStatus.Killed);
-            Release(process);
-            return ProcessUse.Over;
+            return Release(process);
         }
 
         return process.Connection is { } connection
@@ -297,29 +295,45 @@ internal sealed class RealTasks(Simulator simulator)
 
     /// <summary>
     /// An agent gives the executors of a removed framework time to shut down (src/slave/slave.cpp,
-    /// Slave::shutdownFramework). All other processes without a task are killed.
+    /// Slave::shutdownFramework), and an executor that has lost its agent takes that time itself.
+    /// All other processes without a task are killed.
     /// </summary>
-    private void Release(RealProcess process)
+    /// <returns>In use while the agent is down, since its return ends the grace period.</returns>
+    private ProcessUse Release(RealProcess process)
     {
         var task = process.First;
         var isFrameworkRemoved = task.Framework.UnregisteredAt is not null;
         var isStarted = process.IsRunning && process.Id is not null;
-        var getsGracePeriod = isFrameworkRemoved && process.Agent.IsRunning && isStarted;
-        if (!getsGracePeriod)
+        var isAlone = ShutsDownWithoutAgent(process);
+        var getsGracePeriod = isAlone || (isFrameworkRemoved && process.Agent.IsRunning);
+        if (!getsGracePeriod || !isStarted)
         {
             Host.Signal(process, ProcessSignal.Kill);
             process.Connection?.Close();
+            return ProcessUse.Over;
         }
-        else if (process.Connection is { } connection)
+
+        if (process is { IsShuttingDown: false, Connection: { } connection })
         {
             connection.ShutDownForGood();
         }
-        else
+        else if (!process.IsShuttingDown)
         {
             Terminate(process);
             Host.KillAfter(process, KillGrace.OfShutdown(task));
         }
+
+        process.IsShuttingDown = true;
+        return isAlone ? ProcessUse.InUse : ProcessUse.Over;
     }
+
+    /// <summary>Only the agent's process is down (src/exec/exec.cpp, exited and _recoveryTimeout).
+    /// The default executor needs it for a signal (src/launcher/default_executor.cpp, shutdown).
+    /// </summary>
+    private static bool ShutsDownWithoutAgent(RealProcess process) =>
+        process.Agent is { IsPresent: true, IsReplaced: false, IsRebooting: false }
+        && process.Agent.Outage?.Kind is AgentOutageKind.Restarting or AgentOutageKind.LosingId
+        && process.First.Executor is not { IsDefault: true };
 
     /// <returns>In use while the agent has the executor.</returns>
     private ProcessUse UpdateExecutor(RealProcess process, ExecutorConnection connection)
