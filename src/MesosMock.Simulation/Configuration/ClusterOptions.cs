@@ -478,8 +478,8 @@ public sealed record AgentGroupOptions
 
     /// <summary>
     /// Whether the executors of command tasks use the HTTP API. They then get the grace period of a
-    /// KILL or a drain, exit at once after their task, and wait a minute for an agent that is down.
-    /// Mesos flag <c>--http_command_executor</c>.
+    /// KILL or a drain, exit at once after their task, and keep its result for a minute while their
+    /// agent is down. Mesos flag <c>--http_command_executor</c>.
     /// </summary>
     /// <value>Default false.</value>
     public bool HasHttpCommandExecutor { get; init; }
