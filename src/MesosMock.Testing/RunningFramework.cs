@@ -145,14 +145,11 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             return null;
         }
 
-        var searchPath = Environment.GetEnvironmentVariable("PATH") ?? "";
-        var path = ProgramFinder.Find(name, folder: "", searchPath.Split(':'), extensions: [""]);
-        if (path is null)
-        {
-            return null;
-        }
-
-        return File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserExecute) ? path : null;
+        // .NET also looks in the current folder, and beside the running program.
+        var isFile = File.Exists(name) || Path.GetFileName(name) != name;
+        var ownFolder = Path.GetDirectoryName(Environment.ProcessPath) ?? "";
+        var file = isFile ? name : ProgramCheck.FindOnPath(name, ownFolder);
+        return File.Exists(file) && ProgramCheck.IsExecutable(file) ? Path.GetFullPath(file) : null;
     }
 
     private SchedulerProcess Start(FrameworkStarter start)

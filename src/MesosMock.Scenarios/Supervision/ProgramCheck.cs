@@ -24,6 +24,15 @@ internal static class ProgramCheck
             : null;
     }
 
+    /// <summary>Finds an executable file on the PATH, or else in further folders.</summary>
+    public static string? FindOnPath(string name, params string[] more)
+    {
+        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
+        var folders = path.Split(Path.PathSeparator).Concat(more);
+        var files = folders.Select(folder => Path.Combine(folder, name));
+        return files.FirstOrDefault(file => File.Exists(file) && IsExecutable(file));
+    }
+
     /// <returns>Null if no problem was found.</returns>
     private static string? FindProblem(string program)
     {
@@ -50,14 +59,7 @@ internal static class ProgramCheck
             : "there is no such program";
     }
 
-    private static string? FindOnPath(string name)
-    {
-        var path = Environment.GetEnvironmentVariable("PATH") ?? "";
-        var files = path.Split(Path.PathSeparator).Select(folder => Path.Combine(folder, name));
-        return files.FirstOrDefault(file => File.Exists(file) && IsExecutable(file));
-    }
-
-    private static bool IsExecutable(string file) =>
+    public static bool IsExecutable(string file) =>
         OperatingSystem.IsWindows() || (File.GetUnixFileMode(file) & Executable) != 0;
 
     private static string? FindFileProblem(string file)
