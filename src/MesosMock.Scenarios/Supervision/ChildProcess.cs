@@ -104,6 +104,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _time = time;
         _onOutput = options.OnOutput;
         _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
+        _hasGroup = options.MayHaveGroup && SetsidPath is not null;
         _sharesWatchdog = options.SharedWatchdog is not null;
 
         if (options.HandlesSignals)
@@ -112,15 +113,10 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         var program = start.FileName;
-
-        // Arguments in a single string cannot be combined with an argument list, so such a program
-        // gets no process group.
-        if (options.MayHaveGroup && SetsidPath is not null && start.Arguments.Length == 0)
+        var line = start.Arguments;
+        if (_hasGroup)
         {
-            start.ArgumentList.Insert(0, "--");
-            start.ArgumentList.Insert(1, program);
-            start.FileName = SetsidPath;
-            _hasGroup = true;
+            PrependSetsid(start);
         }
 
         // The input stays open, since some programs exit when it is closed.
@@ -163,6 +159,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             // Remove setsid from the start info: the caller may reuse it, and a second setsid would
             // fork and exit.
             start.FileName = program;
+            start.Arguments = line;
             start.ArgumentList.Remove("--");
             start.ArgumentList.Remove(program);
         }
@@ -281,6 +278,33 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private static partial int GetGroup(int process);
 
     private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
+
+    private static void PrependSetsid(ProcessStartInfo start)
+    {
+        // Arguments in a single string cannot be combined with an argument list.
+        if (start.Arguments.Length > 0)
+        {
+            var escaped = start.FileName.Replace("\"", "\\\"", StringComparison.Ordinal);
+            start.Arguments = $"-- \"{escaped}\" {start.Arguments}";
+        }
+        else
+        {
+            start.ArgumentList.Insert(0, "--");
+            start.ArgumentList.Insert(1, start.FileName);
+        }
+
+        start.FileName = SetsidPath;
+    }
+
+    private void WarnOfOrphans(Process process)
+    {
+        var isRefused = OperatingSystem.IsWindows() && _job is null && !process.HasExited;
+        if (isRefused || (_hasProc && !_hasGroup))
+        {
+            var cause = isRefused ? "Windows has refused a job object" : "install setsid";
+            _onOutput?.Invoke($"mesosmock: this program's orphans may outlive it; {cause}\n", true);
+        }
+    }
 
     private void EndGuard()
     {

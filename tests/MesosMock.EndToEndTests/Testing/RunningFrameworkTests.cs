@@ -1,5 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using MesosMock.EndToEndTests.RealTasks;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
@@ -62,6 +64,28 @@ public sealed class RunningFrameworkTests : IDisposable
         await Patience.UntilAsync(
             () => Task.FromResult(second.Output is ["a", "b"] ? null : "the lines are missing"));
         Assert.Equal(("sh", "runs"), (second.Name, second.Status));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("sh")]
+    [InlineData("my \"own\" sh")]
+    public async Task A_framework_with_its_arguments_in_one_string_leaves_no_orphan(string name)
+    {
+        const string Arguments = "-c \"(sleep 600 & echo $!); exec sleep 600\"";
+        await using var cluster = await StartAsync();
+        var program = File.CreateSymbolicLink(_folder.PathOf(name), "/bin/sh").FullName;
+        var start = new ProcessStartInfo(program, Arguments);
+        var framework = cluster.StartFramework(start);
+        await Patience.UntilAsync(
+            () => Task.FromResult(framework.Output is [_] ? null : "the orphan has not started"));
+        var orphan = int.Parse(framework.Output[0]);
+        var group = ProcessTable.ReadStatus($"{orphan}")[2];
+        Assert.Equal($"{framework.Process.Id}", group);
+
+        await framework.DisposeAsync();
+
+        await RealScheduler.WaitForStateAsync('Z', orphan);
+        Assert.Equal((program, Arguments), (start.FileName, start.Arguments));
     }
 
     [Fact]
