@@ -69,9 +69,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     // The path of setsid. .NET cannot itself give a child the process group by which its orphans
     // are found.
-    private static readonly string? SetsidPath = OperatingSystem.IsWindows()
-        ? null
-        : Array.Find(["/usr/bin/setsid", "/bin/setsid"], File.Exists);
+    private static readonly string? SetsidPath =
+        OperatingSystem.IsWindows() ? null : ProgramCheck.FindOnPath("setsid", "/usr/bin", "/bin");
 
     private readonly bool _hasGroup;
     private readonly bool _hasProc;
@@ -135,10 +134,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         try
         {
             // The watchdog starts first, so that the program never runs for long without it.
-            _watchdog = _hasGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
+            _watchdog = options.MayHaveGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
             _process = Process.Start(start)!; // a program that cannot be started throws
             _watchdog?.Guard(_process.Id);
             _job = JobObject.Enclose(_process);
+            WarnOfOrphans(_process);
             _reading = Task.WhenAll(
                 ReadAsync(_process.StandardOutput, isError: false),
                 ReadAsync(_process.StandardError, isError: true));
@@ -182,8 +182,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public bool IsGone => _process is null || (_process.HasExited && !HasOrphans(_process));
 
-    /// <returns>Null on a system without <c>setsid</c>.</returns>
-    public static Watchdog? StartWatchdog() => SetsidPath is null ? null : new(SetsidPath);
+    /// <returns>Null on a system with neither <c>/proc</c> nor <c>setsid</c>.</returns>
+    public static Watchdog? StartWatchdog() =>
+        OperatingSystem.IsLinux() || SetsidPath is not null ? new(SetsidPath) : null;
 
     /// <summary>Completes when the process has exited and, unless another process holds the pipes
     /// open, its output has been read.</summary>

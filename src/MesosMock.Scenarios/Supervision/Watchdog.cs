@@ -14,6 +14,7 @@ internal sealed class Watchdog : IDisposable
     // field there is the start time, which tells whether another process has got the ID. Each
     // process is stopped first, so that it starts no other.
     private const string Script = """
+        trap '' HUP INT QUIT TERM
         exec > /dev/null 2>&1
         mark=$1
         root=none
@@ -30,7 +31,7 @@ internal sealed class Watchdog : IDisposable
         [ -z "$started" ] || [ "$started" = "$first" ] || root=none
         kill -STOP -$root
         found=" "
-        for file in $(grep -lzxF "$mark" /proc/[0-9]*/environ); do
+        for file in $(grep -lF "$mark" /proc/[0-9]*/environ); do
           id=${file#/proc/}
           id=${id%/environ}
           kill -STOP $id
@@ -63,9 +64,9 @@ internal sealed class Watchdog : IDisposable
 
     private readonly Process _shell;
 
-    /// <param name="setsidPath">The program that keeps the terminal's signals from the shell.
-    /// </param>
-    public Watchdog(string setsidPath)
+    /// <param name="setsidPath">The program that keeps the terminal's signals from the shell; null
+    /// if there is none, and the shell must ignore them.</param>
+    public Watchdog(string? setsidPath)
     {
         _shell = Start(setsidPath);
         Shells[_shell] = true;
@@ -88,11 +89,12 @@ internal sealed class Watchdog : IDisposable
         Shells.TryRemove(_shell, out _);
     }
 
-    private static Process Start(string setsidPath)
+    private static Process Start(string? setsidPath)
     {
         var script = Script.ReplaceLineEndings("\n");
-        string[] arguments = ["--", "/bin/sh", "-c", script, "sh", $"{MarkName}={MarkValue}"];
-        var start = new ProcessStartInfo(setsidPath, arguments)
+        string[] shell = ["/bin/sh", "-c", script, "sh", $"{MarkName}={MarkValue}"];
+        string[] words = setsidPath is null ? shell : [setsidPath, "--", .. shell];
+        var start = new ProcessStartInfo(words[0], words[1..])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

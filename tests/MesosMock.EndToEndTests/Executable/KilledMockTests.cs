@@ -52,6 +52,48 @@ public sealed class KilledMockTests
         await RealScheduler.WaitForStateAsync('Z', id);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_daemon_does_not_outlive_a_killed_mock_if_grep_has_only_POSIX_options()
+    {
+        using var file = new TemporaryFile("");
+        using var folder = new TemporaryFolder();
+        var path = Wrap(folder, "grep", "case $1 in -*[!-EFcefilnqsvx]*) exit 2 ;; esac");
+        await using var mock = await MockProcess.StartUnderAsync(
+            [path, $"IDS={file.Path}"], "--", "sh", "-c", $"(setsid {Inner} &); sleep 600");
+        var id = await ReadIdAsync(file);
+
+        await mock.StopAsync("KILL");
+
+        await RealScheduler.WaitForStateAsync('Z', id);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_mock_finds_setsid_on_the_PATH()
+    {
+        using var file = new TemporaryFile("");
+        using var folder = new TemporaryFolder();
+        var path = Wrap(folder, "setsid", "export WRAPPED=1");
+
+        await using var mock = await MockProcess.StartUnderAsync(
+            [path], "--", "sh", "-c", $"echo 0$WRAPPED > {file.Path}; exec sleep 600");
+
+        Assert.Equal(1, await ReadIdAsync(file));
+    }
+
+    /// <summary>Writes a script that runs a line and then the system's program.</summary>
+    /// <returns>The assignment of a PATH on which the script comes first.</returns>
+    private static string Wrap(TemporaryFolder folder, string program, string line)
+    {
+        var script = folder.PathOf(program);
+        File.WriteAllText(script, $"#!/bin/sh\n{line}\nPATH=${{PATH#*:}} exec {program} \"$@\"\n");
+        if (!OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        }
+
+        return $"PATH={folder.Path}:{Environment.GetEnvironmentVariable("PATH")}";
+    }
+
     private static async Task<int> ReadIdAsync(TemporaryFile file)
     {
         await Patience.UntilAsync(async () =>

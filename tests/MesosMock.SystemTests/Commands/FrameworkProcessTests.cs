@@ -1,3 +1,4 @@
+using MesosMock.EndToEndTests.RealTasks;
 using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.SystemTests.Commands;
@@ -91,6 +92,24 @@ public sealed class FrameworkProcessTests
 
         await Patience.UntilAsync(
             () => Task.FromResult(wrapper.IsOutputOpen ? "the orphan still runs" : null));
+    }
+
+    [FactWith("unshare", "mount", "setsid")]
+    public async Task Without_setsid_the_mock_warns_and_its_watchdog_still_kills_an_orphan()
+    {
+        const string Hide = "mount --bind /dev/null $(command -v setsid) && exec \"$0\" \"$@\"";
+        using var file = new TemporaryFile("");
+        await using var mock = await MockProcess.StartUnderAsync(
+            ["unshare", "--map-root-user", "--mount", "sh", "-c", Hide],
+            ["--", "sh", "-c", $"(sleep 600 & echo $! > {file.Path}); exec sleep 600"]);
+        await Patience.UntilAsync(async () =>
+            await File.ReadAllTextAsync(file.Path) is [.., '\n'] ? null : "it has not started");
+        await Patience.UntilAsync(() =>
+            Task.FromResult(mock.Errors.Contains("install setsid") ? null : "there is no warning"));
+
+        await mock.StopAsync("KILL");
+
+        await RealScheduler.WaitForStateAsync('Z', int.Parse(File.ReadAllText(file.Path)));
     }
 
     [FactWith("sh", "ps")]
