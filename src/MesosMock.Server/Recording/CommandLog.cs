@@ -267,10 +267,9 @@ internal static class RecordJson
     /// The version of the cluster's behaviour for the same commands. It increases with each release
     /// that corrects something, because older records cannot have the same digests then.
     /// </summary>
-    public const int BehaviourVersion = 6;
+    public const int BehaviourVersion = 7;
 
-    /// <summary>The last version with <see cref="ClusterOptions.IsOfOlderRecord"/>. Nothing else
-    /// has changed since, so its records replay with the same digests.</summary>
+    /// <summary>The last version with <see cref="ClusterOptions.IsOfOlderRecord"/>.</summary>
     public const int OlderBehaviourVersion = 5;
 
     public const string Format = "format";

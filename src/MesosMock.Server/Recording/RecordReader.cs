@@ -54,8 +54,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
             // The first released version wrote no behaviour version.
             var hasBehaviour = header.TryGetProperty(RecordJson.Behaviour, out var written);
             var behaviour = hasBehaviour ? written.GetInt32() : 0;
-            IsOfOtherVersion =
-                behaviour is not (RecordJson.BehaviourVersion or RecordJson.OlderBehaviourVersion);
+            IsOfOtherVersion = behaviour != RecordJson.BehaviourVersion;
             _lastLineTime = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
             var options = RecordedParts.Read<ClusterOptions>(
                 header.GetProperty(RecordJson.Cluster), typeof(ClusterOptions));

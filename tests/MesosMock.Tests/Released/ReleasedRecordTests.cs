@@ -41,7 +41,7 @@ public sealed class ReleasedRecordTests
         var result = Run(ReleasedFiles.Fifth, "record-of-random-ids.jsonl");
 
         Assert.Null(result.Difference);
-        Assert.False(result.IsOfOtherVersion);
+        Assert.True(result.IsOfOtherVersion);
         Assert.False(result.IsCutShort);
     }
 
