@@ -39,6 +39,18 @@ public sealed class TaskSelection : Selection<TaskSelection>
             },
             cancellationToken);
 
+    /// <summary>Sends a status update with the given state later, but before a job's own end.
+    /// </summary>
+    /// <param name="after">The delay, in simulated time.</param>
+    /// <param name="state">The state.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ForceAfterAsync(
+        TimeSpan after, TaskState state, CancellationToken cancellationToken = default) =>
+        ActAsync(
+            "tasks force",
+            new() { { "state", EnumNames<TaskState>.Name(state) }, { "after", after } },
+            cancellationToken);
+
     /// <summary>Kills the task, like a KILL call of its framework.</summary>
     /// <param name="grace">Kill grace period; null for the task's own.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

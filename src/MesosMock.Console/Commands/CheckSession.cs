@@ -260,7 +260,7 @@ internal sealed class CheckSession(ConsoleContext context)
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
             : outcome == StoryOutcome.Failed;
-        if (hasFailed || scheduler.State == SchedulerState.Exited)
+        if (hasFailed || scheduler is { State: SchedulerState.Exited, ExitCode: not 0 })
         {
             return SchedulerKeys.HintAfterFailure(context);
         }

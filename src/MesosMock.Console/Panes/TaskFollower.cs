@@ -8,8 +8,6 @@ namespace MesosMock.Console.Panes;
 internal sealed class TaskFollower
 {
     private TargetKey? _followed;
-    private Instant _lastSeenAlive;
-    private Instant _lastSnapshot;
 
     /// <summary>Called for each snapshot; returns the task that the cursor should move to, or null
     /// to stay.</summary>
@@ -17,8 +15,6 @@ internal sealed class TaskFollower
     /// <param name="view">The new snapshot.</param>
     public TaskView? Follow(TaskView? selected, ClusterView view)
     {
-        var previousSnapshot = _lastSnapshot;
-        _lastSnapshot = view.Now;
         if (selected is null)
         {
             _followed = null;
@@ -29,14 +25,12 @@ internal sealed class TaskFollower
         if (key != _followed)
         {
             _followed = IsAlive(selected) ? key : null;
-            _lastSeenAlive = previousSnapshot;
         }
 
         var agent = view.FindAgent(selected.AgentId);
         var onAgent = agent?.Tasks ?? default;
         if (onAgent.Any(task => TaskRows.KeyOf(task) == key && IsAlive(task)))
         {
-            _lastSeenAlive = view.Now;
             return null;
         }
 
@@ -48,21 +42,9 @@ internal sealed class TaskFollower
     private static bool IsAlive(TaskView task) =>
         !task.State.IsTerminal() && task.State != TaskState.Unreachable;
 
-    private TaskView? FindReplacement(TaskView ended, ClusterView view)
-    {
-        var tasks = view.FindFramework(ended.FrameworkId)?.Tasks ?? default;
-        var name = LastingNameOf(ended);
-        return tasks
-            .Where(task => task.LaunchedAt >= _lastSeenAlive && task.LaunchedAt > ended.LaunchedAt)
-            .FirstOrDefault(task => IsAlive(task) && LastingNameOf(task) == name);
-    }
-
-    /// <summary>A task's name without its per-launch suffix, which a task has if its name equals
-    /// its ID.</summary>
-    private static string LastingNameOf(TaskView task)
-    {
-        var name = task.Info.Name;
-        var suffix = name.LastIndexOfAny(['.', '-', '_']);
-        return name == task.Id.Value && suffix > 0 ? name[..suffix] : name;
-    }
+    /// <summary>An older mock sends no replicas, so the name must tell.</summary>
+    private static TaskView? FindReplacement(TaskView ended, ClusterView view) =>
+        (view.FindFramework(ended.FrameworkId)?.Tasks ?? default).FirstOrDefault(task =>
+            task.Replica == ended.Replica && task.LaunchedAt > ended.LaunchedAt && IsAlive(task)
+            && (task.Replica > 0 || task.Info.Name == ended.Info.Name));
 }

@@ -6,17 +6,23 @@ namespace MesosMock.Scenarios.Export;
 /// may place them on other agents next time.</summary>
 internal sealed class AgentsByTasks
 {
-    // Several tasks stand for one agent only if it is not known which of them was not replaced.
-    // More of them might be spread over so many agents that no room is left.
-    private const int SuspectsMax = 3;
+    // The most tasks that stand for one agent. The framework may spread them next time.
+    private const int TasksMax = 8;
+
+    private readonly int _tasksMax;
+    private readonly IReadOnlySet<int> _replicas;
 
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
     private readonly HashSet<string> _fixed = [];
     private readonly Dictionary<long, DoneAction> _repaired = [];
 
     /// <param name="actions">The exported actions, the oldest first.</param>
-    public AgentsByTasks(IEnumerable<DoneAction> actions)
+    /// <param name="agents">The size of the cluster, in which one agent must be left.</param>
+    /// <param name="replicas">The replicas that the export is about.</param>
+    public AgentsByTasks(IEnumerable<DoneAction> actions, int agents, IReadOnlySet<int> replicas)
     {
+        _replicas = replicas;
+        _tasksMax = Math.Clamp(agents - 1, 1, TasksMax);
         Dictionary<string, DoneAction> lastFailures = [];
         foreach (var action in actions.Where(action => action.Facts.Agents is not []))
         {
@@ -63,17 +69,18 @@ internal sealed class AgentsByTasks
         return [.. byAgent.SelectMany(tasks => ChooseOfAgent([.. tasks], story))];
     }
 
-    private static IEnumerable<TaskIdentity> ChooseOfAgent(
-        List<TaskIdentity> tasks, ActionStory? story)
+    /// <summary>All services, so that the framework is told of the same failures. Of too many, and
+    /// of jobs, the one that the framework has not replaced.</summary>
+    private List<TaskIdentity> ChooseOfAgent(List<TaskIdentity> tasks, ActionStory? story)
     {
         var open = story?.OpenTasks ?? [];
-        if (tasks.FindAll(task => open.Contains(task.Id)) is [_, ..] suspects)
-        {
-            return suspects.Take(SuspectsMax);
-        }
-
         var named = story?.Judgement?.Problem?.Tasks ?? [];
-        var ofProblem = tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name));
-        return [ofProblem ?? tasks.Find(task => task.IsService) ?? tasks[0]];
+        var main = tasks.Find(task => open.Contains(task.Id))
+            ?? tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name))
+            ?? tasks.Find(task => _replicas.Contains(task.Replica))
+            ?? tasks.Find(task => task.IsService)
+            ?? tasks[0];
+        var services = tasks.FindAll(task => task.IsService);
+        return main.IsService && services.Count <= _tasksMax ? services : [main];
     }
 }

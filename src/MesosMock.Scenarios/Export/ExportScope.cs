@@ -10,18 +10,45 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 {
     public bool IsWholeRun => Actions.Count == 0;
 
+    /// <summary>The replicas whose earlier failures are exported, too, since a framework may count
+    /// them.</summary>
+    public IReadOnlySet<int> Replicas { get; private init; } = new HashSet<int>();
+
     public static ExportScope Of(ActionStory story, ClusterView view)
     {
         var stories = StoryChoice.WithOverlapping(story, view);
-        var actions = stories.SelectMany(chosen => chosen.Related.Append(chosen.Sequence));
-        return new ExportScope(actions.ToHashSet(), stories);
+        var open = story.Told.Where(told => story.OpenTasks.Contains(told.Task)).ToList();
+        var works = (open is [] ? story.Told : open).Select(WorkOf).ToHashSet();
+        var earlier = view.Stories.Where(other =>
+            other.Sequence < story.FirstEntry && other.Told.Select(WorkOf).Any(works.Contains));
+        var actions = stories.Union(earlier)
+            .SelectMany(chosen => chosen.Related.Append(chosen.Sequence));
+        return new ExportScope(actions.ToHashSet(), stories)
+        {
+            Replicas = works.Select(work => work.Replica).ToHashSet(),
+        };
+
+        static (string Framework, int Replica) WorkOf(ToldFailure told) =>
+            (told.Framework, told.Replica);
     }
+
+    /// <summary>The single failures of an exported story that the scenario repeats.</summary>
+    public IEnumerable<StoryHit> HitsOf(ActionStory story) =>
+        Stories is [] || Stories.Contains(story) || story.Source == StorySource.Operator
+            ? story.Hits
+            : story.Hits.Where(hit => hit.Sequence < Stories.Min(StartOf)
+                && hit.Facts.Tasks.Any(task => Replicas.Contains(task.Replica)));
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 
     /// <summary>Whether an earlier action is exported only because its effect was still active when
     /// the chosen story began.</summary>
     public bool IsPreparation(long action) => Stories is not [] && action < Stories.Min(StartOf);
+
+    /// <summary>Whether a story's failure of a replica may have led to what is tested.</summary>
+    public bool IsPartOfCause(long story, int replica) =>
+        !IsPreparation(story) || Stories.Any(own => own.Sequence == story)
+        || Replicas.Contains(replica);
 
     /// <summary>Counts the earlier actions' stories that the export omits. Reproducing the bug may
     /// still need them.</summary>

@@ -14,6 +14,7 @@ internal sealed partial class LastingNames
     // This marker replaces {framework} until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
     private readonly ClusterView _view;
+    private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
     private readonly FrameworkView? _tested;
     private readonly ILookup<string, TaskView> _finishedJobs;
@@ -22,9 +23,11 @@ internal sealed partial class LastingNames
 
     /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
+    /// <param name="start">The state from which the scenario starts.</param>
     /// <param name="firstActionAt">The time of the first action that becomes a step.</param>
-    public LastingNames(PastRun run, ClusterView view, Instant firstActionAt)
+    public LastingNames(PastRun run, ClusterView view, StartState start, Instant firstActionAt)
     {
+        _start = start;
         _view = view;
         _firstActionAt = firstActionAt;
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
@@ -59,6 +62,7 @@ internal sealed partial class LastingNames
         var hasOneSelector = parsed.Action is FaultShortcut or AddFault;
         var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
         var pinned = mayPin ? SelectTasks(tasks, found) : [];
+        step.Targets = mayPin ? tasks : [];
         var selectors = pinned is [] || parsed.Selectors is []
             ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
             : pinned;
@@ -79,6 +83,11 @@ internal sealed partial class LastingNames
         var options = bareLine[step.Action.Name.Length..];
         var head = string.Join(' ', [step.Action.Name, .. selectors.Select(TextOf).Distinct()]);
         step.Line = Escape(head + options);
+        if (step.Action is { Hit.Running: > 1 and var running, HitsStart: false })
+        {
+            found.Conditions.Add($"count(task(state=RUNNING)) >= {running}");
+        }
+
         var condition = string.Join(" and ", found.Conditions.Distinct());
         if (WaitExpression.TryParse(condition, out _, out _))
         {
@@ -196,13 +205,15 @@ internal sealed partial class LastingNames
 
         // A task that was launched during the story may start later when the scenario runs.
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
+        var followsSteady = _start is { Work: null } or { IsExact: true };
         if (action.HitsStart)
         {
             AwaitStart(With(selector, Field(TargetField.State, "STAGING", "STARTING")), found);
         }
-        else if (wasLaunchedLater && (task.HasRun || action.IsRepeated))
+        else if (wasLaunchedLater || !followsSteady || action.IsRepeated)
         {
-            found.Await(TextOf(With(selector, Field(TargetField.State, "RUNNING"))));
+            var running = With(selector, Field(TargetField.State, "RUNNING"));
+            found.Await(TextOf(task.HasRun ? running : selector));
         }
 
         return selector;
@@ -211,7 +222,7 @@ internal sealed partial class LastingNames
     private static void AwaitStart(Selector starting, Targets found)
     {
         found.Await(TextOf(starting));
-        var replicas = found.Step.Action.Replicas;
+        var replicas = found.Step.Action.Hit?.Replicas;
         if (starting.Names is not [] && replicas > 1)
         {
             // Until all tasks are launched, the one with the name may yet come.
@@ -220,28 +231,38 @@ internal sealed partial class LastingNames
         }
     }
 
-    /// <summary>Selects a task that ends by itself. Only a periodic job comes again under its name;
-    /// any other may have ended or not yet started when the scenario runs.</summary>
+    /// <summary>Selects a task that ends by itself. Unless the scenario counts jobs, only a
+    /// periodic job comes again; any other may have ended or not yet started.</summary>
     /// <returns>Null if no similar task has finished by itself.</returns>
     private Selector? SelectJob(TaskIdentity task, Targets found)
     {
+        var state = found.Step.Action.HitsStart
+            ? Field(TargetField.State, "STAGING", "STARTING")
+            : Field(TargetField.State, "RUNNING");
+        Glob[] names = task.Name is "" ? [] : [new(task.Name)];
         var pattern = JobPatternOf(task.Name);
+        if (_start.JobsSkipped is { } skipped && !task.IsService)
+        {
+            // A name helps only if no other job has it, and the scenario waits for this very job.
+            var tasks = _frameworks.SelectMany(PastRun.AllTasksOf);
+            var hasOwnName = skipped == 0
+                && tasks.All(job => job.Info.Name != task.Name || job.Replica == task.Replica);
+            var number = Field(TargetField.ElseJob, $"{Math.Max(1, task.Replica - skipped)}");
+            names = hasOwnName ? names : [];
+            return AwaitJob(new(TargetKind.Task, [.. names], [number, state]), found);
+        }
+
         if (task.IsService || !_finishedJobs.Contains(pattern))
         {
             return null;
         }
 
-        var action = found.Step.Action;
         found.MarkVague($"job {task.Id} may be over next time, so any like it is taken then");
         var isPeriodic = _finishedJobs[pattern].Any(job => job.Info.Name == task.Name
             && job.LaunchedAt < task.LaunchedAt);
         FieldCondition[] others = isPeriodic
             ? []
             : [Field(TargetField.Name, pattern), Field(TargetField.ElseReplica, "*")];
-        var state = action.HitsStart
-            ? Field(TargetField.State, "STAGING", "STARTING")
-            : Field(TargetField.State, "RUNNING");
-        Glob[] names = task.Name is "" ? [] : [new(task.Name)];
         return AwaitJob(new(TargetKind.Task, [.. names], [state, .. others]), found);
     }
 

@@ -109,23 +109,18 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
 
     public string Line => Entry.Detail ?? "";
 
-    /// <summary>Whether nobody ran the action: it repeats a failure that had another source.
-    /// </summary>
-    public bool IsRepeated { get; init; }
+    /// <summary>The failure from another source that the action repeats; null if somebody ran the
+    /// action.</summary>
+    public StoryHit? Hit { get; init; }
+
+    public bool IsRepeated => Hit is not null;
 
     /// <summary>Whether that failure hit a task before it ran.</summary>
-    public bool HitsStart { get; init; }
-
-    /// <summary>How many replicas the framework launches at its start, if that failure hit one of
-    /// them there; else 0.</summary>
-    public int Replicas { get; init; }
+    public bool HitsStart => Hit?.Facts is { Agents: [], Tasks: [{ HasRun: false }] };
 
     /// <summary>The story of that failure's source; null for other actions.</summary>
     public ActionStory? Origin { get; init; }
 
     /// <summary>What followed that failure; null unless it is the last of its source.</summary>
     public ActionStory? Story { get; init; }
-
-    /// <summary>A comment on that failure for the exported file; null for none.</summary>
-    public string? Note { get; init; }
 }

@@ -1,7 +1,5 @@
 using MesosMock.Simulation.Emulation;
 using MesosMock.Simulation.Journal;
-using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -16,45 +14,52 @@ internal sealed class RepeatedFailures
     private static readonly TimeSpan StagingMin = TimeSpan.FromSeconds(3);
 
     private readonly ClusterView _view;
+    private readonly StartState _start;
     private readonly List<DoneAction> _actions = [];
     private readonly HashSet<long> _replaced = [];
-    private readonly int _replicas;
 
-    public RepeatedFailures(ExportScope scope, PastRun run, ClusterView view)
+    public RepeatedFailures(ExportScope scope, StartState start, PastRun run, ClusterView view)
     {
         _view = view;
+        _start = start;
         var stories = scope.IsWholeRun
             ? view.Stories.Where(story => story.Source == StorySource.Operator)
-            : scope.Stories.Where(story => IsRepeatedByHits(story, run));
-        var hits = stories.SelectMany(story => story.Hits, (story, hit) => (story, hit))
+            : view.Stories.Where(story => scope.Includes(story.Sequence) && SetsOnlyRatios(story));
+        var hits = stories.SelectMany(scope.HitsOf, (story, hit) => (story, hit))
             .OrderBy(pair => pair.hit.Sequence)
-            .DistinctBy(pair => KindOf(pair.hit))
             .ToList();
         _replaced.UnionWith(hits.Select(pair => pair.story.Sequence));
-        _replicas = hits.Select(pair => pair.hit.Replicas).DefaultIfEmpty().Max();
         AwaitedFault = hits.Select(pair => pair.hit).LastOrDefault(hit => hit.Line is null);
-        hits.RemoveAll(pair => pair.hit.Line is null);
 
-        var hasOtherActions = run.Actions.Any(action => scope.Includes(action.Entry.Sequence)
-            && action.Parsed.Action.Info.HasStory && !Replaces(action));
-        var areAllAtStart = hits.TrueForAll(pair => IsBeforeFirstStart(pair.hit));
-        var hasAny = hits is not [] || AwaitedFault is not null;
-        IsAtStart = hasAny && areAllAtStart && !hasOtherActions;
+        // An empty agent matters only if it is all that has happened, or has made a framework exit.
+        hits.RemoveAll(pair => pair.hit.Line is null);
+        var hasHitTask = hits.Exists(pair => pair.hit.Facts.Tasks is not []);
+        hits.RemoveAll(pair => hasHitTask && pair.hit.Facts is { Agents: not [], Tasks: [] }
+            && pair.story.Judgement?.Problem?.Damage != Damage.Dead);
         foreach (var (story, hit) in hits)
         {
             Add(story, hit, isLast: hits.FindLast(pair => pair.story == story).hit == hit);
         }
+
+        var hasOtherActions = run.Actions.Any(action => scope.Includes(action.Entry.Sequence)
+            && action.Parsed.Action.Info.HasStory && !Replaces(action));
+        OnlyAwaitsFault = AwaitedFault is not null && _actions is [] && !hasOtherActions;
+
+        bool SetsOnlyRatios(ActionStory story) =>
+            run.Actions.FirstOrDefault(done => done.Entry.Sequence == story.Sequence)?.Parsed.Pairs
+                .All(pair => EmulationSettings.Find(pair.Key)?.Kind == EmulationSettingKind.Share)
+            ?? true;
     }
 
-    /// <summary>The failures as actions, the oldest first.</summary>
+    /// <summary>The failures as actions.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
 
     /// <summary>The last failure of a fault that stays in the cluster; null for none.</summary>
     public StoryHit? AwaitedFault { get; }
 
-    /// <summary>Whether the scenario does not wait for a steady state before its failures. It then
-    /// states the number of replicas, which it cannot learn.</summary>
-    public bool IsAtStart { get; }
+    /// <summary>Whether that fault is the only failure. It may come before any steady state, so the
+    /// scenario states the number of replicas.</summary>
+    public bool OnlyAwaitsFault { get; }
 
     /// <summary>The exported cluster's options.</summary>
     public ClusterOptions Options => field ??= FindOptions();
@@ -63,38 +68,6 @@ internal sealed class RepeatedFailures
     /// action.</summary>
     public bool Replaces(DoneAction action) =>
         !action.IsRepeated && _replaced.Contains(action.Entry.Sequence);
-
-    /// <summary>A ratio that the user has set stays in the test while the framework copes with it.
-    /// </summary>
-    private static bool IsRepeatedByHits(ActionStory story, PastRun run)
-    {
-        if (story.Source != StorySource.Action)
-        {
-            return true;
-        }
-
-        var action = run.Actions.FirstOrDefault(done => done.Entry.Sequence == story.Sequence);
-        var setsOnlyRatios = action?.Parsed.Pairs.All(
-            pair => EmulationSettings.Find(pair.Key) is { Kind: EmulationSettingKind.Share });
-        return setsOnlyRatios is not false
-            && story.Hits.Any(hit => hit.IsOverdue || (hit.IsOpen && story.Unmended is not null));
-    }
-
-    /// <summary>Equal for the same failure of the same replica, which a test needs only once.
-    /// </summary>
-    private static string KindOf(StoryHit hit) =>
-        hit is { Line: { } line, Facts: { Agents: [], Tasks: [var task] } }
-            ? line.Replace(SelectorOf(task), task.Selector, StringComparison.Ordinal)
-            : $"{hit.Sequence} {hit.Line}";
-
-    private static string SelectorOf(TaskIdentity task) =>
-        SelectorWriter.Write(TargetKind.Task, [task.Id]);
-
-    private static bool HitsStart(StoryHit hit) =>
-        hit.Facts is { Agents: [], Tasks: [{ HasRun: false }] };
-
-    private static bool IsBeforeFirstStart(StoryHit hit) =>
-        HitsStart(hit) && hit.Facts.Tasks[0] is { IsService: true, IsReplacement: false };
 
     /// <summary>The story from one of its failures on.</summary>
     private static ActionStory Since(StoryHit hit, ActionStory story)
@@ -113,31 +86,25 @@ internal sealed class RepeatedFailures
 
     private void Add(ActionStory story, StoryHit hit, bool isLast)
     {
-        if (HitsStart(hit) && !IsAtStart)
+        var line = hit.Line ?? "";
+        var time = hit.Time;
+        if (_start.JobsSkipped is not null && hit.Facts.Tasks is [{ RanAt: { } ranAt }]
+            && ActionLines.Parse(line)?.Action.Info.Name == "tasks force")
         {
-            Add($"tasks force {SelectorOf(hit.Facts.Tasks[0])} FAILED", hit, action => action with
-            {
-                Note = "this makes the framework launch the task again, for the next step",
-            });
+            // The step comes when the job starts, so that it holds up no step of another job.
+            line += $" --after {ScenarioWriter.Seconds(time - ranAt)}";
+            time = ranAt;
         }
 
-        Add(hit.Line ?? "", hit, action => action with
-        {
-            HitsStart = HitsStart(hit),
-            Story = isLast ? Since(hit, story) : null,
-            Origin = story,
-            Replicas = IsAtStart ? _replicas : 0,
-            Note = $"from {story.Title}",
-        });
-    }
-
-    private void Add(string line, StoryHit hit, Func<DoneAction, DoneAction> complete)
-    {
         if (ActionLines.Parse(line) is { } parsed)
         {
-            var entry =
-                new JournalEntry { Sequence = hit.Sequence, Time = hit.Time, Detail = line };
-            _actions.Add(complete(new(entry, parsed, hit.Facts) { IsRepeated = true }));
+            var entry = new JournalEntry { Sequence = hit.Sequence, Time = time, Detail = line };
+            _actions.Add(new(entry, parsed, hit.Facts)
+            {
+                Hit = hit,
+                Origin = story,
+                Story = isLast ? Since(hit, story) : null,
+            });
         }
     }
 
@@ -168,10 +135,12 @@ internal sealed class RepeatedFailures
             live = live with { TaskState = live.TaskState with { DelayTaskStaging = staging } };
         }
 
-        var isUnstated = options.Design is { Replicas: null, Healthy: null };
-        var design = IsAtStart && isUnstated && _replicas > 0
-            ? options.Design with { Replicas = _replicas }
-            : options.Design;
+        var design = _start.Complete(options.Design);
+        if (OnlyAwaitsFault && design.NeedsLearning() && AwaitedFault is { Replicas: > 0 } hit)
+        {
+            design = design with { Replicas = hit.Replicas };
+        }
+
         return options.With(live) with { Design = design };
     }
 
@@ -182,7 +151,7 @@ internal sealed class RepeatedFailures
             return fault with { IsArmed = false };
         }
 
-        var isAwaited = _actions is [] && IsAtStart && AwaitedFault?.Fault == fault.Fault;
+        var isAwaited = OnlyAwaitsFault && AwaitedFault?.Fault == fault.Fault;
         return isAwaited ? fault with { Max = (int?)AwaitedFault?.Firings } : fault;
     }
 }

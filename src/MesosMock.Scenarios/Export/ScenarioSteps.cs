@@ -6,10 +6,11 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Writes the steps of an exported scenario: its actions, and the assertions around them.
 /// </summary>
 internal sealed class ScenarioSteps(
-    StepList steps, SeenBugs bugs, RepeatedFailures repeated, PastRun run, ClusterView view)
+    StepList steps, SeenBugs bugs, RepeatedFailures repeated, StartState start, ClusterView view)
 {
     private const string Within = "60s";
     private const string JobWithin = "5m";
+    private const string RelaunchWithin = "2m";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Duel = "framework.duel";
@@ -24,12 +25,23 @@ internal sealed class ScenarioSteps(
 
     private bool _hasAwaitedFault;
 
+    /// <inheritdoc cref="PastRun.IsIdle"/>
+    public bool IsIdle { get; init; }
+
     /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private string Healthy =>
-        run.IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : "steady";
+        IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : "steady";
 
     /// <summary>The time limit of a wait; null if the table <c>[framework]</c> has it.</summary>
     private string? Limit => IsStated(FrameworkDesign.TimeoutKey) ? null : Within;
+
+    /// <summary>The time limit for a start that took long; null if the usual one is enough.
+    /// </summary>
+    private string? SlowStartLimit => start.Time > Steadiness.RecoveryTimeout / 4
+        ? Seconds(Durations.RoundUpToSeconds(start.Time + Steadiness.RecoveryTimeout))
+        : null;
+
+    private WrittenStep? First => steps.Steps.FirstOrDefault(step => step.Line is not null);
 
     /// <summary>The scenario step that submits work as the exported run did; none without
     /// <c>--work</c>.</summary>
@@ -56,23 +68,45 @@ internal sealed class ScenarioSteps(
             yield return line;
         }
 
-        if (repeated.IsAtStart)
-        {
-            yield break;
-        }
-
         if (Healthy == Connected)
         {
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
-        // Use "expect" if the framework never became steady: that is its failure, and a "wait" step
-        // would report the test itself as broken.
-        var verb = bugs.IsFoundAtStart ? "expect" : "wait";
-        yield return Table(
-            ("after", PauseOf(bugs.FirstPause)),
-            (verb, Healthy),
-            ("within", bugs.IsFoundAtStart ? Within : Limit));
+        if (bugs.IsFoundAtStart)
+        {
+            // The framework never became steady, which is its failure. A "wait" step would report
+            // the test itself as broken.
+            var pause = PauseOf(bugs.FirstPause);
+            yield return Table(("after", pause), ("expect", Healthy), ("within", Within));
+        }
+        else if (FindStart() is { } condition)
+        {
+            var usual = condition == Healthy ? Limit : Within;
+            yield return Table(("wait", condition), ("within", SlowStartLimit ?? usual));
+        }
+    }
+
+    /// <summary>The state before the first failure; null if its own step waits for that.</summary>
+    private string? FindStart()
+    {
+        var first = First?.Action;
+        var isAmidStart = first?.Hit is { } hit && (first.HitsStart || hit.Running < hit.Replicas);
+        var isSteady = start is { Work: null } or { IsExact: true };
+        var isTimedByTask = first is { IsRepeated: true } || start.JobsSkipped is not null;
+        var hasOwnWait = First?.When is not null && (isSteady ? isAmidStart : isTimedByTask);
+        if (repeated.OnlyAwaitsFault || hasOwnWait)
+        {
+            return null;
+        }
+
+        return start.Work switch
+        {
+            null => Healthy,
+            _ when isSteady => Healthy,
+            { Running: 0 } => Connected,
+            var work => $"count(task(state=RUNNING)) >= {work.Running}",
+        };
     }
 
     private IEnumerable<string> WriteActions()
@@ -231,21 +265,32 @@ internal sealed class ScenarioSteps(
             yield break;
         }
 
-        // A service that is not launched again is a failure, and no reason for a broken test.
-        var awaitsRelaunch = step.Action is { HitsStart: true, Facts.Tasks: [{ IsService: true }] }
-            && !repeated.IsAtStart;
-        if (awaitsRelaunch)
+        var within = step switch
         {
-            yield return Table(("expect", step.When), ("within", Within));
+            { When: null } => null,
+            _ when step == First && SlowStartLimit is not null => SlowStartLimit,
+            { AwaitsJob: true } => JobWithin,
+            _ => RelaunchWithin,
+        };
+
+        // Later failures keep their distance, so the first one must meet its job at the same age.
+        var age = step.Action.Entry.Time - step.Targets.Max(task => task.RanAt) ?? default;
+        var awaitsAge = start.JobsSkipped is not null && step == First && PauseOf(age) is not null;
+        if (awaitsAge)
+        {
+            yield return Table(("wait", step.When), ("within", within));
         }
 
-        yield return Table(
-            ("after", PauseOf(step.After - waited)),
-            ("when", awaitsRelaunch ? null : step.When),
-            ("within", step is { AwaitsJob: true, When: not null } ? JobWithin : null),
+        // A repeated failure may find its task gone. [told] then says whether that matters.
+        var table = Table(
+            ("after", PauseOf(awaitsAge ? age : step.After - waited)),
+            ("when", awaitsAge ? null : step.When),
+            ("within", awaitsAge ? null : within),
             ("do", line),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id));
+        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
+        yield return isOptional ? $"{table[..^3]}, optional = true }}," : table;
         if (step.Story is { } story)
         {
             // Leave out the framework's output: it may have secrets, and the scenario file is meant

@@ -72,8 +72,9 @@ internal static class ScenarioWriter
     {
         var view = source.View;
         var run = new PastRun(source.Journal, view);
-        var repeated = new RepeatedFailures(scope, run, view);
-        var steps = new StepList(run, view, scope, repeated);
+        var start = new StartState(scope, view);
+        var repeated = new RepeatedFailures(scope, start, run, view);
+        var steps = new StepList(run, view, scope, start, repeated);
         var bugs = new SeenBugs(steps, run, view, scope);
         var count = steps.Steps.Count(step => step.Line is not null);
         var isMarked = !scope.IsWholeRun && title is null;
@@ -100,17 +101,25 @@ internal static class ScenarioWriter
             title += $" (without {earlier})";
         }
 
-        var stepLines = new ScenarioSteps(steps, bugs, repeated, run, view).Write();
+        if (scope.Stories.Any(story => story.HasMoreHits))
+        {
+            notes.Add("The story is long, so it repeats only the failures of one piece of work.");
+            title += " (without the failures of other work)";
+        }
+
+        var writer = new ScenarioSteps(steps, bugs, repeated, start, view) { IsIdle = run.IsIdle };
+        var pauses = start.Time + steps.RealTime + bugs.RealTime;
         string[] lines =
         [
             .. notes.Select(Comment),
             SeedLineOf(view),
-            .. TimeoutOf(steps.RealTime + bugs.RealTime + TimeUntil(repeated.AwaitedFault, view)),
+            .. TimeoutOf(pauses + TimeUntil(repeated.AwaitedFault, view)),
             "",
             "step = [",
-            .. stepLines.Select(line => $"  {line}"),
+            .. writer.Write().Select(line => $"  {line}"),
             "]",
-            .. ClusterTables.LinesOf(view, repeated.Options),
+            .. ToldTable.LinesOf(steps, scope, view),
+            .. ClusterTables.LinesOf(view, WithRunTimes(repeated.Options, start, view)),
         ];
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
@@ -150,11 +159,22 @@ internal static class ScenarioWriter
         view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
         && view.Frameworks.All(framework => framework.Info.Name == DemoName);
 
-    /// <summary>Whether task rules, which the scenario file repeats, say how long every task
-    /// runs.</summary>
-    private static bool HasRunTimesForAll(ClusterView view) =>
-        IsDemo(view)
-        || view.Options.TaskRules.Any(rule => rule is { Match: "task(*)", RunFor: not null });
+    /// <summary>The tasks of a scenario keep running, unless a rule says that they are jobs.
+    /// </summary>
+    private static ClusterOptions WithRunTimes(
+        ClusterOptions options, StartState start, ClusterView view)
+    {
+        const string AllTasks = "task(*)";
+        var hasRunTimes = options.RunsTasks || IsDemo(view)
+            || options.TaskRules.Any(rule => rule is { Match: AllTasks, RunFor: not null });
+        var hasJobs =
+            start.Work is { HasOnlyJobs: true } || view.DrawnEnds.Any(end => end.Value > 0);
+        var runTime = options.TaskState.DelayTaskNextState;
+        var rule = new TaskRuleOptions { Match = AllTasks, RunFor = runTime };
+        return hasJobs && !hasRunTimes
+            ? options with { TaskRules = [.. options.TaskRules, rule] }
+            : options;
+    }
 
     private static string EscapeIfInvisible(Rune rune)
     {
@@ -203,14 +223,6 @@ internal static class ScenarioWriter
             yield return "This file expects a service. For a batch job, add a table [job] with";
             yield return "finishes = [the names of its tasks], and let the first wait be";
             yield return "count(task(state=RUNNING)) > 0.";
-        }
-        else if (view.DrawnEnds.Any(end => end.Value > 0) && !HasRunTimesForAll(view))
-        {
-            yield return "Tasks ended by themselves in your run. In a scenario they keep running.";
-            yield return "To let them end, add these lines at the end of this file:";
-            yield return "  [[cluster.task_rule]]";
-            yield return "  match = \"task(*)\"";
-            yield return "  run_for = \"5s\"";
         }
     }
 

@@ -1,4 +1,5 @@
 using Finding = MesosMock.Simulation.Lint.Finding;
+using TaskTwoCopies = MesosMock.Simulation.Lint.TaskTwoCopies;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -261,7 +262,10 @@ internal sealed class SeenBugs
             .Where(span => span > TimeSpan.Zero)
             .Select(span => span + Moment);
 
+        // The judge sees two copies as soon as they run, a minute before the linter reports them.
+        var seesCopies = stories.Any(story => story.Judgement?.Problem?.Damage == Damage.Twice);
         var pausesForFindings = _findings
+            .Where(finding => !seesCopies || finding.Rule != TaskTwoCopies.RuleId)
             .Select(finding => isPart ? finding.Last : finding.First)
             .Where(time => time >= _written[0].Action.Entry.Time)
             .Select(time => Pad(Durations.Max(time - end, TimeSpan.Zero)));

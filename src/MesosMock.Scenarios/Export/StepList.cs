@@ -1,19 +1,20 @@
+using MesosMock.Simulation.Master;
+
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>Turns the actions that were run on a mock into scenario steps.</summary>
 internal sealed class StepList
 {
-    // The time that a framework gets after an action that only prepares the cluster.
+    // The time that a framework gets after an action that only prepares the cluster, and before a
+    // repeated failure. The rest of a pause was the wait for the user, or for chance.
     private static readonly TimeSpan SettlingTime = TimeSpan.FromSeconds(15);
 
     // If the user never restarted or resumed the framework's process, the scenario keeps it down
     // for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
-    // The longest pause before a repeated failure; the rest was the wait for chance.
-    private static readonly TimeSpan ChanceMax = TimeSpan.FromSeconds(5);
-
     private readonly ExportScope _scope;
+    private readonly StartState _start;
     private readonly AgentsByTasks _agents;
     private readonly Dictionary<long, ActionStory> _stories;
     private readonly LastingNames _names;
@@ -34,9 +35,9 @@ internal sealed class StepList
     // The last time at which a fault of the steps so far starts or ends by itself.
     private Instant _lastPlannedChange;
 
-    // When the steps that only set up the cluster will have taken effect; null after any other
-    // step.
-    private Instant? _preparedAt;
+    // When the framework had recovered from the steps so far.
+    private Instant _recoveredAt;
+    private bool _followsPreparation;
     private long _lastHealAll;
     private long _lastShortage;
     private bool _hasPaused;
@@ -44,7 +45,12 @@ internal sealed class StepList
     // The step that killed or paused the framework's process; null while the process runs.
     private WrittenStep? _stop;
 
-    public StepList(PastRun run, ClusterView view, ExportScope scope, RepeatedFailures repeated)
+    public StepList(
+        PastRun run,
+        ClusterView view,
+        ExportScope scope,
+        StartState start,
+        RepeatedFailures repeated)
     {
         bool IsExported(DoneAction action)
         {
@@ -54,6 +60,7 @@ internal sealed class StepList
         }
 
         _scope = scope;
+        _start = start;
         _stories = view.Stories.ToDictionary(story => story.Sequence);
         foreach (var end in view.Stories.Select(story => story.SinceRepair()).OfType<ActionStory>())
         {
@@ -63,10 +70,13 @@ internal sealed class StepList
         _lowestSpeed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var actions = repeated.Actions.Concat(run.Actions)
-            .OrderBy(action => action.Entry.Sequence)
+            .OrderBy(action => action.Entry.Time)
+            .ThenBy(action => action.Entry.Sequence)
             .ToList();
-        _names = new LastingNames(run, view, actions.Find(IsExported)?.Entry.Time ?? default);
-        _agents = new AgentsByTasks(actions.Where(IsExported));
+        var firstAt = actions.Find(IsExported)?.Entry.Time ?? default;
+        _names = new LastingNames(run, view, start, firstAt);
+        var agents = view.Options.Agents.Sum(group => group.Count);
+        _agents = new AgentsByTasks(actions.Where(IsExported), agents, scope.Replicas);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {
@@ -177,12 +187,12 @@ internal sealed class StepList
     private void AddRepeated(DoneAction action)
     {
         var step = new WrittenStep(action) { Story = action.Story };
-        _steps.Add(step);
-        if (action.Note is { } note)
+        if (_steps.LastOrDefault()?.Action.Origin != action.Origin)
         {
-            step.Notes.Add(note);
+            step.Notes.Add($"from {action.Origin?.Title}");
         }
 
+        _steps.Add(step);
         _names.Write(step, _agents.Choose(action, action.Origin));
         if (action.Parsed.Action is AddFault)
         {
@@ -337,24 +347,18 @@ internal sealed class StepList
     private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
-        var due = action.Entry.Time;
-        if (_preparedAt is { } preparedAt && preparedAt < due)
-        {
-            // Pause only until the steps that set up the cluster have taken effect; the rest of the
-            // gap was the user's idle time.
-            due = preparedAt;
-        }
+        var gap = action.Entry.Time - _lastStepEnd ?? TimeSpan.Zero;
+        step.After = Durations.Max(Durations.Min(gap, FindLongestPause(step) ?? gap), default);
+        RealTime += (step.AwaitsJob ? gap : step.After) / _lowestSpeed;
 
-        if (_lastStepEnd is { } previousEnd && due > previousEnd)
-        {
-            var pause = due - previousEnd;
-            step.After = action.IsRepeated ? Durations.Min(pause, ChanceMax) : pause;
-        }
-
+        var sequence = action.Entry.Sequence;
+        var recovery =
+            action.Hit?.MendedAfter ?? _stories.GetValueOrDefault(sequence)?.RecoveredAfter;
+        Instant[] recoveries = [_recoveredAt, action.Entry.Time + (recovery ?? TimeSpan.Zero)];
+        _recoveredAt = recoveries.Max();
         _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();
-        _preparedAt = FindEndOfPreparation(action);
+        _followsPreparation = _scope.IsPreparation(sequence) && _stop is null;
         _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
-        RealTime += step.After / _lowestSpeed;
 
         // Estimate the scenario's real time with the lowest clock speed so far, since an undo may
         // restore that speed.
@@ -368,18 +372,26 @@ internal sealed class StepList
         }
     }
 
-    /// <returns>Null if the pause after the action must stay as it was.</returns>
-    private Instant? FindEndOfPreparation(DoneAction action)
+    /// <summary>A pause is shortened only where all earlier failures were over, so failures that
+    /// did not overlap do not overlap in the scenario.</summary>
+    /// <returns>Null if the pause before the step must stay as it was.</returns>
+    private TimeSpan? FindLongestPause(WrittenStep step)
     {
-        var sequence = action.Entry.Sequence;
-        if (!_scope.IsPreparation(sequence) || _stop is not null)
+        var action = step.Action;
+        var isJobsTime = _start.JobsSkipped is not null;
+        if (action.HitsStart || (isJobsTime && action.Entry.Time < action.Hit?.Time))
         {
-            return null;
+            // The step waits for its task's start, which it must not miss.
+            return isJobsTime ? TimeSpan.Zero : _lastPlannedChange - _lastStepEnd;
         }
 
-        var recovery = _stories.GetValueOrDefault(sequence)?.RecoveredAfter ?? TimeSpan.Zero;
-        Instant[] effects = [action.Entry.Time + recovery, _lastPlannedChange];
-        return effects.Max() + SettlingTime;
+        Instant[] ends = [_recoveredAt, _lastPlannedChange];
+        var mayShorten = (action.IsRepeated || _followsPreparation) && !isJobsTime;
+
+        // A job may be over soon.
+        var isOfJob = action.IsRepeated && step.Targets is [{ IsService: false }];
+        var settling = isOfJob ? TimeSpan.Zero : SettlingTime;
+        return mayShorten ? ends.Max() + settling - _lastStepEnd : null;
     }
 
     /// <summary>A duration, or the 99th percentile of a distribution.</summary>
@@ -411,6 +423,9 @@ internal sealed class WrittenStep(DoneAction action)
 
     /// <summary>How long the framework's process stays killed or paused.</summary>
     public TimeSpan Down { get; set; }
+
+    /// <summary>The tasks that stand for the action's targets.</summary>
+    public IReadOnlyList<TaskIdentity> Targets { get; set; } = [];
 
     /// <summary>The condition that the exported step waits for before it runs; null for
     /// none.</summary>

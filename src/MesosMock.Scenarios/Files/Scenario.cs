@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Scenarios.Files;
 
 /// <summary>A valid scenario file.</summary>
@@ -21,6 +23,11 @@ internal sealed record Scenario
     public required IReadOnlyList<Step> Steps { get; init; }
 
     public Assumptions Assumptions { get; init; } = new();
+
+    /// <summary>The table <c>[told]</c>: for each piece of work, the states that the framework was
+    /// told in the story that the scenario repeats.</summary>
+    public IReadOnlyDictionary<string, TaskState[]> Told { get; init; } =
+        new Dictionary<string, TaskState[]>();
 
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));

@@ -1,10 +1,13 @@
 using System.Net;
+using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Files;
 
 /// <summary>Reads a scenario file, and finds all its mistakes.</summary>
 internal static class ScenarioReader
 {
+    public const string ToldKey = "told";
+
     private const string SeedKey = "seed";
     private const int AnyFreePort = 0;
 
@@ -13,11 +16,19 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
     [
         "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
-        FrameworkDesign.Table, "step",
+        FrameworkDesign.Table, ToldKey, "step",
     ];
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");
+
+    private static readonly OptionType<IReadOnlyList<TaskState>> TaskStates =
+        OptionTypes.List(
+            OptionTypes.Choice([
+                .. Enum.GetValues<TaskState>()
+                    .Select(state => (EnumNames<TaskState>.ShortName(state), state)),
+            ]),
+            "a list of task states");
 
     /// <summary>The configuration keys that <see cref="Confine"/> drops: a scenario file from
     /// somebody else must be safe to try.</summary>
@@ -92,6 +103,7 @@ internal static class ScenarioReader
         };
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
+        var told = ReadTold(file, root.Table(ToldKey));
         var stepReader = new StepReader(
             file,
             hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
@@ -111,6 +123,7 @@ internal static class ScenarioReader
                 Server = Prepare(WithDesign(cluster.Settings.Server, design)),
                 Variables = file.Variables,
                 Steps = steps,
+                Told = told,
                 Assumptions = job is null
                     ? assumptions
                     : assumptions with { Kind = FrameworkKind.Batch, Job = job },
@@ -205,6 +218,21 @@ internal static class ScenarioReader
         var design = DesignReader.Read(section, defaults);
         section.Finish();
         return design;
+    }
+
+    private static Dictionary<string, TaskState[]> ReadTold(ScenarioFile file, TomlTable? given)
+    {
+        Dictionary<string, TaskState[]> told = [];
+        foreach (var entry in given?.Entries ?? [])
+        {
+            var table = new ScenarioTable(file, given!, $"{ToldKey}: "); // it has an entry
+            if (table.TryRead(entry.Key, TaskStates, out var states))
+            {
+                told[entry.Key] = [.. states];
+            }
+        }
+
+        return told;
     }
 
     private static JobOutcome ReadJob(ScenarioTable table)

@@ -131,6 +131,9 @@ internal sealed class StepReader(
         }
 
         CheckKeys(table, step);
+
+        // The tasks that the first action finds after a wait are the healthy state.
+        _isLearned |= !_isDisturbed && (verb == Verb.Wait || table.Find("when") is not null);
         step = ReadVerb(table, step, verbs[0]);
         var hasOwnLimit = table.Find("within") is not null || step.Late is not null;
         if (step.IsOnlySteady && !hasOwnLimit && design.Timeout is { } timeout)

@@ -8,15 +8,26 @@ namespace MesosMock.Scenarios.Live;
 /// <param name="played">The scenario, which starts the framework.</param>
 /// <param name="live">The mock.</param>
 /// <param name="watched">Runs the scenario on the mock.</param>
-/// <param name="seen">The services on the previous cluster; null to learn them.</param>
-internal sealed class LiveReplay(
-    PlayedScenario played, LiveChecks live, WatchedRun watched, SeenReplicas? seen)
+internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, WatchedRun watched)
 {
     private const string OnlyStarted =
         "the framework has started, but the configuration had injected no failure to play again";
 
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
+
+    /// <summary>What the scenario states about the framework holds only while it plays.</summary>
+    public static Scenario Prepare(PlayedScenario played, bool isSupervised)
+    {
+        var scenario = Read(played).Scenario!; // ReplayRequest has refused an invalid one
+        var assumptions = scenario.Assumptions with
+        {
+            EndsAtFailure = true,
+            IsSupervised = isSupervised,
+            Design = scenario.Server.Cluster.Design,
+        };
+        return scenario with { Name = played.Title, Assumptions = assumptions };
+    }
 
     /// <param name="process">The framework.</param>
     /// <param name="onProgress">Receives the replay's progress.</param>
@@ -26,34 +37,14 @@ internal sealed class LiveReplay(
         Action<ScenarioProgress> onProgress,
         CancellationToken cancellationToken)
     {
-        var scenario = Read(played).Scenario!; // ReplayRequest has refused an invalid one
-        var assumptions =
-            scenario.Assumptions with { EndsAtFailure = true, IsSupervised = live.IsSupervised };
-        scenario = scenario with { Name = played.Title, Assumptions = assumptions };
-        var quick = QuickStart.For(scenario, seen);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-
+        var scenario = Prepare(played, live.IsSupervised);
         process.Keep(played);
-        await using var runner = watched.CreateRunner(new RunPlan { OnProgress = OnProgress });
-        var result = await runner.PlayAsync(quick?.Apply(scenario) ?? scenario, stop.Token);
+        await using var runner = watched.CreateRunner(new RunPlan { OnProgress = onProgress });
+        var result = await runner.PlayAsync(scenario, cancellationToken);
         process.Keep(played with { LastEntry = live.Server.Journal.Last });
         if (cancellationToken.IsCancellationRequested)
         {
             return PlayOutcome.Cancelled;
-        }
-
-        var ofUser = await watched.FindUserActionsAsync();
-        if (stop.IsCancellationRequested || quick?.IsDoubtful(result) == true)
-        {
-            // Do not restart the replay if the user has run an action: that would replace the
-            // cluster on which they are working.
-            if (ofUser.FirstOrDefault(action => !WatchedRun.IsDebugging(action)) is { } other)
-            {
-                return new(played.Title, Verdict.Unclear, Doubt.OfOtherAction(other.Line).Text);
-            }
-
-            live.Replays?.ReplayAndLearn(played);
-            return PlayOutcome.Refuse("it plays again, and learns the steady state first");
         }
 
         if (result.Verdict == Verdict.Pass && LeavesFailuresToChance(scenario))
@@ -61,21 +52,13 @@ internal sealed class LiveReplay(
             return new(played.Title, Verdict.Unclear, OnlyStarted);
         }
 
+        var ofUser = await watched.FindUserActionsAsync();
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
         var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
             && live.Supervisor?.Flags.Work is null
             && !result.Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
         var advice = lacksWork ? "; if it needs work, give --work CMD" : "";
         return outcome with { Sentence = outcome.Sentence + advice };
-
-        void OnProgress(ScenarioProgress progress)
-        {
-            onProgress(progress);
-            if (quick?.IsOutgrown(progress.Problem) == true)
-            {
-                stop.Cancel();
-            }
-        }
     }
 
     public static PlayOutcome Conclude(ScenarioResult result) =>

@@ -24,9 +24,4 @@ internal sealed class ReplayCluster(PlayedScenario played)
             TaskState = live.TaskState with { DelayTaskStaging = staging },
         };
     }
-
-    /// <summary>Adds the number of replicas that a failure at the framework's start needs.
-    /// </summary>
-    public FrameworkDesign Adapt(FrameworkDesign configured) =>
-        configured with { Replicas = configured.Replicas ?? _wanted.Design.Replicas };
 }

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Scenarios.Live;
 
 /// <summary>Prepares a replay as a scenario, for which <c>mesosmock -- COMMAND</c> replaces its
@@ -15,18 +17,8 @@ internal sealed class ReplayRequest : IReplayHost
 
     public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
 
-    /// <summary>Whether the requested replay must learn the steady state again, instead of reusing
-    /// the services seen so far.</summary>
-    public bool LearnsAnew { get; private set; }
-
     /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>
     public void Answer(string? problem) => _freshCluster.TrySetResult(problem);
-
-    public void ReplayAndLearn(PlayedScenario played)
-    {
-        LearnsAnew = true;
-        _replay.TrySetResult(played);
-    }
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
@@ -67,6 +59,13 @@ internal sealed class ReplayRequest : IReplayHost
     /// any fault is injected.</summary>
     private static PlayedScenario WriteStartOnly(ClusterView view)
     {
+        var design = view.Options.Design;
+        var tasks = view.Frameworks.Concat(view.CompletedFrameworks).SelectMany(PastRun.AllTasksOf);
+        if (view.Scheduler?.ExitCode == 0 && tasks.Any(task => task.State == TaskState.Finished))
+        {
+            design = design with { Kind = design.Kind ?? FrameworkKind.Batch };
+        }
+
         string[] steps =
         [
             """{ never = "lint(error)" },""",
@@ -78,7 +77,7 @@ internal sealed class ReplayRequest : IReplayHost
             "step = [",
             .. steps.Select(step => $"  {step}"),
             "]",
-            .. ClusterTables.LinesOf(view),
+            .. ClusterTables.LinesOf(view, view.Options with { Design = design }),
         ];
         return new("the framework's start", string.Join('\n', lines) + "\n");
     }

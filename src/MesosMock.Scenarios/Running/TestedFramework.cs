@@ -235,6 +235,13 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>Records that an action line of a <c>do</c> step begins.</summary>
     public void MarkStart(string line)
     {
+        // A scenario that has not waited for steady is judged like a story, by the present tasks.
+        var isFirstFailure = line != Step.Work && !_isDisturbed && !Assumptions.KnowsEndOfFailure;
+        if (isFirstFailure && IsLearning && _judge is { IsWorkStated: false })
+        {
+            _judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
+        }
+
         if (line is Step.Work or Step.Restart or Step.Pause)
         {
             _recorder.Mark(line, givesWork: line == Step.Work);

@@ -22,6 +22,7 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     // the rule's end.
     private const string Failover = "master.failover";
 
+    private readonly Dictionary<(Framework Framework, int Replica), string> _works = [];
     private readonly Lane _stream = new(LaneKind.Stream, "stream", "");
     private readonly Dictionary<Agent, Lane> _agents = [];
     private readonly Dictionary<ClusterTask, Lane> _live = [];
@@ -66,7 +67,14 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
         foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
         {
-            var work = WorkCensus.PieceOf(task, known);
+            var replica = (task.Framework, task.Replica);
+            var isSameWork = task.Replaces is { IsCertain: true } && _works.ContainsKey(replica);
+            var work = isSameWork ? _works[replica] : WorkCensus.PieceOf(task, known);
+            if (_works.Count < LanesMax)
+            {
+                _works[replica] = work;
+            }
+
             var lane = new Lane(LaneKind.Task, task.Id.Value, work)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),

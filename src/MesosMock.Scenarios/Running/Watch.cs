@@ -196,7 +196,8 @@ internal sealed class Watch(
     }
 
     private bool EndsAtExit(TestedFramework subject) =>
-        subject.Assumptions.EndsAtFailure || expression.Words.IsSubsetOf(SettledByExit);
+        subject.Assumptions.EndsAtFailure || step.IsOptional
+        || expression.Words.IsSubsetOf(SettledByExit);
 
     private string ExplainUnmet(Limits limits, TimeSpan elapsed)
     {

@@ -7,6 +7,8 @@ internal static class ConfiguredFailures
 {
     private const double Slowest = 0.99;
 
+    private static readonly TimeSpan LongJob = TimeSpan.FromMinutes(30);
+
     private static readonly TimeSpan RegistrationTimeout =
         new AgentGroupOptions().ExecutorRegistrationTimeout;
 
@@ -74,8 +76,8 @@ internal static class ConfiguredFailures
     private static bool RegistersLate(ExecutorRuleOptions rule) =>
         rule.RegisterAfter?.Sample(Slowest) > RegistrationTimeout;
 
-    /// <summary>A task that the rule would always fail is a service that keeps running without the
-    /// failure; any other task still finishes.</summary>
+    /// <summary>A task that the rule would always fail stays a job, but outlasts a test, since it
+    /// has never finished.</summary>
     private static TaskRuleOptions WithoutFailures(TaskRuleOptions rule)
     {
         var share = rule.End.Where(IsFailure).Sum(end => end.Value);
@@ -85,11 +87,10 @@ internal static class ConfiguredFailures
         }
 
         var mayFinish = Math.Round(share, digits: 6) < 1;
-        var serviceLife = new ClusterOptions().KeepingTasksRunning().TaskRules[0].RunFor;
         return rule with
         {
-            RunFor = mayFinish ? rule.RunFor : serviceLife,
-            End = mayFinish ? [KeyValuePair.Create(Finished, 1.0)] : [],
+            RunFor = mayFinish ? rule.RunFor : DurationDistribution.Constant(LongJob),
+            End = [KeyValuePair.Create(Finished, 1.0)],
             Reason = [],
         };
     }

@@ -106,6 +106,24 @@ internal sealed class ClusterTask
         set => Set(ref field, value);
     } = [];
 
+    /// <summary>When the task began to run; null if the master has not seen that.</summary>
+    public Instant? RanAt
+    {
+        get
+        {
+            for (var i = 0; i < Statuses.Count; i++)
+            {
+                if (Statuses[i].State == TaskState.Running)
+                {
+                    var seconds = FirstTimes?[i] ?? Statuses[i].Timestamp ?? LaunchedAt.UnixSeconds;
+                    return new((long)(seconds * TimeSpan.TicksPerSecond));
+                }
+            }
+
+            return null;
+        }
+    }
+
     /// <summary>Whether the task's resources are still counted as used.</summary>
     public bool HoldsResources
     {
@@ -125,12 +143,22 @@ internal sealed class ClusterTask
     public bool IsKillAsked { get; set; }
 
     /// <summary>The number of the task's replica; see <see cref="TaskSuccession"/>.</summary>
-    public int Replica { get; set; }
+    public int Replica
+    {
+        get;
+        set => Set(ref field, value);
+    }
 
     /// <summary>The task that this one replaces; null for the first task of a replica.</summary>
     public ReplacedTask? Replaces { get; set; }
 
-    public bool IsReplaced { get; set; }
+    /// <summary>When the task's replacement was launched; null without one.</summary>
+    public Instant? ReplacedAt { get; set; }
+
+    public bool IsReplaced => ReplacedAt is not null;
+
+    /// <summary>Whether an action has set the task's end for a later time.</summary>
+    public bool HasForcedEnd { get; set; }
 
     /// <summary>Whether a ratio has refused the launch, so that the master never lists the task.
     /// </summary>

@@ -42,7 +42,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
         }
 
         task.HasRandomId = true;
-        if (task.Replaces is { IsSameWork: true } old)
+        if (task.Replaces is { } old)
         {
             task.Subject = simulator.Random.Bits("replacement", old.Subject, occurrence: 0);
             return;
@@ -55,8 +55,8 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     /// <summary>Records the launch of the task that was prepared last.</summary>
     public void Add(ClusterTask task)
     {
-        task.Framework.Succession.Add();
-        if (task is { HasRandomId: true, Replaces: not { IsSameWork: true } })
+        task.Framework.Succession.Add(task);
+        if (task is { HasRandomId: true, Replaces: null })
         {
             _firstLaunches.Next(SubjectOfLikeTasks(task.Framework, task.Info));
         }
@@ -137,7 +137,11 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     private IEnumerable<TaskIdentity> DescribeTasksOfFramework(
         IGrouping<Framework, ClusterTask> tasks, bool isAction)
     {
-        var replicas = ReplicaChoice.ReplicasOf(tasks.Key);
+        // A service that is given up still had its place.
+        var replicas = ReplicaChoice.ReplicasOf(tasks.Key)
+            .UnionBy(tasks.Where(task => task.IsService(simulator)), task => task.Replica)
+            .OrderBy(task => task.Replica)
+            .ToList();
         var names = tasks.Select(task => task.Info.Name).ToHashSet();
         var byName = replicas.Where(task => names.Contains(task.Info.Name))
             .ToLookup(task => task.Info.Name);
@@ -174,9 +178,11 @@ internal sealed partial class TaskIdentities(Simulator simulator)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
                 LaunchedAt = task.LaunchedAt,
-                HasRun = task.Statuses.Any(status => status.State == TaskState.Running),
+                HasRun = task.RanAt is not null,
                 IsService = task.IsService(simulator),
                 IsReplacement = task.Replaces is not null,
+                Replica = task.Replica,
+                RanAt = task.RanAt,
             };
         }
     }
@@ -249,4 +255,10 @@ internal sealed record TaskIdentity(string Id, string Name, string Selector)
     public bool IsService { get; init; }
 
     public bool IsReplacement { get; init; }
+
+    /// <summary>The number of the task's replica; 0 from an older mock.</summary>
+    public int Replica { get; init; }
+
+    /// <inheritdoc cref="ClusterTask.RanAt"/>
+    public Instant? RanAt { get; init; }
 }

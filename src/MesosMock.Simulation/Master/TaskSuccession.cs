@@ -5,8 +5,9 @@ namespace MesosMock.Simulation.Master;
 /// <summary>
 /// Which task of one framework has replaced which. A task that replaces none begins a new replica,
 /// which is numbered in the order of launches; a replacement continues the replica of the task that
-/// it replaces. The wire does not say which task that is, so it is the most similar of the tasks
-/// that await one, and the oldest of those.
+/// it replaces. The wire does not say which task that is. It is the one whose own
+/// <see cref="WorkSign"/> the launch has. Otherwise it is a guess: the most similar of the tasks
+/// that await a replacement, and the oldest of those.
 /// </summary>
 internal sealed class TaskSuccession(Framework framework)
 {
@@ -19,11 +20,15 @@ internal sealed class TaskSuccession(Framework framework)
     private const int DoubtedMax = 8;
 
     private readonly LinkedDictionary<ClusterTask, Waiting> _waiting = new();
+    private readonly Dictionary<string, Waiting>[] _bySign = [.. WorkSigns.All.Select(CreateIndex)];
     private readonly Dictionary<string, List<Waiting>> _byName = [];
     private readonly Dictionary<(double Cpus, double Mem), List<Waiting>> _bySize = [];
 
     // Tasks that count as replaced, although the launch would have suited another task as well.
     private readonly List<ClusterTask> _doubted = [];
+
+    // The newest guesses, which a later launch with a sign of the old task corrects.
+    private readonly List<(Waiting Old, ClusterTask New)> _guesses = [];
 
     // What the newest prepared task replaces; null for nothing.
     private Match? _prepared;
@@ -40,6 +45,28 @@ internal sealed class TaskSuccession(Framework framework)
     /// <summary>How many launches that a ratio has refused await a replacement.</summary>
     public int RefusedCount { get; private set; }
 
+    /// <summary>The sign that a service has passed on to its replacement; null before one has.
+    /// </summary>
+    public WorkSign? LastingSign { get; private set; }
+
+    /// <summary>A task that was lost and runs again, and its replacement that runs too; none if
+    /// there is no such pair.</summary>
+    public static ClusterTask[] FindReturnedCopy(IReadOnlyList<ClusterTask> tasks)
+    {
+        var running = tasks.Where(task => task is { State: TaskState.Running, Kill: null });
+        foreach (var old in running.Where(task => task is { OverAt: not null, IsReplaced: true }))
+        {
+            var newest = running.LastOrDefault(task => task.LaunchedAt > old.LaunchedAt
+                && task.Replica == old.Replica && task.Framework == old.Framework);
+            if (newest is not null)
+            {
+                return [old, newest];
+            }
+        }
+
+        return [];
+    }
+
     public bool IsOpen(ClusterTask task) => task.IsReplaced
         ? _doubted.Contains(task) && Unreplaced.Any()
         : !task.IsKillAsked && _waiting.Contains(task);
@@ -48,26 +75,38 @@ internal sealed class TaskSuccession(Framework framework)
     /// fault may still drop it.</summary>
     public void Prepare(ClusterTask task)
     {
-        _prepared = _waiting.Count == 0 ? null : FindReplaced(task);
-        task.Replica = _prepared?.Task.Replica ?? (_replicas + 1);
-        if (_prepared is { Task: var old } match)
+        var mayReplace = _waiting.Count > 0 || _guesses.Count > 0;
+        _prepared = mayReplace ? FindBySign(task) ?? Guess(task) : null;
+        task.Replica = _prepared?.Old.Task.Replica ?? (_replicas + 1);
+        if (_prepared is { Old.Task: var old } match)
         {
-            task.Replaces = new(old.Id, old.Subject, match.IsSameWork);
+            task.Replaces = new(old.Id, old.Subject, match.Sign is not null, match.IsAmbiguous);
         }
     }
 
     /// <summary>Records the launch of the task that was prepared last.</summary>
-    public void Add()
+    public void Add(ClusterTask task)
     {
-        if (_prepared is not { Task: var old } match)
+        if (_prepared is not { Old.Task: var old } match)
         {
             _replicas++;
             return;
         }
 
         _prepared = null;
-        old.IsReplaced = true;
+        CorrectGuess(match.Old);
+        old.ReplacedAt = task.LaunchedAt;
         StopWaiting(old);
+        if (match is { Sign: not null, Old.IsService: true })
+        {
+            LastingSign = match.Sign;
+        }
+        else if (match is { Sign: null, Old.Signs: not [] })
+        {
+            _guesses.Add((match.Old, task));
+            _guesses.RemoveRange(0, Math.Max(0, _guesses.Count - DoubtedMax));
+        }
+
         if (match.IsAmbiguous && !old.IsKillAsked && _doubted.Count < DoubtedMax
             && !_doubted.Exists(doubted => doubted.Replica == old.Replica))
         {
@@ -77,8 +116,9 @@ internal sealed class TaskSuccession(Framework framework)
 
     /// <summary>A task has ended, is unreachable, or is to be killed.</summary>
     /// <param name="task">The task.</param>
+    /// <param name="isService">Whether it was meant to keep running.</param>
     /// <param name="needsReplacement">False for a job that has finished.</param>
-    public void OnOver(ClusterTask task, bool needsReplacement = true)
+    public void OnOver(ClusterTask task, bool isService, bool needsReplacement = true)
     {
         framework.Replicas.OnChange(task);
         if (!needsReplacement || task.IsReplaced || _waiting.Contains(task))
@@ -86,11 +126,12 @@ internal sealed class TaskSuccession(Framework framework)
             return;
         }
 
-        if (FindReturnedCopy(task) is { } returned)
+        _guesses.RemoveAll(guess => guess.New == task);
+        if (FindReturned(task) is { } returned)
         {
             // The framework keeps the old task, and gives up its replacement.
-            returned.IsReplaced = false;
-            task.IsReplaced = true;
+            returned.ReplacedAt = null;
+            task.ReplacedAt = task.LaunchedAt;
             return;
         }
 
@@ -99,7 +140,8 @@ internal sealed class TaskSuccession(Framework framework)
             _doubted.Clear();
         }
 
-        Wait(task);
+        // A task that its framework has killed may need no replacement, so none is certain.
+        Wait(new(task, isService, task.IsKillAsked ? [] : WorkSigns.FindOwn(task, Unreplaced)));
     }
 
     /// <summary>The master lists a task, perhaps one that it had lost.</summary>
@@ -119,6 +161,9 @@ internal sealed class TaskSuccession(Framework framework)
         framework.Replicas.OnChange(task);
     }
 
+    private static Dictionary<string, Waiting> CreateIndex(WorkSign _) =>
+        new(StringComparer.Ordinal);
+
     private static void Index<TKey>(
         Dictionary<TKey, List<Waiting>> index, TKey key, Waiting waiting)
         where TKey : notnull
@@ -131,8 +176,7 @@ internal sealed class TaskSuccession(Framework framework)
         Dictionary<TKey, List<Waiting>> index, TKey key, Waiting waiting)
         where TKey : notnull
     {
-        index[key].Remove(waiting);
-        if (index[key].Count == 0)
+        if (index.TryGetValue(key, out var list) && list.Remove(waiting) && list is [])
         {
             index.Remove(key);
         }
@@ -140,13 +184,12 @@ internal sealed class TaskSuccession(Framework framework)
 
     /// <summary>Ranks a candidate for being replaced by a task; each sign outweighs all later ones.
     /// A task that its framework has killed may need no replacement.</summary>
-    private static int RankOf(Waiting candidate, ClusterTask task, ReadOnlySpan<char> stem)
+    private static int RankOf(ClusterTask old, ClusterTask task, string stem)
     {
-        var old = candidate.Task;
         ReadOnlySpan<bool> signs =
         [
             old.Id == task.Id,
-            candidate.HasStem(stem),
+            stem is not "" && WorkSigns.Has(old, WorkSign.IdStem, stem),
             old.Info.Command == task.Info.Command,
             old.Info.Labels == task.Info.Labels,
             !old.IsKillAsked,
@@ -160,7 +203,12 @@ internal sealed class TaskSuccession(Framework framework)
         return rank;
     }
 
-    private ClusterTask? FindReturnedCopy(ClusterTask task) =>
+    /// <summary>The tasks of one ACCEPT are no answer to the refusal of an earlier one among them.
+    /// </summary>
+    private static bool MayAnswer(ClusterTask task, Waiting old) =>
+        !old.Task.IsRefused || old.Task.LaunchedAt < task.LaunchedAt;
+
+    private ClusterTask? FindReturned(ClusterTask task) =>
         task.Replaces is { } old
         && framework.Tasks.Find(old.Id) is { IsReplaced: true, IsKillAsked: false } copy
         && copy.Replica == task.Replica
@@ -168,26 +216,45 @@ internal sealed class TaskSuccession(Framework framework)
             ? copy
             : null;
 
-    private Match? FindReplaced(ClusterTask task)
+    private Match? FindBySign(ClusterTask task)
+    {
+        foreach (var sign in WorkSigns.All)
+        {
+            var index = _bySign[(int)sign].GetAlternateLookup<ReadOnlySpan<char>>();
+            if (index.Dictionary.Count > 0
+                && index.TryGetValue(WorkSigns.Of(task, sign), out var old) && MayAnswer(task, old))
+            {
+                return new(old, sign, IsAmbiguous: false);
+            }
+        }
+
+        var corrections =
+            from guess in _guesses
+            from own in guess.Old.Signs
+            where WorkSigns.Has(task, own.Sign, own.Text)
+            select new Match(guess.Old, own.Sign, IsAmbiguous: false);
+        return _guesses is [] ? null : corrections.FirstOrDefault();
+    }
+
+    private Match? Guess(ClusterTask task)
     {
         // Some frameworks give each launch a new name.
-        var hasName = _byName.TryGetValue(task.Info.Name, out var like);
-        if (like is null && !_bySize.TryGetValue(task.Size, out like))
+        if (!_byName.TryGetValue(task.Info.Name, out var like)
+            && !_bySize.TryGetValue(task.Size, out like))
         {
             return null;
         }
 
-        // The tasks of one ACCEPT are no answer to the refusal of an earlier one among them.
-        var known = like.Where(one => !one.Task.IsRefused || one.Task.LaunchedAt < task.LaunchedAt);
+        var known = like.Where(one => MayAnswer(task, one));
         var lost = known.Where(one => !one.Task.IsKillAsked).Take(CandidatesMax);
         var killed = known.Where(one => one.Task.IsKillAsked).Take(CandidatesMax);
-        var stem = WorkKey.StemOf(task.Id.Value);
+        var stem = WorkSigns.Of(task, WorkSign.IdStem).ToString();
         Waiting? best = null;
         var bestRank = -1;
         var isAmbiguous = false;
         foreach (var candidate in lost.Concat(killed))
         {
-            var rank = RankOf(candidate, task, stem);
+            var rank = RankOf(candidate.Task, task, stem);
             isAmbiguous |= rank == bestRank;
             if (rank > bestRank)
             {
@@ -197,15 +264,50 @@ internal sealed class TaskSuccession(Framework framework)
             }
         }
 
-        return best is null ? null : new(best.Task, hasName || best.HasStem(stem), isAmbiguous);
+        // The last of several equal tasks is as uncertain as the first.
+        return best is null ? null : new(best, Sign: null, isAmbiguous || _doubted is not []);
     }
 
-    private void Wait(ClusterTask task)
+    /// <summary>A task that was taken for the replacement of another one begins its own replica.
+    /// </summary>
+    private void CorrectGuess(Waiting old)
     {
-        var waiting = new Waiting(task);
+        var place = _guesses.FindIndex(guess => guess.Old == old);
+        if (place >= 0)
+        {
+            var task = _guesses[place].New;
+            _guesses.RemoveAt(place);
+            _doubted.Remove(old.Task);
+            framework.Replicas.OnChange(task);
+            _replicas++;
+            task.Replica = _replicas;
+            task.Replaces = null;
+        }
+    }
+
+    private void Wait(Waiting waiting)
+    {
+        var task = waiting.Task;
         _waiting.Add(task, waiting);
-        Index(_byName, task.Info.Name, waiting);
-        Index(_bySize, task.Size, waiting);
+        waiting.Signs.ForEach(own => _bySign[(int)own.Sign][own.Text] = waiting);
+
+        // The next job is no retry, and a sign that has lasted once is expected to last again.
+        var awaitsSign = waiting.Signs.Exists(own => waiting.IsService
+            ? own.Sign == LastingSign
+            : own.Text != task.Id.Value && own.Sign != WorkSign.Id);
+        if (!awaitsSign)
+        {
+            Index(_byName, task.Info.Name, waiting);
+        }
+
+        // A name that several tasks have, and that has no counter, is not new at each launch.
+        var mayBeRenamed = waiting.Signs.Exists(own => own.Sign == WorkSign.Name)
+            || WorkKey.StemOf(task.Info.Name).Length < task.Info.Name.Length;
+        if (!awaitsSign && waiting.IsService && (mayBeRenamed || task.IsKillAsked))
+        {
+            Index(_bySize, task.Size, waiting);
+        }
+
         RefusedCount += task.IsRefused ? 1 : 0;
         if (_waiting.Count > WaitingMax && _waiting.First is { } oldest)
         {
@@ -221,31 +323,26 @@ internal sealed class TaskSuccession(Framework framework)
         }
 
         _waiting.Remove(task);
+        waiting.Signs.ForEach(own => _bySign[(int)own.Sign].Remove(own.Text));
         Remove(_byName, task.Info.Name, waiting);
         Remove(_bySize, task.Size, waiting);
         RefusedCount -= task.IsRefused ? 1 : 0;
     }
 
-    /// <summary>A task that awaits a replacement.</summary>
-    private sealed class Waiting(ClusterTask task)
-    {
-        private readonly string _stem = WorkKey.StemOf(task.Id.Value).ToString();
+    /// <summary>A task that awaits a replacement, with the signs that only it has.</summary>
+    private sealed record Waiting(
+        ClusterTask Task, bool IsService, List<(WorkSign Sign, string Text)> Signs);
 
-        public ClusterTask Task { get; } = task;
-
-        public bool HasStem(ReadOnlySpan<char> stem) => !stem.IsEmpty && stem.SequenceEqual(_stem);
-    }
-
-    /// <param name="Task">The task that a launch replaces.</param>
-    /// <param name="IsSameWork">Whether a name or an id shows that.</param>
+    /// <param name="Old">The task that a launch replaces.</param>
+    /// <param name="Sign">What shows that; null for a guess.</param>
     /// <param name="IsAmbiguous">Whether the launch suits another task as well.</param>
-    private sealed record Match(ClusterTask Task, bool IsSameWork, bool IsAmbiguous);
+    private sealed record Match(Waiting Old, WorkSign? Sign, bool IsAmbiguous);
 }
 
 /// <summary>The task that another one replaces. It refers to no task, since a chain of all
 /// predecessors would never be freed.</summary>
 /// <param name="Id">The id of the replaced task.</param>
 /// <param name="Subject">The key of its random draws.</param>
-/// <param name="IsSameWork">Whether a name or an id shows the relation, and not only the size.
-/// </param>
-internal sealed record ReplacedTask(TaskId Id, ulong Subject, bool IsSameWork);
+/// <param name="IsCertain">Whether a sign shows the relation.</param>
+/// <param name="IsAmbiguous">Whether the launch suits another task as well.</param>
+internal sealed record ReplacedTask(TaskId Id, ulong Subject, bool IsCertain, bool IsAmbiguous);

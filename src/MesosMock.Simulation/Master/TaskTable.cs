@@ -37,7 +37,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.Statuses = [status];
         HoldResources(task);
         task.Framework.Succession.Prepare(task);
-        task.Framework.Succession.Add();
+        task.Framework.Succession.Add(task);
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
     }
@@ -310,8 +310,9 @@ internal sealed class TaskTable(Simulator simulator)
 
     private void NoteOver(ClusterTask task, TaskState state)
     {
-        var isDone = state == TaskState.Finished && !task.IsService(simulator);
-        task.Framework.Succession.OnOver(task, needsReplacement: !isDone);
+        var isService = task.IsService(simulator);
+        var isDone = state == TaskState.Finished && !isService;
+        task.Framework.Succession.OnOver(task, isService, needsReplacement: !isDone);
     }
 
     private static bool RepeatsLastState(ClusterTask task, TaskStatusInfo status) =>

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// Identifies a task across its relaunches: by its name, or, if tasks of that name ran in parallel,
-/// by the stem of its id. Waits, scenarios, the linter and faults all use this key.
+/// by the stem of its id. <see cref="TaskSuccession"/> says which task replaced which.
 /// </summary>
 /// <param name="Framework">The name of the tasks' framework.</param>
 /// <param name="Text">The tasks' name, or the stem of their ids.</param>
@@ -19,6 +19,7 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     private const string Separator = "[._:-]";
 
     private const string TrailingNumberOrHash = $"{Separator}({Number}|{ShortHash})";
+    private const string TrailingRetry = $"{Separator}(retry|try|attempt){Separator}?[0-9]*";
     private const string TrailingUuid = $"(^|{Separator}){Uuid}";
     private const string LeadingUuidOrHash = $"({Uuid}|{LongHash})({Separator}|$)";
 
@@ -60,15 +61,24 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
     }
 
     /// <summary>An id without its trailing counter.</summary>
-    public static ReadOnlySpan<char> WithoutCounter(string id)
+    public static ReadOnlySpan<char> WithoutCounter(string id) => Before(Counter(), id);
+
+    /// <summary>An id or a name without a trailing count of retries.</summary>
+    public static ReadOnlySpan<char> WithoutRetry(string text) => Before(Retry(), text);
+
+    private static ReadOnlySpan<char> Before(Regex end, string text)
     {
-        var counters = Counter().EnumerateMatches(id);
-        return counters.MoveNext() ? id.AsSpan(0, counters.Current.Index) : id;
+        var matches = end.EnumerateMatches(text);
+        return matches.MoveNext() ? text.AsSpan(0, matches.Current.Index) : text;
     }
 
-    // A number, a hash or a UUID at the end, with the separator before it.
+    // For example "-retry3" in "train-retry3", or ".attempt_2".
+    [GeneratedRegex($"{TrailingRetry}$")]
+    private static partial Regex Retry();
+
+    // A number, a count of retries, a hash or a UUID at the end, with the separator before it.
     // For example ".17" in "web.17", or "-5f3a9c" in "web-5f3a9c".
-    [GeneratedRegex($"({TrailingNumberOrHash}|{TrailingUuid})$")]
+    [GeneratedRegex($"({TrailingRetry}|{TrailingNumberOrHash}|{TrailingUuid})$")]
     private static partial Regex Counter();
 
     // An id that is only a number, or a UUID or a hash at the start with the separator after it.

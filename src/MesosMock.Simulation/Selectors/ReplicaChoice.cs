@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Selectors;
 
-/// <summary>Evaluates the selector fields <c>replica</c> and <c>else_replica</c> for one framework.
-/// They count the replicas that the rest of a selector matches, whatever their state.</summary>
+/// <summary>Evaluates the selector fields that count one framework's replicas, whatever their
+/// state.</summary>
 internal sealed class ReplicaChoice(Framework framework)
 {
     // Each action and wait brings a new selector.
@@ -83,6 +83,11 @@ internal sealed class ReplicaChoice(Framework framework)
 
         var like = replicas.FindAll(task => HasFields(task, selector));
         var named = like.FindAll(selector.IsNamed);
+        if (selector.Find(TargetField.ElseJob) is { } job && (named is [] || selector.Names is []))
+        {
+            var numbers = job.Globs.Select(glob => int.TryParse(glob.Text, out var n) ? n : 0);
+            return new(selector, IsByOrderAlone: true, [.. numbers], Last: int.MaxValue);
+        }
 
         // A simulated competitor never has the name, and is not the framework that is meant.
         var fallback = framework.IsPhantom ? null : selector.Find(TargetField.ElseReplica);

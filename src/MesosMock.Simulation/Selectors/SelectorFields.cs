@@ -28,6 +28,10 @@ internal enum TargetField
 
     /// <summary>That place without the selector's names, if no task has one of them.</summary>
     ElseReplica,
+
+    /// <summary>The number of a job among all work that its framework has begun, if no task has one
+    /// of the selector's names.</summary>
+    ElseJob,
 }
 
 /// <summary>The selector fields of each kind of target, and their names.</summary>
@@ -48,6 +52,7 @@ internal static class TargetFields
         ("mem", TargetField.Mem),
         ("replica", TargetField.Replica),
         ("else_replica", TargetField.ElseReplica),
+        ("else_job", TargetField.ElseJob),
         ("label.", TargetField.Label),
         ("attr.", TargetField.Attribute),
     ];
@@ -66,7 +71,7 @@ internal static class TargetFields
 
     /// <summary>Whether a field counts tasks, and so depends on other tasks.</summary>
     public static bool IsOrder(TargetField field) =>
-        field is TargetField.Replica or TargetField.ElseReplica;
+        field is TargetField.Replica or TargetField.ElseReplica or TargetField.ElseJob;
 
     /// <summary>Why a value is invalid for a field; null if it is valid.</summary>
     public static ActionRefusal? Check(TargetKind kind, TargetField field, string value)

@@ -65,7 +65,7 @@ internal static class SelectorMatcher
             TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.ResourcesView),
 
             // The selector evaluates these fields, since they depend on its other ones.
-            TargetField.Replica or TargetField.ElseReplica => true,
+            _ when TargetFields.IsOrder(condition.Field) => true,
             _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 
@@ -79,7 +79,7 @@ internal static class SelectorMatcher
             TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.Resources),
 
             // A snapshot does not know the order of replicas, so only a name can match.
-            TargetField.ElseReplica => true,
+            TargetField.ElseReplica or TargetField.ElseJob => true,
             _ => MatchesTaskField(condition, task.Info, task.Role, task.State),
         };
 

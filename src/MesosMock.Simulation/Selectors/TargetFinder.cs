@@ -48,9 +48,9 @@ internal sealed class TargetFinder(Simulator simulator)
 
         return found;
 
-        // A replica is its newest task, also while a replaced one is still listed.
-        bool IsSelected(ClusterTask task) =>
-            selector.Matches(task) && !(selector.HasOrder && task.IsReplaced);
+        // A replica is its newest task, or the next one if an action is about to end that.
+        bool IsSelected(ClusterTask task) => selector.Matches(task)
+            && !(selector.HasOrder && (task.IsReplaced || task.HasForcedEnd));
     }
 
     /// <summary>Whether an agent has a live task that a selector matches.</summary>

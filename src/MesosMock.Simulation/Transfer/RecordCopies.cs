@@ -256,6 +256,8 @@ internal static class RecordCopies
         HasRun = codec.Flag(source?.HasRun),
         IsService = codec.Flag(source?.IsService),
         IsReplacement = codec.Flag(source?.IsReplacement),
+        Replica = codec.Number(source?.Replica),
+        RanAt = codec.NumberOrNull(source?.RanAt),
     };
 
     private static AgentChange CopyAgentChange(ViewCodec codec, AgentChange? source) => new(

@@ -27,7 +27,24 @@ internal static class StoryCopies
         Hits = codec.List(source?.Hits, CopyHit),
         OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
         EndedAt = codec.NumberOrNull(source?.EndedAt),
+        Work = codec.PartOrNull(source?.Work, CopyWork),
+        Told = codec.List(source?.Told, CopyTold),
+        HasMoreHits = codec.Flag(source?.HasMoreHits),
     };
+
+    private static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(
+        codec.Number(source?.Running),
+        codec.Number(source?.Services),
+        codec.Flag(source?.MayGrow),
+        codec.Flag(source?.HasOnlyJobs),
+        codec.Number(source?.StartTime));
+
+    private static ToldFailure CopyTold(ViewCodec codec, ToldFailure? source) => new(
+        codec.Name(source?.Framework),
+        codec.Number(source?.Replica),
+        codec.Text(source?.Task),
+        codec.Number(source?.State),
+        codec.Flag(source?.IsService));
 
     private static StoryHit CopyHit(ViewCodec codec, StoryHit? source) => new(
         codec.Number(source?.Sequence),
@@ -40,6 +57,8 @@ internal static class StoryCopies
         Fault = codec.TextOrNull(source?.Fault),
         Firings = codec.Number(source?.Firings),
         Replicas = codec.Number(source?.Replicas),
+        Running = codec.Number(source?.Running),
+        MendedAfter = codec.Number(source?.MendedAfter),
     };
 
     private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(

@@ -7,11 +7,13 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial class FaultView
 {
+    private readonly ImmutableHashSet<(FrameworkId Framework, int Replica)> _replicas;
     private readonly ImmutableHashSet<(FrameworkId Framework, string Name)> _successors;
 
     internal FaultView(FaultRule rule)
     {
-        _successors = rule.ReplacementTasks;
+        _replicas = rule.Replicas;
+        _successors = rule.Names;
         Number = rule.Number;
         FaultId = rule.Options.Fault;
         Selector = rule.Target;
@@ -39,7 +41,8 @@ public sealed partial class FaultView
             return true;
         }
 
-        return !_successors.IsEmpty && _successors.Contains((task.FrameworkId, task.Info.Name));
+        return _replicas.Contains((task.FrameworkId, task.Replica))
+            || _successors.Contains((task.FrameworkId, task.Info.Name));
     }
 
     /// <summary>The fault rule's number.</summary>

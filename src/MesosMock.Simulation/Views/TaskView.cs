@@ -31,7 +31,12 @@ public sealed partial class TaskView
         StatusUpdateUuid = task.StatusUpdateUuid;
         HoldsResources = task.HoldsResources;
         Process = task.Process?.View;
+        Replica = task.Replica;
     }
+
+    /// <summary>The number that the task shares with its replacements; 0 from an older mock.
+    /// </summary>
+    internal int Replica { get; }
 
     /// <summary>What the scheduler launched: name, labels, checks, container and so on.</summary>
     public TaskInfo Info { get; }

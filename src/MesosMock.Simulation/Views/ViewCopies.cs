@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Views;
 
 // How snapshots are sent to another process: see ViewCodec. A new property of a type is a new line
@@ -135,6 +137,7 @@ public sealed partial class TaskView
         HoldsResources = codec.Flag(source?.HoldsResources);
         _earlier = codec.List(source?._earlier, RecordCopies.Of);
         Process = codec.PartOrNull(source?.Process, CopyProcess);
+        Replica = codec.Number(source?.Replica);
     }
 
     private static ProcessView CopyProcess(ViewCodec codec, ProcessView? process) => new(
@@ -211,5 +214,13 @@ public sealed partial class FaultView
         HealsAt = codec.NumberOrNull(source?.HealsAt);
         Parameters = codec.List(source?.Parameters, RecordCopies.Of);
         HasRunOut = codec.Flag(source?.HasRunOut);
+        _replicas = [.. codec.List<(FrameworkId, int)>(source?._replicas.ToArray(), CopyReplica)];
+    }
+
+    private static (FrameworkId, int) CopyReplica(
+        ViewCodec codec, (FrameworkId Framework, int Replica) source)
+    {
+        var framework = new FrameworkId(codec.Name(source.Framework.Value));
+        return (framework, codec.Number<int>(source.Replica));
     }
 }

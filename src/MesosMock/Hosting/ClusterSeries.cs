@@ -124,9 +124,7 @@ internal sealed class ClusterSeries(
         async Task<HostedCluster> StartAsync(MasterServerOptions options)
         {
             var live = replay.Adapt(Configuration.Configured);
-            var design = replay.Adapt(First.Options.Cluster.Design);
-            var cluster = options.Cluster.With(live) with { Design = design };
-            options = options with { Cluster = cluster };
+            options = options with { Cluster = options.Cluster.With(live) };
             Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
             await Configuration.MoveToAsync(Current.Server, live);
             return Current;

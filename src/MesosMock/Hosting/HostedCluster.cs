@@ -19,7 +19,6 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private readonly LiveChecks _live;
     private readonly BindingHost _tests;
     private readonly TaskCompletionSource<ITestHost> _testsReady;
-    private SeenReplicas? _earlierReplicas;
 
     private HostedCluster(
         SupervisedMock mock,
@@ -137,19 +136,17 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints, and
-    /// what is known of the framework's services. The connection that waits for the response to its
-    /// replay request stays open until this cluster is disposed.</summary>
+    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints. The
+    /// connection that waits for the response to its replay request stays open until this cluster
+    /// is disposed.</summary>
     /// <param name="detach">Ends the use of this cluster.</param>
     /// <param name="start">Starts the fresh cluster, given options for the same addresses.</param>
     public async Task<HostedCluster> ReplaceAsync(
         Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
         var options = OptionsOfSuccessor;
-        var (breakpoints, seen) = await Server.ReadAsync(cluster => (
-            cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray(),
-            cluster.Simulator.Observers.Scheduler.Replicas));
-        var replicas = seen?.After(_earlierReplicas) ?? _earlierReplicas;
+        var breakpoints = await Server.ReadAsync(cluster =>
+            cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray());
 
         detach();
         await EndChecksAsync();
@@ -157,7 +154,6 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         await Server.ReleasePortsAsync();
 
         var fresh = await start(options);
-        fresh._earlierReplicas = _replays is { LearnsAnew: true } ? null : replicas;
         foreach (var expression in breakpoints.Except(Watched.OwnBreakpoints))
         {
             await fresh.ActAsync($"{BreakActions.Noun} {expression}");
@@ -197,7 +193,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         supervisor.OnLines = lines => log?.Write(lines);
         if (replay is not null && supervisor.Process is { } process)
         {
-            var player = new LiveReplay(replay, _live, Watched, _earlierReplicas);
+            var player = new LiveReplay(replay, _live, Watched);
             Checks.BeginReplay(
                 replay.Title,
                 token => player.PlayAsync(process, ShowReplay, token),

@@ -27,7 +27,8 @@ public sealed class SplitDurationTests
     {
         var target = ActionCatalogue.Find(action)!.Info.Targets is null ? "" : " all";
         var id = action == "fault add" ? " conn.reset" : "";
-        var typed = $"{action}{id} --{parameter} 5 min{target}";
+        var state = action == "tasks force" ? " FAILED" : "";
+        var typed = $"{action}{id} --{parameter} 5 min{target}{state}";
 
         foreach (var line in (string[])[typed, ActionRequest.ToLine(typed.Split(' '))])
         {

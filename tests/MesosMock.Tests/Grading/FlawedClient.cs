@@ -181,6 +181,7 @@ internal abstract class FlawedClient(
         if (isDue && ExitCode is null)
         {
             ExitCode = code;
+            traits.Account?.AddRange(code == 0 ? [] : ["it crashed"]);
             Disconnect();
         }
     }

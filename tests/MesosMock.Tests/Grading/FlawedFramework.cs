@@ -232,6 +232,7 @@ internal sealed partial class FlawedFramework(
         var isOver = state.IsTerminal() || state is TaskState.Unreachable or TaskState.Unknown;
         if (slot is not null && (!isOver || Ignores(status)))
         {
+            Traits.Account?.AddRange(isOver ? [$"it ignored the end of {slot.Name}"] : []);
             OnAlive(slot, status);
         }
         else if (slot is not null)
@@ -261,6 +262,10 @@ internal sealed partial class FlawedFramework(
             && !_slots.Exists(slot => TaskDesign.SidecarOf(slot) == id))
         {
             _strays.TryAdd(id, Now);
+        }
+        else if (Has(Bug.KeepsReplacedTasks))
+        {
+            Traits.Account?.Add($"it kept {id.Value}");
         }
     }
 
@@ -325,6 +330,7 @@ internal sealed partial class FlawedFramework(
         slot.HasData &= !slot.HasLostVolume;
         if (Has(Bug.RemembersOneFailure) && _slots.Find(other => other.Task is null) is { } waiting)
         {
+            Traits.Account?.Add($"it forgot {waiting.Name}");
             waiting.Due = Never;
         }
 
@@ -370,12 +376,16 @@ internal sealed partial class FlawedFramework(
         }
 
         _ends++;
+        slot.Failures++;
+        slot.Pause = Traits.Backoff?.Invoke(slot.Failures) ?? slot.Pause;
         ExitIf(_ends == 2 && Has(Bug.CrashesAtSecondEnd));
         Free(slot, Has(Bug.RelaunchesWithoutPause) ? 0 : slot.Pause);
         RestartGang(slot);
         if ((Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
-            || slot.Name == Traits.ForgottenWork)
+            || slot.Name == Traits.ForgottenWork || slot.Failures >= Traits.FailuresMax
+            || _ends == Traits.ForgottenFailure)
         {
+            Traits.Account?.Add($"it gave up {slot.Name}");
             slot.Due = Never;
         }
     }
@@ -488,6 +498,11 @@ internal sealed partial class FlawedFramework(
         var id = isReused ? slot.EndedId!.Value.Value : Traits.IdOf(slot.Name, ++_launches);
         var name = Traits.TaskName ?? Traits.NameOf(slot.Name);
         var task = TestFramework.TaskOf(offer, id) with { Name = name };
+        if (Traits.CommandOf?.Invoke(slot.Name) is { } command)
+        {
+            task = task with { Command = new() { Value = command } };
+        }
+
         _offers.Remove(offer);
         slot.Task = task.TaskId;
         slot.Agent = offer.AgentId;

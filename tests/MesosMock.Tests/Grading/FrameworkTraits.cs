@@ -17,6 +17,23 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// launch.</summary>
     public Func<string, int, string> IdOf { get; init; } = (work, launch) => $"{work}.{launch}";
 
+    /// <summary>Makes a task's command from the name of its work item; null for one command.
+    /// </summary>
+    public Func<string, string>? CommandOf { get; init; }
+
+    /// <summary>The seconds before a retry, by the number of the work item's failures; null for a
+    /// pause that grows while tasks crash at their start.</summary>
+    public Func<int, double>? Backoff { get; init; }
+
+    /// <summary>At which failure of a work item the framework gives it up.</summary>
+    public int FailuresMax { get; init; } = int.MaxValue;
+
+    /// <summary>At which of all its failures the framework forgets to retry.</summary>
+    public int? ForgottenFailure { get; init; }
+
+    /// <summary>Where the framework writes what it has done wrong; null for nowhere.</summary>
+    public List<string>? Account { get; init; }
+
     public Design Design { get; init; }
 
     /// <summary>The only work item to which the test framework's task design and unhandled message
@@ -311,6 +328,8 @@ internal sealed record WorkSlot(string Name)
     public double LaunchedAt { get; set; }
 
     public double Pause { get; set; }
+
+    public int Failures { get; set; }
 
     /// <summary>Without a task, when to launch; with a task, when to reconcile it.</summary>
     public double Due { get; set; }

@@ -69,6 +69,10 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>An observer that sees the scenario after each time step; null for none.</summary>
     public Action<ScenarioProgress>? Watcher { get; set; }
 
+    /// <summary>Whether the stories see the framework's process, as after <c>mesosmock --</c>.
+    /// </summary>
+    public bool ShowsProcess { get; set; }
+
     public bool IsWatched => Watcher is not null;
 
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
@@ -273,6 +277,13 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
 
         Supervise();
+        if (ShowsProcess)
+        {
+            var state = ExitCode is null ? SchedulerState.Running : SchedulerState.Exited;
+            _cluster.Simulator.Observers.Scheduler.Update(
+                new("flawed") { State = state, ExitCode = ExitCode });
+        }
+
         if (Now.Ticks % Linter.TickInterval.Ticks == 0)
         {
             _linter.Tick(_ => false);

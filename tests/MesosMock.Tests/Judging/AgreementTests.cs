@@ -147,7 +147,8 @@ public sealed partial class AgreementTests
             $"{string.Join(" | ", verdicts)}\n{export}");
         if (export != WithoutCure(export))
         {
-            Assert.Equal("Pass", row.Describe(await PlayAsync(row, export)));
+            var cured = await PlayAsync(row, export);
+            Assert.True(row.Describe(cured) == "Pass", $"{cured}\n{export}");
         }
     }
 

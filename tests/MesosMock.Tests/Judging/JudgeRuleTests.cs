@@ -88,19 +88,6 @@ public sealed class JudgeRuleTests
         Assert.Equal(["work-0", "work-1", "work-2"], problem?.Tasks);
     }
 
-    [Theory]
-    [InlineData(3, false)]
-    [InlineData(4, true)]
-    public void An_observed_replica_count_is_treated_as_final_only_until_it_changes(
-        int count, bool mayGrow)
-    {
-        var certain = new SeenReplicas(3, MayGrow: false);
-
-        var seen = new SeenReplicas(count, MayGrow: true).After(certain);
-
-        Assert.Equal(new SeenReplicas(count, mayGrow), seen);
-    }
-
     [Fact]
     public void An_agent_outage_is_not_fast_forwarded_while_the_health_probe_fails()
     {

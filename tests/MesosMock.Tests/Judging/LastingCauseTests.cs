@@ -35,7 +35,7 @@ public sealed class LastingCauseTests
     }
 
     [Fact]
-    public void Under_a_failure_ratio_the_verdict_stays_open_and_counts_the_recoveries()
+    public void A_ratio_is_judged_by_the_failures_that_are_over_and_counts_the_recoveries()
     {
         var options = GradeCluster.For(FrameworkKind.Batch, SimulatedGrade.Full().Server);
         var run = new HandRun(new(Purpose: Purpose.Queue), options);
@@ -43,7 +43,9 @@ public sealed class LastingCauseTests
 
         var during = Enumerable.Range(0, 200).Select(_ => run.Wait(1)).ToList();
 
-        Assert.All(during, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
+        var early = during.Where(story => story.End.Contains(" 0 mended"));
+        Assert.All(early, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
+        Assert.Equal(Verdict.Pass, during[^1].Judgement?.Verdict);
         Assert.Matches(@"^\d\d failures, \d\d mended, .*the ratio task_failed", during[^1].End);
     }
 

@@ -37,12 +37,14 @@ public sealed class ExportTests
 
         Export();
 
+        const string Running =
+            "when = \"count(task(web-1,else_replica=1,state=RUNNING)) > 0\", within = \"2m\"";
         Assert.Equal(
-            """
+            $$"""
             step = [
               { never = "lint(error)" },
-              { wait = "steady", within = "60s" },
-              { do = "tasks force task(web-1,else_replica=1) FAILED" },
+              { wait = "count(task(state=RUNNING)) >= 1", within = "60s" },
+              { {{Running}}, do = "tasks force task(web-1,else_replica=1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8
@@ -132,7 +134,6 @@ public sealed class ExportTests
                 "tasks force task(web-1,else_replica=1) LOST", "master failover --gap 1s",
             ],
             steps.SelectMany(step => step.Lines));
-        Assert.Null(steps[0].Expression);
         Assert.Equal("count(task(web-1,else_replica=1,state=RUNNING)) > 0", steps[2].Expression);
     }
 

@@ -31,7 +31,7 @@ public sealed class InterpreterTests
     [InlineData("{ do = 'fault add conn.reset --at 5s' }, { expect = 'not fault(*)' },"
         + "{ expect = 'fault(conn.reset) == 1' }", "pass pass pass: 0")]
     [InlineData("{ wait = 'steady or call(*)' }, { do = 'panic' }, { expect = 'steady' }",
-        "pass pass broken: 4")]
+        "pass pass fail: 1")]
     [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
         + "{ expect = 'count(agent(*)) == 4' }", "pass pass pass: 0")]
     public void Each_kind_of_scenario_step_gives_its_expected_verdict(string steps, string expected)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
@@ -62,8 +63,10 @@ public sealed class ExportedBugTests
             var run = new HandRun(bug);
             if (TryAll(run) is { } trial)
             {
-                await AssertTellsApartAsync(run.Export(), bug);
-                var note = await FailsAloneAsync(run.ExportFailed(), bug) ? "" : ", not alone";
+                await AssertTellsApartAsync(await FitToMendedAsync(run.Export()), bug);
+                var text = await FitToMendedAsync(run.ExportFailed());
+                var note = await FailsAloneAsync(text, bug) ? "" : ", not alone";
+                note += text == run.ExportFailed() ? "" : ", mended code is told other failures";
                 found.Add($"{bug}: {trial}{note}\n");
             }
         }
@@ -90,7 +93,11 @@ public sealed class ExportedBugTests
         run.Act("master failover --gap 2s --agents-back uniform(10s,30s)", 70);
         run.Act(Cut, 80);
 
-        await AssertTellsApartAsync(run.Export(), Bug.ReplacesWhatIsUnanswered);
+        // The copies have put all tasks on one agent, which mended code does not do.
+        var text = run.Export();
+        var mended = await HandRun.PlayAsync(text, Bug.None);
+        Assert.Contains("has not met the same failures", mended.AbortReason);
+        await AssertTellsApartAsync(WithoutTold(text), Bug.ReplacesWhatIsUnanswered);
     }
 
     [Fact]
@@ -104,12 +111,23 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
+    private static string WithoutTold(string text) =>
+        Regex.Replace(text, @"\[told\]\n(.+\n)+", "");
+
+    /// <summary>A mended framework may be told of fewer failures, as when it begins to checkpoint.
+    /// The user then deletes the table.</summary>
+    private static async Task<string> FitToMendedAsync(string text) =>
+        (await HandRun.PlayAsync(text, Bug.None)).Verdict == Verdict.Unclear
+            ? WithoutTold(text)
+            : text;
+
     /// <summary>Whether the scenario exported from a single story fails. Some bugs show only after
     /// earlier actions, and the file then warns of that.</summary>
     private static async Task<bool> FailsAloneAsync(string text, Bug bug)
     {
         var mended = await HandRun.PlayAsync(text, Bug.None);
-        var details = string.Join("; ", mended.Steps.SelectMany(step => step.Details));
+        var details = mended.AbortReason
+            ?? string.Join("; ", mended.Steps.SelectMany(step => step.Details));
         Assert.True(mended.Verdict == Verdict.Pass, $"without {bug}: {details}\n{text}");
         var hasFailed = (await HandRun.PlayAsync(text, bug)).Verdict == Verdict.Fail;
         Assert.True(hasFailed || text.Contains("if it passes with the bug"), text);

@@ -95,7 +95,7 @@ public sealed class FailureSourceTests
         var text = run.ExportFailed();
 
         Assert.StartsWith("configuration: ", story.Title);
-        Assert.True(story.Outcome == StoryOutcome.Failed, story.End);
+        Assert.True(story.Outcome == StoryOutcome.Failed, $"{story.End}\n{text}");
         Assert.Contains(line, text);
         Assert.DoesNotContain("\nratio_", text);
         await AssertTwoSidesAsync(text);
@@ -192,7 +192,6 @@ public sealed class FailureSourceTests
 
         Assert.DoesNotContain("wait = \"steady\"", text);
         Assert.Contains("state=STAGING", text);
-        Assert.Contains("[framework]\nreplicas = 3", text);
         await AssertTwoSidesAsync(text);
     }
 

@@ -15,6 +15,7 @@ internal sealed class NamingForm
     private readonly (Part Part, string Separator)[] _name;
     private readonly (Part Part, string Separator)[] _id;
     private readonly bool _isNameId;
+    private readonly bool _countsRetries;
     private int _runs;
 
     public NamingForm(int seed)
@@ -28,6 +29,7 @@ internal sealed class NamingForm
         var unique = _random.GetItems(NewAtEachLaunch, 1)[0];
         id.Insert(_random.Next(id.Count + 1), (unique, _random.GetItems(Separators, 1)[0]));
         _id = [.. id];
+        _countsRetries = _random.Next(6) == 0;
     }
 
     private enum Part
@@ -59,6 +61,7 @@ internal sealed class NamingForm
         var runUuid = NextUuid();
         var launch = 0;
         var id = "";
+        Dictionary<string, (string Id, int Retries)> firstIds = [];
         return new()
         {
             ForgottenWork = forgotten,
@@ -66,6 +69,14 @@ internal sealed class NamingForm
             {
                 launch = number;
                 id = Fill(_id, work);
+                if (_countsRetries)
+                {
+                    // The id of the work's first launch lasts, with a count behind it.
+                    var (first, retries) = firstIds.GetValueOrDefault(work, (id, 0));
+                    firstIds[work] = (first, retries + 1);
+                    id = $"{first}-retry{retries}";
+                }
+
                 return id;
             },
             NameOf = work => _isNameId ? id : Fill(_name, work),
@@ -89,7 +100,8 @@ internal sealed class NamingForm
     }
 
     public override string ToString() =>
-        $"name {(_isNameId ? "as id" : string.Concat(_name))}; id {string.Concat(_id)}";
+        $"name {(_isNameId ? "as id" : string.Concat(_name))}; id {string.Concat(_id)}"
+        + (_countsRetries ? " and retries" : "");
 
     private (Part, string)[] Draw(int count)
     {

@@ -10,7 +10,7 @@ public sealed class StoryExportTests
     private const string Drop = "tasks force task({task}) DROPPED";
 
     [Theory]
-    [InlineData($"{Fail}@20;master failover@40;{Drop}@20", "DROPPED")]
+    [InlineData($"{Fail}@20;master failover@40;{Drop}@20", "FAILED;DROPPED")]
     [InlineData($"{Drop}@20;frameworks disconnect all@20", "DROPPED")]
     [InlineData($"{Drop}@200;{Fail}@20", "DROPPED")]
     [InlineData($"agents partition agent(S1)@100;{Drop}@20", "DROPPED")]

@@ -273,7 +273,8 @@ public sealed class StoryTests
         var suggestion = run.Act(line, 6).Suggestion;
 
         Assert.Contains(reason, suggestion?.Reason);
-        Assert.NotNull(run.Act(suggestion!.Line, 2).Judgement?.Problem?.Tasks[0]);
+        var story = run.Act(suggestion!.Line, 2);
+        Assert.True(story.Told is not [] || story.Judgement?.Problem?.Tasks is [_, ..], story.End);
     }
 
     [Fact]

@@ -144,9 +144,7 @@ internal sealed class TaskEnds
     {
         var earlier =
             Unreplaced.FindAll(end => work is null || end.First.Sequence < _accept?.Sequence);
-        var isNameless = work is null || _result.Played is { Framework.IsByNumber: true };
-        var sameWork = earlier.FindLast(end => end.Work == work);
-        return sameWork ?? (isNameless ? earlier.LastOrDefault() : null);
+        return earlier.FindLast(end => work is null || end.Work == work);
     }
 }
 

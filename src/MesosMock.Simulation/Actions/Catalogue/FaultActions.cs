@@ -223,12 +223,12 @@ internal sealed class FaultShortcut(
 
     public override ActionOutcome Run(ActionContext context)
     {
-        var refusal = RefuseLaunched(context, out var successorNames) ?? RefuseUnknown(context);
-        if (refusal is not null)
+        if (RefuseUnknown(context) is { } refusal)
         {
             return refusal;
         }
 
+        var launched = FindLaunched(context);
         var id = FaultIdOf(context);
         var line = $"fault add {id} {WriteTargets(context)}";
 
@@ -257,20 +257,20 @@ internal sealed class FaultShortcut(
         }
 
         var outcome = context.Simulator.Actions.Run(line, context.Sequence);
-        if (successorNames is null)
+        if (launched is [])
         {
             return outcome;
         }
 
+        var works = string.Join(", ", launched.Select(task => task.Info.Name).Distinct().Order());
         return outcome with
         {
-            Effect = $"for the next launch of {successorNames}: {outcome.Effect}",
+            Effect = $"for the next launch of {works}: {outcome.Effect}",
             Facts = outcome.Facts with { WaitsForLaunch = true },
         };
     }
 
-    public override ActionRefusal? WhyNot(ActionContext context) =>
-        RefuseLaunched(context, out _) ?? RefuseUnknown(context);
+    public override ActionRefusal? WhyNot(ActionContext context) => RefuseUnknown(context);
 
     public static IEnumerable<FaultShortcut> All() =>
     [
@@ -469,44 +469,22 @@ internal sealed class FaultShortcut(
         _ => null,
     };
 
-    /// <summary>
-    /// A fault that must begin before a task runs is aimed at its replacement task, if the name
-    /// shows which that is.
-    /// </summary>
-    private ActionRefusal? RefuseLaunched(ActionContext context, out string? successorNames)
+    /// <summary>The targets, if the fault comes too late for all of them, and so is aimed at their
+    /// replacements; else none.</summary>
+    private IReadOnlyList<ClusterTask> FindLaunched(ActionContext context)
     {
-        successorNames = null;
         var selectsExistingTasks = info.Targets == TargetKind.Task
             && context.Line.Selectors.All(selector => selector.SelectsExistingTasks);
         if (!selectsExistingTasks)
         {
-            return null;
+            return [];
         }
 
         var found = context.FindTargets<ClusterTask>(TargetKind.Task).Found;
-        if (found.Count == 0)
-        {
-            return null;
-        }
-
         var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
-        if (found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task)))
-        {
-            return null;
-        }
-
-        var successors = new ReplacementTasks();
-        successors.Add(found);
-        if (successors.Names.Count == 0)
-        {
-            return ActionRefusal.Impossible(
-                $"task {found[0].Id.Value} is launched already, and its name tells nothing of its "
-                    + "successor: it is its id, or other tasks have it, too; a selector such as "
-                    + "task(web-*) names later ones");
-        }
-
-        successorNames = string.Join(", ", successors.Names);
-        return null;
+        return found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task))
+            ? []
+            : found;
     }
 
     private string FaultIdOf(ActionContext context) =>

@@ -16,6 +16,7 @@ internal sealed class TaskAction(ActionInfo info)
     private const string Message = "message";
     private const string Illegal = "illegal";
     private const string Rate = "rate";
+    private const string After = "after";
     private const string Text = "text";
 
     public static readonly TaskAction[] All =
@@ -42,6 +43,7 @@ internal sealed class TaskAction(ActionInfo info)
                     ParameterType.Flag,
                     "also for ended tasks, which breaks the protocol"),
                 new(Rate, ParameterType.Rate, "updates per second; default: all at once"),
+                new(After, ParameterType.Duration, "a delay, at most until a job's own end"),
             ],
             Danger = Danger.Lasting,
             Key = 'f',
@@ -118,7 +120,7 @@ internal sealed class TaskAction(ActionInfo info)
         var state = context.Arguments.State(State);
         var comesFromAgent = !TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason));
         var waitsForAgent = comesFromAgent && tasks.Any(task => !task.Agent.IsReachable);
-        if (context.Arguments.Has(Rate) || waitsForAgent)
+        if (context.Arguments.Has(Rate) || context.Arguments.Has(After) || waitsForAgent)
         {
             return null;
         }
@@ -134,23 +136,30 @@ internal sealed class TaskAction(ActionInfo info)
         var simulator = context.Simulator;
         var state = given.State(State);
         var gap = given.Has(Rate) ? TimeSpan.FromSeconds(1 / given.Number(Rate)) : TimeSpan.Zero;
-        var due = simulator.Now;
+        var delay = given.OptionalDuration(After);
+        var due = simulator.Now + (delay ?? TimeSpan.Zero);
         foreach (var task in tasks)
         {
             var update = new ForcedState(task, state, given.Reason(Reason), given.Text(Message));
-            if (due == simulator.Now)
+            task.HasForcedEnd |= delay is not null && state.IsTerminal();
+            var endsSooner = delay is not null
+                && task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true }
+                && task.StageTimer.Due <= due;
+            var time = endsSooner ? task.StageTimer.Due + TimeSpan.FromTicks(-1) : due;
+            if (time <= simulator.Now)
             {
                 update.Fire(simulator);
             }
             else
             {
-                simulator.Timers.Set(update, due);
+                simulator.Timers.Set(update, time);
             }
 
             due += gap;
         }
 
         var effect = $"forced to {EnumNames<TaskState>.Name(state)}";
+        effect += delay is null ? "" : $" after {given.Text(After)}";
         return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
     }
 

@@ -17,15 +17,13 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Title = "Tasks fail soon after they run",
         Keywords = "CrashLoopBackOff, restart loop, bad deploy",
         Target = FaultTargetKind.Task,
-        Does = "A running or starting task fails after a few seconds, and so do its successors. "
-            + "Among tasks of one name, the successor is the next launch after the failure.",
+        Does = "A running or starting task fails after a few seconds, and so do its successors.",
         Must = "Launch again with backoff, even if the task ran for a few seconds.",
         Heals = "Running tasks keep running.",
         Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
         Ignored = [.. IgnoredParameters.AfterHealing(AfterTime, Until)],
         AffectsReplacements = true,
-        FollowsSharedNames = true,
     };
 
     public override Blocks BlocksWhenFiring => IsOn ? Blocks.Running : Blocks.Nothing;
@@ -47,7 +45,6 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
             return false;
         }
 
-        Rule.NextLaunches.OnStarting(task);
         if (TryFire(FaultSubject.Of(task)))
         {
             PlanFailure(task);

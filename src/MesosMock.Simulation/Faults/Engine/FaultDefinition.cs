@@ -57,10 +57,6 @@ public sealed record FaultDefinition
     /// </summary>
     internal bool AffectsReplacements { get; init; }
 
-    /// <summary>Whether the fault also affects the replacements of target tasks that share their
-    /// name with other tasks.</summary>
-    internal bool FollowsSharedNames { get; init; }
-
     /// <summary>Whether the fault can still affect an existing task; if not, only its
     /// replacement.</summary>
     internal Func<ClusterTask, bool> CanStillAffect { get; init; } = _ => true;

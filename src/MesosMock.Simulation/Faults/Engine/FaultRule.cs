@@ -16,7 +16,6 @@ internal sealed class FaultRule
     private readonly OccurrenceCounter _occurrences = new();
     private readonly HashSet<ulong> _selectedKeys = [];
     private readonly SelfPruningSet<ClusterTask> _held = new(task => task.Stage == TaskStage.Ended);
-    private readonly ReplacementTasks _successors = new();
     private readonly HashSet<FaultTimer> _timers = [];
     private readonly Dictionary<string, Instant> _hits = [];
     private readonly FaultSchedule _schedule;
@@ -153,13 +152,12 @@ internal sealed class FaultRule
 
         if (Definition.AffectsReplacements && Target is { Kind: TargetKind.Task })
         {
-            _successors.Add(Simulator.Targets.Tasks(Target));
-            if (Definition.FollowsSharedNames)
-            {
-                var targets = Simulator.Targets.Tasks(Target);
-                NextLaunches.Follow(targets.Where(task => _successors.HasSharedName(task)
-                    || (task.HasRandomId && !_successors.Contains(task))));
-            }
+            var tasks = Simulator.Targets.Tasks(Target);
+            Replicas = Replicas.Union(tasks.Select(task => (task.Framework.Id, task.Replica)));
+            var others = tasks.Select(task => task.Framework).Distinct()
+                .SelectMany(framework => framework.Tasks)
+                .Except(tasks);
+            Names = Names.Union(tasks.Select(NameOf).Except(others.Select(NameOf)));
         }
 
         Simulator.Faults.Refresh(this);
@@ -217,14 +215,13 @@ internal sealed class FaultRule
         }
     }
 
-    /// <summary>The tasks that replace the fault rule's target tasks, by framework and
-    /// name.</summary>
-    public ImmutableHashSet<(FrameworkId Framework, string Name)> ReplacementTasks =>
-        _successors.Lines;
+    /// <summary>The replicas of the rule's target tasks, whose replacements it also hits.</summary>
+    public ImmutableHashSet<(FrameworkId Framework, int Replica)> Replicas { get; private set; } =
+        [];
 
-    /// <summary>Tracks the replacements for those target tasks of the fault rule that share their
-    /// name with other tasks.</summary>
-    public NextLaunches NextLaunches { get; } = new();
+    /// <summary>The names that only the target tasks have. A launch with such a name is hit too,
+    /// also while the target still runs, as in a rolling update.</summary>
+    public ImmutableHashSet<(FrameworkId Framework, string Name)> Names { get; private set; } = [];
 
     public bool Concerns(in FaultSubject subject)
     {
@@ -238,12 +235,9 @@ internal sealed class FaultRule
             return subject.Agent is { } agent && IsAgentOfTarget(agent, Target);
         }
 
-        if (subject.Task is not { } task)
-        {
-            return false;
-        }
-
-        return _successors.Contains(task) || NextLaunches.Contains(task);
+        return subject.Task is { } task
+            && (Replicas.Contains((task.Framework.Id, task.Replica))
+                || Names.Contains(NameOf(task)));
     }
 
     /// <summary>Counts an opportunity for the fault rule, and fires it if its options allow
@@ -385,6 +379,9 @@ internal sealed class FaultRule
         var isCoolingDown = LastFiredAt is { } last && Simulator.Now < last + Options.Cooldown;
         return Opportunities > Options.Skip && !isCoolingDown && draw < Options.Probability;
     }
+
+    private static (FrameworkId, string) NameOf(ClusterTask task) =>
+        (task.Framework.Id, task.Info.Name);
 
     /// <summary>Whether the fault rule's mode selects this target. A percentage, or a number above
     /// one, selects a fixed subset.</summary>

@@ -1,5 +1,4 @@
 using System.Collections;
-using System.Collections.Immutable;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -158,53 +157,6 @@ public enum FaultTargetKind
 
     /// <summary>Read-only HTTP endpoints as targets of a fault.</summary>
     Endpoint,
-}
-
-/// <summary>
-/// The replacement tasks of some tasks: all that the same framework launches later under their
-/// names. A name that only repeats the task's id does not identify later tasks, nor does one that
-/// other tasks have, too.
-/// </summary>
-internal sealed class ReplacementTasks
-{
-    /// <summary>The names of the replacement tasks, sorted and without duplicates.</summary>
-    public IReadOnlyList<string> Names =>
-        [.. Lines.Select(key => key.Name).Distinct().Order(StringComparer.Ordinal)];
-
-    /// <summary>The frameworks and names that identify the replacement tasks; immutable.</summary>
-    public ImmutableHashSet<(FrameworkId Framework, string Name)> Lines { get; private set; } = [];
-
-    public bool Contains(ClusterTask task) => Lines.Contains(KeyOf(task));
-
-    /// <summary>Whether a target task's replacements cannot be tracked by name, since other tasks
-    /// share that name.</summary>
-    public bool HasSharedName(ClusterTask task)
-    {
-        var hasOwnName = task.Info.Name != task.Id.Value;
-        var wasLeftOut = !Contains(task);
-        return hasOwnName && wasLeftOut;
-    }
-
-    /// <summary>Also tracks the replacements of these tasks.</summary>
-    public void Add(IEnumerable<ClusterTask> tasks)
-    {
-        HashSet<ClusterTask> followed = [.. tasks];
-        HashSet<(FrameworkId Framework, string Name)> keys =
-            [.. followed.Where(IsNamed).Select(KeyOf)];
-        foreach (var framework in followed.Select(task => task.Framework).Distinct())
-        {
-            var otherTasks = framework.Tasks.Where(task => !followed.Contains(task));
-            keys.ExceptWith(otherTasks.Select(KeyOf));
-        }
-
-        Lines = Lines.Union(keys);
-    }
-
-    private static bool IsNamed(ClusterTask task) =>
-        task.Info.Name.Length > 0 && task.Info.Name != task.Id.Value;
-
-    private static (FrameworkId Framework, string Name) KeyOf(ClusterTask task) =>
-        (task.Framework.Id, task.Info.Name);
 }
 
 /// <summary>A set that prunes its ended items whenever its size has doubled, so that adding takes

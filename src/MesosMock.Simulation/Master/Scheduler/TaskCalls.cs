@@ -25,7 +25,8 @@ internal static class TaskCalls
         }
 
         task.IsKillAsked = true;
-        framework.Succession.OnOver(task, needsReplacement: !task.State.IsTerminal());
+        framework.Succession.OnOver(
+            task, task.IsService(simulator), needsReplacement: !task.State.IsTerminal());
         if (call.AgentId is { } agentId && agentId != task.Agent.Id)
         {
             simulator.Warn(

@@ -22,7 +22,6 @@ internal sealed class ExpectedWork(
     private Instant _steadyAt = since;
     private long? _examinedFingerprint;
     private Problem? _historyProblem;
-    private ClusterTask? _returned;
 
     // A lost task that is running again, and the replacement that now duplicates it.
     private ClusterTask[] _doubled = [];
@@ -96,7 +95,9 @@ internal sealed class ExpectedWork(
         var ofHistory = readsHistory ? _historyProblem : null;
         if (ofServices is { IsOfStatedHealth: true })
         {
-            return ofServices with { Tasks = NameCopies(ofHistory) };
+            // Known copies are the evidence of why a statement does not hold.
+            var copies = ofHistory is { Kind: ProblemKind.WorkTwice } ? ofHistory.Tasks : [];
+            return ofServices with { Tasks = copies };
         }
 
         var eviction = tasks.Evicted is { } task ? WorkComparison.Changing(task) : null;
@@ -136,11 +137,6 @@ internal sealed class ExpectedWork(
             yield return $"that it meant to run {repeated} again";
         }
 
-        if (_returned is not null)
-        {
-            yield return $"that {_returned.Id.Value}, which came back, is no second copy";
-        }
-
         var followsJobs = design.RetriesJobs is true;
         var areJobsVerified = health is not null || (followsJobs && hasLaunched);
         if (_jobs.Unverified.Count > 0 && (health is null || followsJobs))
@@ -163,8 +159,7 @@ internal sealed class ExpectedWork(
 
         var isStated = design.Replicas is not null && problem.Found != problem.Expected;
         var isReturnedCopy = problem.Kind == ProblemKind.WorkTwice
-            && baseline.Known is { Nameless: 0 }
-            && tasks.Services.Exists(task => task.OverAt is not null);
+            && TaskSuccession.FindReturnedCopy(tasks.Services) is not [];
         return isStated || isReturnedCopy ? problem : problem with { Guess = Guess.SameTasks };
     }
 
@@ -191,26 +186,12 @@ internal sealed class ExpectedWork(
 
     private Problem? ExamineStated(StatedHealth stated, TaskSurvey tasks, string name)
     {
-        var hasSurplus = tasks.Running > baseline.Replicas;
-        _returned = hasSurplus ? tasks.Services.Find(task => task.OverAt is not null) : null;
         if (stated.FindProblem(name) is { } problem)
         {
             return problem with { Found = tasks.Running, Expected = baseline.Replicas };
         }
 
         return design.Replicas is { } replicas ? CompareCount(tasks, replicas, name) : null;
-    }
-
-    /// <summary>The tasks that are known to be second copies, as evidence of why a statement does
-    /// not hold.</summary>
-    private IReadOnlyList<string> NameCopies(Problem? ofHistory)
-    {
-        if (ofHistory is { Kind: ProblemKind.WorkTwice })
-        {
-            return ofHistory.Tasks;
-        }
-
-        return _returned is null ? [] : [_returned.Id.Value];
     }
 
     private Problem? FindRepeatedJob(Framework framework)
@@ -241,8 +222,14 @@ internal sealed class ExpectedWork(
             return null;
         }
 
-        var history = new WorkHistory(framework, remembered: live);
-        if (history.FindCopies(live.ToHashSet().Contains) is not [var older, var newer])
+        var copies = TaskSuccession.FindReturnedCopy(live);
+        var hasSurplus = tasks.Running > baseline.Replicas && copies.All(isService);
+        if (WorkComparison.NameCopies(copies, hasSurplus) is [])
+        {
+            copies = new WorkHistory(framework, live).FindCopies(live.ToHashSet().Contains);
+        }
+
+        if (copies is not [var older, var newer])
         {
             return null;
         }

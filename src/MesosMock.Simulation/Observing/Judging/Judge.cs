@@ -114,7 +114,7 @@ internal sealed class Judge
     public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
-        Design = expected.IsBystander ? new() : _simulator.Options.Design;
+        Design = expected.IsBystander ? new() : expected.Design ?? _simulator.Options.Design;
         IsQueue = expected.Kind == FrameworkKind.Queue
             || (expected is { IsBystander: false, Kind: FrameworkKind.Service }
                 && _simulator.Options.StatesQueue);
@@ -179,18 +179,23 @@ internal sealed class Judge
     /// again.</param>
     public void AssumeBaseline(bool learnsWork, int earlierReplicas)
     {
+        _jobsAreReplicas &= Design.Replicas is not null;
         Refresh(HostFacts.Unknown);
         _answers.Learn();
         _healthy.Poll(_presence, _tasks, copies: []);
         var before = Steady;
         var steady = SetBaseline(learnsWork);
+
+        // A recent launch that only restored the replica count is no sign of scaling up.
+        var isComplete = before is { MayGrow: false } && steady.Replicas <= before.Replicas;
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
         if (!IsWorkStated)
         {
+            steady.AllowsNewWork = true;
             steady.MayGrow = steady.Replicas == 0
                 || steady.Replicas < earlierReplicas
                 || realAge < Steadiness.LearningTime
-                || IsGrowing(before, steady)
+                || (!isComplete && _tasks.HasRecentLaunch())
                 || LacksOffersFor(_tasks.Services[0]);
         }
 
@@ -203,6 +208,11 @@ internal sealed class Judge
         _recorder.Write(this);
         NoteUndone();
     }
+
+    /// <inheritdoc cref="ActionStory.Work"/>
+    public SeenWork? DescribeWork() => !IsWorkStated && Steady is { } steady
+        ? _tasks.Describe(steady, hasOnlyJobs: HasJobs && steady.Replicas == 0)
+        : null;
 
     /// <summary>Checks before a failure is injected that the user's health condition holds.
     /// Otherwise the failure tests nothing.</summary>
@@ -221,7 +231,7 @@ internal sealed class Judge
 
         Problem = Expected.Kind == FrameworkKind.Batch
             ? ExamineBatchJob(absence, host)
-            : ExamineService(absence);
+            : ExamineService(absence, host.MayFinish || Design.Kind == FrameworkKind.Batch);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)
         {
             Problem = final with { IsFinal = false };
@@ -252,19 +262,6 @@ internal sealed class Judge
     {
         _recorder.OnChange();
         _health.OnChange();
-    }
-
-    private bool IsGrowing(WorkComparison? before, WorkComparison now)
-    {
-        // A recent launch that only restored the replica count does not mean that the framework is
-        // scaling up.
-        if (before is { MayGrow: false } && now.Replicas <= before.Replicas)
-        {
-            return false;
-        }
-
-        var recently = Steadiness.LearningTime * _simulator.Clock.Speed;
-        return _tasks.Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
     }
 
     private bool LacksOffersFor(ClusterTask task) =>
@@ -355,11 +352,14 @@ internal sealed class Judge
         _liveJobs = Expected.IgnoresJobs ? [] : _tasks.Jobs.FindAll(job => !job.IsKillAsked);
     }
 
-    private Problem? ExamineService(Problem? absence)
+    private Problem? ExamineService(Problem? absence, bool mayFinish)
     {
+        var hasLeft = absence is { Kind: ProblemKind.Left }
+            || (mayFinish && absence is { Kind: ProblemKind.ProcessEnded, Found: 0 });
         if (_workload is not { } workload)
         {
-            return absence ?? ExamineStart();
+            var isDone = hasLeft && Design.Kind == FrameworkKind.Batch && HasFinishedJob();
+            return isDone && !Undone.Any() ? null : absence ?? ExamineStart();
         }
 
         workload.TakesCensus = TakesCensus;
@@ -368,9 +368,9 @@ internal sealed class Judge
             shouldRunWork ? workload.Examine(Framework, _tasks, Expected.IgnoresJobs) : null;
         var harm = TrackHarm(workload.Baseline, workProblem);
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
-        if (hasOnlyJobs && !IsQueue && absence is { Kind: ProblemKind.Left })
+        if (hasOnlyJobs && !IsQueue && hasLeft && absence is not null)
         {
-            // A framework that has only jobs may leave when they are done.
+            // A framework that has only jobs may leave or exit when they are done.
             return HasNoWork ? FindUnmetCondition() : absence with { Tasks = [.. Undone] };
         }
 
@@ -484,8 +484,7 @@ internal sealed class Judge
             return Steadiness.StartTime;
         }
 
-        var isAsEarlier = _tasks.Running == Expected.EarlierReplicas;
-        if (isAsEarlier || !Design.NeedsLearning())
+        if (!Design.NeedsLearning())
         {
             // Wait a little if there are jobs: a health condition on finished jobs first holds just
             // as the other jobs are ending.

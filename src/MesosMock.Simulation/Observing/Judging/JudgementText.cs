@@ -75,6 +75,8 @@ internal static class JudgementText
         var state = EnumNames<TaskState>.Name(problem.State);
         return problem.Kind switch
         {
+            ProblemKind.ProcessEnded when problem.Tasks is not [] =>
+                $"the process has exited with code {problem.Found}, and work is undone: {tasks}",
             ProblemKind.ProcessEnded => $"the process has exited with code {problem.Found}",
             ProblemKind.Left when problem.Tasks is [] => $"{name} has left by a TEARDOWN",
             ProblemKind.Left => $"{name} has left by a TEARDOWN with work undone: {tasks}",

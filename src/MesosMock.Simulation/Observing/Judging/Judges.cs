@@ -91,6 +91,20 @@ internal sealed class Judges(Simulator simulator)
         AddNewFrameworks(learnsWork && takesCensus);
     }
 
+    /// <inheritdoc cref="ActionStory.Work"/>
+    public SeenWork? DescribeWork()
+    {
+        if (_watched.FirstOrDefault() is not { } tested
+            || tested.Judge.DescribeWork() is not { } work)
+        {
+            return null;
+        }
+
+        // A fresh cluster does not have what an earlier failure has left behind.
+        var before = tested.ReplicasAtFailure;
+        return before > work.Services ? work with { Running = before, Services = before } : work;
+    }
+
     /// <summary>An action has run, so the time limits for recovery begin anew.</summary>
     public void OnAction()
     {

@@ -208,7 +208,15 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var excusedFor = BackoffMax * simulator.Clock.Speed;
         var hitting = simulator.SettingOverrides.ServiceDraws.FirstOrDefault(
             draws => draws.LastHit is { } hit && hit >= Since && simulator.Now - hit < excusedFor);
-        return hitting is null ? null : Doubt.OfRatio(hitting.Ratio.Name);
+
+        // New failures of other tasks are no excuse for one that the framework has passed over.
+        var lost = framework.Succession.Open
+            .Where(task => task.OverAt >= Since && task.IsService(simulator));
+        var isBackingOff = lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
+        return hitting is not null && isBackingOff ? Doubt.OfRatio(hitting.Ratio.Name) : null;
+
+        TimeSpan PauseAfter(ClusterTask task) =>
+            (task.Replaces is null ? RetryTime : BackoffMax) * simulator.Clock.Speed;
     }
 
     /// <summary>The activities that an injected fault blocks, for which the framework is not

@@ -18,21 +18,6 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
-    /// <summary>The highest number of long-running tasks that the framework had before an action;
-    /// null for none.</summary>
-    public SeenReplicas? Replicas { get; private set; }
-
-    /// <summary>Records the framework's replica count once the judges have taken the baseline
-    /// workload for an action.</summary>
-    public void NoteBaseline()
-    {
-        var judge = judges.All.FirstOrDefault(one => one.Framework.Info.Name == Name);
-        if (judge?.Steady is { Replicas: > 0 } steady && steady.Replicas >= (Replicas?.Count ?? 0))
-        {
-            Replicas = new SeenReplicas(steady.Replicas, steady.MayGrow).After(Replicas);
-        }
-    }
-
     public void Update(SchedulerView? view)
     {
         View = view;
@@ -63,7 +48,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         {
             HasProcess = true,
             IsStopped = view.IsStopped || view.State == SchedulerState.Starting,
-            ExitCode = view.ExitCode is { } code && !MayBeDone(code) ? code : null,
+            ExitCode = view.ExitCode,
+            MayFinish = true,
         };
     }
 
@@ -85,16 +71,4 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     }
 
     private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
-}
-
-/// <summary>The framework's replica count on the previous cluster, for use when a story is replayed
-/// on a fresh one.</summary>
-/// <param name="Count">How many services the framework ran.</param>
-/// <param name="MayGrow">Whether the framework may still have been starting more services.</param>
-internal sealed record SeenReplicas(int Count, bool MayGrow)
-{
-    /// <summary>Keeps the earlier cluster's replica count if it is the same, and the framework had
-    /// finished scaling up there.</summary>
-    public SeenReplicas After(SeenReplicas? earlier) =>
-        earlier is { MayGrow: false } && earlier.Count == Count ? earlier : this;
 }

@@ -48,11 +48,9 @@ internal record JudgeSettings
     /// for any.</summary>
     public int? Replicas { get; init; }
 
-    /// <summary>
-    /// The number of services that the framework ran on an earlier cluster. The same number needs
-    /// no learning time; any other number is learned as usual. Null if there was no such cluster.
+    /// <summary>What is stated about the framework; null for what the cluster's options say.
     /// </summary>
-    public int? EarlierReplicas { get; init; }
+    public FrameworkDesign? Design { get; init; }
 
     /// <summary>A batch job's outcome without faults; null while that outcome is learned.</summary>
     public JobOutcome? Job { get; init; }
@@ -68,3 +66,13 @@ internal record JudgeSettings
     /// healthy task.</summary>
     public bool MustKeepTasks { get; init; }
 }
+
+/// <summary>The work of a framework at a failure, from which a test of that failure starts.
+/// </summary>
+/// <param name="Running">How many services ran before the failure, or else how many jobs.</param>
+/// <param name="Services">How many services the framework keeps running.</param>
+/// <param name="MayGrow">Whether it may not have launched all of them yet.</param>
+/// <param name="HasOnlyJobs">Whether it has jobs, and no service.</param>
+/// <param name="StartTime">The real time from its subscription to its last new service.</param>
+internal sealed record SeenWork(
+    int Running, int Services, bool MayGrow, bool HasOnlyJobs, TimeSpan StartTime);

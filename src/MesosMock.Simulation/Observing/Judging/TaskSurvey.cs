@@ -5,11 +5,17 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>A framework's tasks as the judge saw them at one poll.</summary>
 internal sealed class TaskSurvey
 {
+    private readonly Framework _framework;
+    private readonly Simulator _simulator;
+
     /// <param name="framework">The framework.</param>
     /// <param name="simulator">The cluster.</param>
     /// <param name="isService">Distinguishes services from jobs.</param>
     public TaskSurvey(Framework framework, Simulator simulator, Func<ClusterTask, bool> isService)
     {
+        _framework = framework;
+        _simulator = simulator;
+
         // The fingerprint is a sum, so that the order of the tasks does not matter.
         Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
         foreach (var task in framework.Tasks.Concat(FindAwaited(framework, simulator)))
@@ -48,6 +54,31 @@ internal sealed class TaskSurvey
 
     /// <summary>A hash that changes when any of the framework's tasks does.</summary>
     public long Fingerprint { get; }
+
+    /// <summary>When those services were launched that replace no other.</summary>
+    private IEnumerable<Instant> FirstLaunches =>
+        Services.Where(task => task.Replaces is null).Select(task => task.LaunchedAt);
+
+    /// <inheritdoc cref="ActionStory.Work"/>
+    public SeenWork Describe(WorkComparison steady, bool hasOnlyJobs)
+    {
+        var jobs = Jobs.Where(job => job.State == TaskState.Running);
+        var running = hasOnlyJobs ? jobs.Count() : Math.Min(Running, steady.Replicas);
+        Instant[] beginnings = [_framework.RegisteredAt, _simulator.Started];
+        var subscribed = beginnings.Max();
+        var time = (FirstLaunches.Append(subscribed).Max() - subscribed) / _simulator.Clock.Speed;
+        return new(running, steady.Replicas, steady.MayGrow, hasOnlyJobs, time);
+    }
+
+    /// <summary>Whether more services may follow the newest one. A framework that has paused
+    /// between two of its first launches may pause again.</summary>
+    public bool HasRecentLaunch()
+    {
+        var launches = FirstLaunches.Order().ToList();
+        var pauses = launches.Zip(launches.Skip(1), (first, next) => 2 * (next - first));
+        var recently = pauses.Append(Steadiness.LearningTime * _simulator.Clock.Speed).Max();
+        return Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
+    }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
     private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator)

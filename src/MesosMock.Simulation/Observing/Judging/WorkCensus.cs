@@ -166,7 +166,7 @@ internal sealed class WorkCensus
 
     /// <summary>
     /// Guesses duplicates among tasks whose work is unknown. If more run than in the steady state,
-    /// they are a returned task and the next launch after its loss, or else the two newest.
+    /// they are a returned task and its replacement, or else the two newest.
     /// </summary>
     private IEnumerable<ClusterTask> FindNamelessCopies()
     {
@@ -179,16 +179,8 @@ internal sealed class WorkCensus
             return running.TakeLast(1);
         }
 
-        var returned = running.Where(task => task.OverAt is not null).MaxBy(EndOf);
-        if (returned is null)
-        {
-            return running.TakeLast(2);
-        }
-
-        var replacement = running.Find(task => task != returned
-            && WorkKey.ByName(task) == WorkKey.ByName(returned)
-            && task.LaunchedAt >= returned.OverAt);
-        return replacement is null ? running.TakeLast(2) : [returned, replacement];
+        var copies = TaskSuccession.FindReturnedCopy(running);
+        return copies is [] ? running.TakeLast(2) : copies;
     }
 
     private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)

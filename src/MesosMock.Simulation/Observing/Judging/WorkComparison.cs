@@ -73,6 +73,10 @@ internal sealed class WorkComparison
     /// taken.</summary>
     public bool MayGrow { get; set; }
 
+    /// <summary>Whether a further task is no problem if its signs show that it does other work.
+    /// </summary>
+    public bool AllowsNewWork { get; set; }
+
     /// <summary>Whether the last comparison could check only task counts, not that the same work
     /// runs.</summary>
     public bool IsByNumber { get; private set; }
@@ -95,6 +99,14 @@ internal sealed class WorkComparison
             Tasks = [task.Id.Value],
             State = task.Kill is null ? task.State : TaskState.Killing,
         };
+
+    /// <summary>The ids of a returned task and its replacement. Without a surplus, or if another
+    /// task may be the replacement, only a sign shows that they are copies.</summary>
+    public static IReadOnlyList<string> NameCopies(ClusterTask[] returned, bool hasSurplus) =>
+        returned is [_, { Replaces: { } link }]
+        && (link.IsCertain || (hasSurplus && !link.IsAmbiguous))
+            ? [.. returned.Select(task => task.Id.Value)]
+            : [];
 
     /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
     /// longer count as lost.</summary>
@@ -130,8 +142,16 @@ internal sealed class WorkComparison
         var hasNameless = census is { HasNameless: true };
         LearnDaemon(tasks);
         var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
-        var mayGrow = MayGrow || followsAgents;
-        Copies = census is null ? [] : FindCopies(census, mayGrow);
+        var returned = TaskSuccession.FindReturnedCopy(tasks.Services);
+        var hasSurplus = tasks.Running > Replicas;
+        MayGrow |= hasSurplus && AllowsNewWork && returned is [] && AreDistinct(tasks.Services);
+        var mayGrow = returned is [] && (MayGrow || followsAgents);
+        Copies = NameCopies(returned, hasSurplus);
+        if (Copies is [] && returned is [] && census is not null)
+        {
+            Copies = FindCopies(census, mayGrow);
+        }
+
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
@@ -139,7 +159,7 @@ internal sealed class WorkComparison
         };
         if (tasks.Running + tasks.Starting < Replicas)
         {
-            return problem with { Tasks = NameMissing(tasks, census) };
+            return problem with { Tasks = NameMissing(tasks) };
         }
 
         var hasInstances = _countsByName?.Count < Replicas;
@@ -154,7 +174,7 @@ internal sealed class WorkComparison
             return problem with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
         }
 
-        if (tasks.Running > Replicas && !mayGrow)
+        if (hasSurplus && !mayGrow)
         {
             return problem with { Kind = ProblemKind.TooManyTasks };
         }
@@ -247,21 +267,38 @@ internal sealed class WorkComparison
         return copies.Count > 1 ? copies : [];
     }
 
-    /// <returns>No names if they do not account for all missing tasks.</returns>
-    private IReadOnlyList<string> NameMissing(TaskSurvey tasks, WorkCensus? census)
+    private bool AreDistinct(List<ClusterTask> services) =>
+        Framework.Succession.LastingSign is { } sign
+        && services.CountBy(task => WorkSigns.Of(task, sign).ToString()).Count() == services.Count;
+
+    /// <returns>No names if they do not account for all missing tasks, or if other tasks may be
+    /// missing in their place.</returns>
+    private IReadOnlyList<string> NameMissing(TaskSurvey tasks)
     {
         var lack = Replicas - tasks.Running - tasks.Starting;
-        if (census?.FindMissing() is { } lost && lost.Count == lack)
+        var open = Framework.Succession.Open.Where(IsLost).Where(_isService).ToList();
+        if (open.Exists(task => task.IsReplaced))
         {
-            return lost;
+            return [];
         }
 
-        // WorkCensus does not report work as missing if the framework killed it itself, so look for
-        // that here.
+        if (open.Count == lack)
+        {
+            return open.ConvertAll(NameOfWork);
+        }
+
+        // A task that the framework has killed is not lost, but may be missing.
         var live = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
         var expected = _steadyPieces ?? [];
         var absent = expected.Except(live).Order(StringComparer.Ordinal).ToArray();
         return absent.Length == lack ? absent : [];
+    }
+
+    /// <summary>The name of a task's piece of work; its id if other work has that name.</summary>
+    private string NameOfWork(ClusterTask task)
+    {
+        var piece = WorkCensus.PieceOf(task, Known);
+        return _countsByName?.GetValueOrDefault(piece) > 1 ? task.Id.Value : piece;
     }
 
     private bool IsLost(ClusterTask task)

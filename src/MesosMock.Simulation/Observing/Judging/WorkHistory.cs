@@ -49,16 +49,22 @@ internal sealed class WorkHistory
         // A task id of unknown format may change at each launch, so it cannot identify a retry.
         var stem = StemOf(lost);
         var ofStem = stem == lost.Id.Value ? [] : FindPiece(_byStem, stem);
-        if (!ofName.Any() && !ofCommand.Any() && !ofStem.Any())
-        {
-            return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
-        }
-
         var isPeriodic = ofName.Any(task => task.State == TaskState.Finished && !IsLater(task));
         if (isPeriodic && ofName.Any(IsLater))
         {
             // Undecidable for a periodic job, whose next scheduled run looks like a retry.
             return null;
+        }
+
+        if (_tasks.Exists(task => task.Replica == lost.Replica && IsLater(task)
+            && task.Replaces is { IsCertain: true }))
+        {
+            return true;
+        }
+
+        if (!ofName.Any() && !ofCommand.Any() && !ofStem.Any())
+        {
+            return _tasks[^1].LaunchedAt >= lost.OverAt ? null : false;
         }
 
         var renamed = ByShorterName[name].Where(task => IsLater(_byName[task.Info.Name].First()));

@@ -72,8 +72,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// something; 0 before, and for other stories.</summary>
     public long FirstHit { get; init; }
 
-    /// <summary>The single failures that a test of this story repeats: those that the framework has
-    /// not mended, or else the last one. Empty if the story is about one action.</summary>
+    /// <summary>The single failures that a test of this story repeats. Empty if the story is about
+    /// one action.</summary>
     public IReadOnlyList<StoryHit> Hits { get; init; } = [];
 
     /// <summary>The id of the story's first task without a replacement, after those of the tasks
@@ -84,6 +84,16 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public Instant? EndedAt { get; init; }
 
+    /// <summary>The tested framework's work; null without a framework, if the user has stated
+    /// it, and from an older mock.</summary>
+    public SeenWork? Work { get; init; }
+
+    /// <summary>The failures that frameworks were told of, the oldest first.</summary>
+    public IReadOnlyList<ToldFailure> Told { get; init; } = [];
+
+    /// <summary>Whether the story has too many failures for <see cref="Hits"/>.</summary>
+    public bool HasMoreHits { get; init; }
+
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>
     public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;
@@ -91,18 +101,20 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>False for a part of the configuration that has failed nothing yet.</summary>
     public bool HasFailure => Source != StorySource.Configuration || FirstHit > 0;
 
-    /// <summary>When the action ran; for the configuration, when the failure came that a test of
-    /// the story repeats.</summary>
-    public Instant FailedAt =>
-        Source == StorySource.Configuration && Hits is [var first, ..] ? first.Time : Time;
+    /// <summary>When the action ran; for the configuration, when its first unmended failure came,
+    /// or else its last one.</summary>
+    public Instant FailedAt => MainHit?.Time ?? Time;
 
     /// <summary>The first journal entry of the failure at <see cref="FailedAt"/>.</summary>
-    public long FirstEntry =>
-        Source == StorySource.Configuration && Hits is [var first, ..] ? first.Sequence : Sequence;
+    public long FirstEntry => MainHit?.Sequence ?? Sequence;
 
     /// <summary>Orders the stories for the user: by their last action, and those of the
     /// configuration by their first failure.</summary>
     public long Rank => Source == StorySource.Action ? LastAction : Math.Max(Sequence, FirstHit);
+
+    private StoryHit? MainHit => Source == StorySource.Configuration && Hits is [.., var last]
+        ? Hits.FirstOrDefault(hit => hit.IsOpen) ?? last
+        : null;
 
     /// <summary>The part of the story from its <c>undo</c> or <c>heal</c> on, as a story of its
     /// own; null without such a repair.</summary>

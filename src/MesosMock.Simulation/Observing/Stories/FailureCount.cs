@@ -37,15 +37,16 @@ internal sealed class FailureCount
         }
     }
 
+    public static bool IsFailure(TaskState state) => state is not (TaskState.Staging
+        or TaskState.Starting or TaskState.Running or TaskState.Killing or TaskState.Finished);
+
     /// <summary>Updates the failure count for a journal entry that the ongoing fault or ratio has
     /// caused.</summary>
     public void OnEffect(in JournalEntry entry)
     {
         var isOfStream = entry.Kind == JournalKind.End;
-        var isUpdate = entry is { Kind: JournalKind.Event, Task: not null, State: not null };
-        var isUsualState = entry.TaskState is TaskState.Staging or TaskState.Starting
-            or TaskState.Running or TaskState.Killing or TaskState.Finished;
-        var isOfTask = isUpdate && !isUsualState;
+        var isOfTask = entry is { Kind: JournalKind.Event, Task: not null, TaskState: { } state }
+            && IsFailure(state);
         if (!isOfStream && !isOfTask)
         {
             return;
@@ -85,11 +86,10 @@ internal sealed class FailureCount
         }
     }
 
-    /// <summary>Counts a relaunch as the recovery from its task's failure. A job of the same size
-    /// alone is no relaunch.</summary>
-    public void OnLaunch(ClusterTask task, bool isService)
+    /// <summary>Counts a relaunch as the recovery from its task's failure.</summary>
+    public void OnLaunch(ClusterTask task)
     {
-        if (task.Replaces is { } old && (old.IsSameWork || isService))
+        if (task.Replaces is { } old)
         {
             MarkRecovered(new(task.Framework.Info.Name, old.Id.Value), task.LaunchedAt);
         }

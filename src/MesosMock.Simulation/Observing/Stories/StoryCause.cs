@@ -3,6 +3,8 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>The effects that an action has started, and their progress.</summary>
 internal sealed class StoryCause(Simulator simulator)
 {
+    private const int TasksExaminedMax = 100;
+
     /// <summary>The fault rules that the action has added.</summary>
     public required IReadOnlyList<FaultRule> Rules { get; init; }
 
@@ -149,7 +151,14 @@ internal sealed class StoryCause(Simulator simulator)
             return "the maintenance window has not begun yet";
         }
 
-        return FindLasting() is null ? null : "nothing was hit yet";
+        if (FindLasting() is null)
+        {
+            return null;
+        }
+
+        return !HasReachedTask && FindWhyRatiosMiss() is { } why
+            ? $"nothing can be hit: {why}"
+            : "nothing was hit yet";
     }
 
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
@@ -170,6 +179,28 @@ internal sealed class StoryCause(Simulator simulator)
     /// </summary>
     public Instant? FindEndOfOutage() =>
         FindReturn(FindOutages())?.At ?? (Scheduled is [] ? null : FindEnd()?.At);
+
+    /// <summary>Why no present task will end as the ratios say; null if one may.</summary>
+    private string? FindWhyRatiosMiss()
+    {
+        var hitsServices = simulator.SettingOverrides.ServiceDraws.Any();
+        if (HasTaskRules || hitsServices || Ratios is [] || !Ratios.All(one => one.Key.EndsTasks))
+        {
+            return null;
+        }
+
+        var tasks = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
+            .SelectMany(framework => framework.Tasks);
+        var reasons = tasks.Take(TasksExaminedMax).Select(task => task switch
+        {
+            { Process: not null } => "real tasks end as their commands do",
+            { Plan.Ends: not null } => "a task rule or a label says how the tasks end",
+            _ when task.IsService(simulator) => "the tasks keep running; give them a "
+                + "[[task_rule]] with run_for, or set the ratio with --every",
+            _ => null,
+        }).ToList();
+        return reasons.Contains(null) ? null : reasons.FirstOrDefault();
+    }
 
     private List<(Agent Agent, AgentOutage Outage)> FindOutages()
     {

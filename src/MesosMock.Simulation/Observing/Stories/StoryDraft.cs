@@ -10,6 +10,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // A snapshot has at most this many names of a problem's tasks.
     private const int NamesMax = 20;
 
+    // A test is compared with at most this many failures of one story.
+    private const int ToldMax = 256;
+
     // Further related actions, such as each time step during a long pause, are left out of the test
     // exported from the story.
     private const int RelatedMax = 1_000;
@@ -27,6 +30,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     private IReadOnlyList<string> _openTasks = [];
     private bool _hasUnlistedFailures;
+    private SeenWork? _work;
+    private bool _hasGrown;
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
@@ -166,7 +171,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Whether a newly launched task does the work of a task that this story tracks.
     /// </summary>
     public bool IsContinuedBy(ClusterTask task) =>
-        task.Replaces is { IsSameWork: true } old && Knows(old.Id.Value);
+        task.Replaces is { } old && Knows(old.Id.Value);
 
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
@@ -189,6 +194,30 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return true;
     }
 
+    /// <summary>Whether a judgement ends the story's recording.</summary>
+    public bool IsDecidedBy(Judgement judgement)
+    {
+        var design = simulator.Options.Design;
+        var sinceLastEffect = simulator.Observers.RealTime.Now - LastEffect;
+        var isSteady = judgement.Problem is null;
+        if (isSteady || judgement.Verdict == Verdict.Fail)
+        {
+            return sinceLastEffect >= design.CalmTime;
+        }
+
+        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Of(design).Prompt;
+    }
+
+    /// <summary>Notes the framework's work before the failure, and its growth afterwards.</summary>
+    public void OnWork(SeenWork? work)
+    {
+        if (work is not null && End.Judgement.Verdict != Verdict.Fail)
+        {
+            _hasGrown |= work.MayGrow;
+            _work = work with { Running = _work?.Running ?? work.Running };
+        }
+    }
+
     /// <param name="judgement">The judgement of a poll.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
@@ -208,7 +237,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(judgement, changedAt, running);
-        Hits.Choose(End.Problem);
+        Hits.Choose(End.Problem, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
         if (recoveryBefore is { } time && End.FirmRecovery is null)
         {
@@ -235,7 +264,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return _view.Story;
         }
 
-        var conclusion = End.Conclude(IsFollowed, planned);
+        var conclusion = End.Conclude(IsFollowed, planned, Hits.IsAnyOver && !Hits.IsOverdue);
         var line = WithMistake(conclusion) ?? WithOwed(conclusion, owed);
         var isStillWaiting = delay is not null;
         var knowsNoTask = _states.Count == 0;
@@ -260,6 +289,14 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Hits = Hits.Views,
             OpenTasks = _openTasks,
             EndedAt = _endedAt,
+
+            // A late task may have been taken for the replacement of a lost one, so the number of
+            // tasks is then exact only where a surplus is the problem.
+            Work = _hasGrown && _work is not null && End.Problem?.Damage != Damage.Twice
+                ? _work with { MayGrow = true }
+                : _work,
+            Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
+            HasMoreHits = Hits.IsPartial,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;

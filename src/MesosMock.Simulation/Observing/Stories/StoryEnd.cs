@@ -166,7 +166,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <param name="isFollowed">Whether more polls will follow.</param>
     /// <param name="planned">The next step of the failure; null for none.</param>
-    public LastLine Conclude(bool isFollowed, PlannedStep? planned)
+    /// <param name="copesWithRatio">Whether some failures of a ratio or a rule are over, and none
+    /// is overdue.</param>
+    public LastLine Conclude(bool isFollowed, PlannedStep? planned, bool copesWithRatio)
     {
         // A framework's death counts even if the action hit no task, since the loss of an empty
         // agent may crash it.
@@ -184,6 +186,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var isProblemLasting = _blamedFor >= LastingProblem.LengthMin;
         var staysDead = isDead && isProblemLasting;
         var hasFailed = Judgement.Verdict == Verdict.Fail || staysDead;
+        var isUsual = Problem is null or { EndsByItself: true } or { Damage: Damage.Lost };
+        var isBlocked = Judgement.Doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers;
+        if (lasting is not null && copesWithRatio && cause.Rules is [] && isUsual && !isBlocked
+            && !hasFailed && !isProblemLasting)
+        {
+            return DescribeRatio(lasting);
+        }
+
         if (lasting is not null && Failures.Count > 0 && !hasFailed)
         {
             return DescribeFailures(lasting, isProblemLasting);
@@ -303,6 +313,16 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         // problem is added to its age.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
+    }
+
+    /// <summary>A ratio goes on for ever, so its verdict is about the failures that are over.
+    /// </summary>
+    private LastLine DescribeRatio(Doubt lasting)
+    {
+        var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
+        var text = $"{failures}; {lasting.Subject} goes on{JudgementText.NotVerified(_unverified)}";
+        var verdict = _wasLate ? Verdict.Weak : Verdict.Pass;
+        return new(StoryOutcome.Recovered, text, new(verdict) { Unverified = _unverified });
     }
 
     /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>One failure of a story whose cause strikes by chance or by itself, for a test that
-/// repeats it at once.</summary>
+/// repeats it.</summary>
 /// <param name="Sequence">The number of the first journal entry after it.</param>
 /// <param name="Time">When it happened.</param>
 /// <param name="Line">The action that does the same; null if none can.</param>
@@ -22,15 +22,26 @@ internal sealed record StoryHit(long Sequence, Instant Time, string? Line, Actio
 
     /// <summary>How many services the framework keeps running, as far as is known.</summary>
     public int Replicas { get; init; }
+
+    /// <summary>How many of them ran just before the failure.</summary>
+    public int Running { get; init; }
+
+    /// <summary>How long the framework took to launch the replacements that have come.</summary>
+    public TimeSpan MendedAfter { get; init; }
 }
 
-/// <summary>Keeps the failures of one story that its framework may not have mended.</summary>
+/// <summary>Keeps the newest failures of one story, and those that its framework has not mended.
+/// </summary>
 internal sealed class StoryHits(Simulator simulator)
 {
-    private const int RecentMax = 16;
+    private const int RecentMax = 128;
+    private const int OlderMax = 8;
 
-    // The most open failures that are kept, and that a test repeats.
-    private const int OpenMax = 8;
+    // Of a longer story, a test repeats only the failures of the work that has the problem.
+    private const int RepeatedMax = 64;
+
+    // Later failures cannot have caused a problem that had lasted this long.
+    private static readonly TimeSpan CauseTimeMax = 2 * LastingProblem.LengthMin;
 
     private readonly Queue<Hit> _recent = new();
 
@@ -38,24 +49,33 @@ internal sealed class StoryHits(Simulator simulator)
     private readonly List<Hit> _older = [];
 
     private Hit[] _chosen = [];
-    private bool _hasProblem;
+    private Problem? _problem;
+    private int _replicas;
     private IReadOnlyList<StoryHit>? _views;
 
     /// <summary>The number of the journal entry after the first failure; 0 before.</summary>
     public long First { get; private set; }
 
+    /// <summary>Whether the framework has got over one of the failures.</summary>
+    public bool IsAnyOver { get; private set; }
+
+    /// <summary>Whether a test leaves out failures that came before the problem.</summary>
+    public bool IsPartial { get; private set; }
+
     /// <inheritdoc cref="StoryHit.IsOverdue"/>
-    public bool IsOverdue => _older.Exists(IsLate) || _recent.Any(IsLate);
+    public bool IsOverdue => All.TakeWhile(IsOld).Any(IsOpen);
 
     /// <summary>The failures that a test repeats, the oldest first. Finding their tasks again takes
     /// time, so it is done only for those who ask.</summary>
-    public IReadOnlyList<StoryHit> Views => _views ??= [.. _chosen.Select(Describe)];
+    public IReadOnlyList<StoryHit> Views => _views ??= Describe();
 
     private IEnumerable<Hit> All => _older.Concat(_recent);
 
     public void Add(FailureHit failure)
     {
-        var hit = new Hit(failure, simulator.Journal.Last + 1, simulator.Now);
+        var framework = failure.Tasks is [var task, ..] ? task.Framework : null;
+        var running = framework?.TaskCounts.Tracked(Protocol.V1.TaskState.Running) ?? 0;
+        var hit = new Hit(failure, simulator.Journal.Last + 1, simulator.Now, running);
         if (First == 0)
         {
             First = hit.Sequence;
@@ -64,72 +84,100 @@ internal sealed class StoryHits(Simulator simulator)
         }
 
         _recent.Enqueue(hit);
-        if (_recent.Count > RecentMax && _recent.Dequeue() is { IsOpen: true } open)
+        if (_recent.Count > RecentMax && _recent.Dequeue() is var oldest && IsOpen(oldest))
         {
-            _older.RemoveAll(older => !older.IsOpen);
-            if (_older.Count < OpenMax)
+            _older.RemoveAll(older => !IsOpen(older));
+            if (_older.Count < OlderMax)
             {
-                _older.Add(open);
+                _older.Add(oldest);
             }
         }
     }
 
     /// <summary>Chooses the failures that explain the framework's state after a poll.</summary>
     /// <param name="problem">The framework's problem; null for none.</param>
-    public void Choose(Problem? problem)
+    /// <param name="replicas">How many services the framework keeps running.</param>
+    public void Choose(Problem? problem, int replicas)
     {
-        // One task without a replacement shows the bug. The open failures before it are those of
-        // which it is not known whether their tasks were replaced.
-        var open = All.Where(hit => hit.IsOpen).Take(OpenMax).ToList();
-        var certain = open.FindIndex(hit => hit.LacksReplacement);
-        Hit[] chosen = [.. certain < 0 ? open : open[..(certain + 1)]];
-        if (chosen is [])
+        _problem = problem;
+        _replicas = replicas;
+        _views = null;
+        IsAnyOver = IsAnyOver || All.Any(IsOver);
+        var unmended = problem is { Damage: Damage.Lost } ? All.TakeWhile(IsOld).Where(IsOpen) : [];
+        var named = All.LastOrDefault(hit => hit.Failure.Tasks.Any(IsNamed));
+        if ((unmended.FirstOrDefault() ?? named ?? All.LastOrDefault()) is not { } last)
         {
-            var named = All.LastOrDefault(hit => hit.Concerns(problem?.Tasks ?? []));
-            var ofTasks = All.LastOrDefault(hit => hit.Failure.Tasks.Count > 0);
-            chosen = (named ?? ofTasks ?? All.LastOrDefault()) is { } hit ? [hit] : [];
+            return;
         }
 
-        _chosen = chosen;
-        _hasProblem = problem is not null;
-        _views = null;
+        var end = last.Time + (CauseTimeMax * simulator.Clock.Speed);
+        _chosen = [.. All.TakeWhile(hit => hit.Time <= end)];
+        IsPartial = _chosen.Length > RepeatedMax || _chosen[0].Sequence != First;
+        if (IsPartial)
+        {
+            var works = last.Failure.Tasks.Select(task => task.Replica).ToHashSet();
+            var ofWork = _chosen.Where(hit =>
+                hit == last || hit.Failure.Tasks.Any(task => works.Contains(task.Replica)));
+            _chosen = [.. ofWork.TakeLast(RepeatedMax)];
+        }
     }
 
-    private bool IsLate(Hit hit) =>
-        simulator.Now - hit.Time > LastingProblem.LengthMin * simulator.Clock.Speed && hit.IsOpen;
+    private bool IsOld(Hit hit) =>
+        simulator.Now - hit.Time > LastingProblem.LengthMin * simulator.Clock.Speed;
 
-    private StoryHit Describe(Hit hit)
+    private bool IsOpen(Hit hit) => hit.Failure.Tasks.Any(IsOpen);
+
+    /// <summary>A job, or a task that its framework has killed, needs a replacement only if the
+    /// judge misses it.</summary>
+    private bool IsOpen(ClusterTask task) => task.Framework.Succession.IsOpen(task)
+        ? task.IsService(simulator) || IsNamed(task)
+        : task is { IsKillAsked: true, IsReplaced: false } && IsNamed(task);
+
+    private bool IsNamed(ClusterTask task) => _problem is { Tasks: var names }
+        && (names.Contains(task.Id.Value) || names.Contains(task.Info.Name));
+
+    private bool IsOver(Hit hit)
     {
-        var failure = hit.Failure;
-        var facts = new ActionFacts
-        {
-            Tasks = [.. simulator.TaskIdentities.Describe(failure.Tasks, isAction: false)],
-            Agents = [.. failure.Agents.Select(SelectorMatcher.ShortIdOf)],
-        };
-        var framework = failure.Tasks is [var task, ..]
-            ? task.Framework
-            : simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
-        var replicas = framework is null ? [] : ReplicaChoice.ReplicasOf(framework);
-        return new(hit.Sequence, hit.Time, failure.Line, facts)
-        {
-            IsOpen = hit.IsOpen,
-            IsOverdue = _hasProblem && IsLate(hit),
-            Fault = failure.Fault?.Definition.Id,
-            Firings = hit.Firings,
-            Replicas = replicas.Count(replica => replica.IsService(simulator)),
-        };
+        var tasks = hit.Failure.Tasks;
+        var agents = hit.Failure.Agents;
+        var areLost = tasks.All(task => task.IsReplaced || (task.OverAt is not null && IsOld(hit)));
+        var areBack = agents is not [] && agents.All(agent => agent.IsReachable);
+        var willReturn = agents.Any(agent => agent.Outage?.ReturnsAt is not null);
+        return tasks is not [] && (areLost || areBack) && !willReturn && !IsOpen(hit);
     }
 
-    private sealed record Hit(FailureHit Failure, long Sequence, Instant Time)
+    private StoryHit[] Describe()
+    {
+        // One search serves all failures.
+        var tasksOfHit = TaskIdentities.TasksMax / Math.Max(1, _chosen.Length);
+        var tasks = _chosen.SelectMany(hit => hit.Failure.Tasks.Take(tasksOfHit)).Distinct();
+        var identities = simulator.TaskIdentities.Describe(tasks, isAction: false)
+            .ToLookup(task => (task.Id, task.LaunchedAt));
+        return Array.ConvertAll(_chosen, hit =>
+        {
+            var failure = hit.Failure;
+            var own = failure.Tasks.Take(tasksOfHit).ToList();
+            var facts = new ActionFacts
+            {
+                Tasks = [.. own.SelectMany(task => identities[(task.Id.Value, task.LaunchedAt)])],
+                Agents = [.. failure.Agents.Select(SelectorMatcher.ShortIdOf)],
+            };
+            var isOpen = _problem is not null && IsOpen(hit);
+            return new StoryHit(hit.Sequence, hit.Time, failure.Line, facts)
+            {
+                IsOpen = isOpen,
+                IsOverdue = isOpen && IsOld(hit),
+                Fault = failure.Fault?.Definition.Id,
+                Firings = hit.Firings,
+                Replicas = _replicas,
+                Running = Math.Min(hit.Running, _replicas),
+                MendedAfter = own.Max(task => task.ReplacedAt) - hit.Time ?? TimeSpan.Zero,
+            };
+        });
+    }
+
+    private sealed record Hit(FailureHit Failure, long Sequence, Instant Time, int Running)
     {
         public long Firings { get; } = Failure.Fault?.Fired + 1 ?? 0;
-
-        public bool IsOpen => Failure.Tasks.Any(task => task.Framework.Succession.IsOpen(task));
-
-        public bool LacksReplacement => Failure.Tasks.Any(
-            task => !task.IsReplaced && task.Framework.Succession.IsOpen(task));
-
-        public bool Concerns(IReadOnlyList<string> tasks) => Failure.Tasks.Any(
-            task => tasks.Contains(task.Id.Value) || tasks.Contains(task.Info.Name));
     }
 }

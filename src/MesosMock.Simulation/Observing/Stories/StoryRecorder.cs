@@ -43,6 +43,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public IReadOnlyList<StoryDraft> Drafts => _stories;
 
+    public ToldFailures Told { get; } = new(simulator);
+
     public bool IsEmpty => _ofActions.Count == 0;
 
     public bool IsFollowing => _undecided.Exists(story => story.IsOfAction);
@@ -254,6 +256,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Lapses.Watch(entry, Causes, simulator);
         var cause = Causes.Trace(entry);
         Progress.Observe(entry, cause);
+        Told.Observe(entry, cause);
         var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
         if (!isRelevant || StoryEntries.StepOf(entry, simulator) is not { } text)
         {
@@ -362,7 +365,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         judges.ServesWaits = servesWaits;
         judges.AssumeBaselines(learnsWork: true);
-        simulator.Observers.Scheduler.NoteBaseline();
 
         // A failure that nobody has asked for may come before the framework was ever healthy.
         if (isForAction)
@@ -478,6 +480,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (!story.IsFollowed)
         {
             _undecided.Add(story);
+            story.OnWork(judges.DescribeWork());
         }
 
         if (!_followed.Contains(story))
@@ -544,11 +547,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         foreach (var task in _launches)
         {
-            var isService = task.IsService(simulator);
             foreach (var story in _followed)
             {
-                story.End.Failures.OnLaunch(task, isService);
-                if (!OnlyCounts && (isService || story.IsContinuedBy(task)))
+                story.End.Failures.OnLaunch(task);
+                if (!OnlyCounts && (task.IsService(simulator) || story.IsContinuedBy(task)))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
@@ -574,27 +576,17 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var judgement = judges.Poll();
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var running = StoryEnd.DescribeRunning(judges);
+        var work = judges.DescribeWork();
+        _undecided.ForEach(story => story.OnWork(work));
         _undecided.ForEach(story => story.OnJudgement(judgement, changedAt, running, _followed));
         _hasChanged = false;
         _polledAt = Now;
 
-        var decided = _undecided.FindAll(story => IsDecided(story, judgement));
+        var decided = _undecided.FindAll(story => story.IsDecidedBy(judgement));
         decided.ForEach(StopFollowing);
         if (!NeedsTurns)
         {
             judges.AssumeBaselines(learnsWork: false);
         }
-    }
-
-    private bool IsDecided(StoryDraft story, Judgement judgement)
-    {
-        var sinceLastEffect = Now - story.LastEffect;
-        var isSteady = judgement.Problem is null;
-        if (isSteady || judgement.Verdict == Verdict.Fail)
-        {
-            return sinceLastEffect >= Design.CalmTime;
-        }
-
-        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Of(Design).Prompt;
     }
 }

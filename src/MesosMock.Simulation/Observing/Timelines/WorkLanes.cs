@@ -31,8 +31,21 @@ internal sealed class WorkLanes(Simulator simulator)
     /// <inheritdoc cref="Timeline.IncompleteUntil"/>
     public double? IncompleteUntil { get; private set; }
 
-    public IEnumerable<Lane> All =>
-        _services.Works.Concat(_jobs.Works).SelectMany(work => work.Lanes);
+    public IEnumerable<Lane> All
+    {
+        get
+        {
+            // A row without a replacement also names the rows that may lack one in its place.
+            var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
+            var doubted = open.Where(task => task.IsReplaced).Select(FindWork).OfType<Work>()
+                .Where(work => !work.IsOpen);
+            var others = string.Concat(doubted.Select(work => $" or {work.Name}"));
+            var works = _services.Works.Concat(_jobs.Works);
+            return works.SelectMany(work => others is not "" && work.IsOpen
+                ? work.Lanes.Select(lane => lane with { Work = work.Name + others })
+                : work.Lanes);
+        }
+    }
 
     private double Now => SecondsOf(simulator.Now);
 
@@ -112,17 +125,7 @@ internal sealed class WorkLanes(Simulator simulator)
 
     private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
 
-    private Work? FindWork(ClusterTask task)
-    {
-        if (_byReplica.Count == 0 || !_byReplica.TryGetValue(KeyOf(task), out var work))
-        {
-            return null;
-        }
-
-        // A job that only has the size of a failed one continues its replica, but not its work.
-        var isOfWork = work.IsService || task.Replaces is { IsSameWork: true };
-        return isOfWork || PlaceOf(task, work) >= 0 ? work : null;
-    }
+    private Work? FindWork(ClusterTask task) => _byReplica.GetValueOrDefault(KeyOf(task));
 
     private int PlaceOf(ClusterTask task, Work work)
     {
@@ -209,28 +212,14 @@ internal sealed class WorkLanes(Simulator simulator)
         };
         var starting = EnumNames<TaskState>.Name(TaskState.Starting);
         lane.Stretches.Add(new(launchedAt, Phase.Changing, starting));
-        if (FindStartOfRun(task) is not { } ranAt)
+        if (task.RanAt is not { } ranAt)
         {
             return lane;
         }
 
         var running = EnumNames<TaskState>.Name(TaskState.Running);
-        var from = Math.Clamp(ranAt - simulator.Started.UnixSeconds, launchedAt, Now);
+        var from = Math.Clamp(SecondsOf(ranAt), launchedAt, Now);
         return TimelineHistory.Continue(lane, new(from, Phase.Well, running));
-    }
-
-    /// <returns>Seconds since 1970; null if the master has not seen the task run.</returns>
-    private static double? FindStartOfRun(ClusterTask task)
-    {
-        for (var i = 0; i < task.Statuses.Count; i++)
-        {
-            if (task.Statuses[i].State == TaskState.Running)
-            {
-                return task.FirstTimes?[i] ?? task.Statuses[i].Timestamp;
-            }
-        }
-
-        return null;
     }
 
     private void Add(Lane lane, Work work)

@@ -276,17 +276,18 @@ public sealed class RunningTaskTests
     [Theory]
     [InlineData("tasks stick")]
     [InlineData("tasks drop")]
-    public void An_action_on_the_next_launch_of_a_task_is_refused_if_its_name_is_its_id(
-        string action)
+    public void An_action_on_the_next_launch_hits_a_replacement_with_a_new_name(string action)
     {
         Launch("lone-1", "lone-1");
         _cluster.Advance(30);
 
-        var reply = _cluster.Apply(new Command.Act($"{action} task(lone-1)"));
+        _cluster.Act($"{action} task(lone-1)");
+        _cluster.Act("tasks force task(lone-1) FAILED");
+        _cluster.Advance(1);
+        Launch("lone-2", "lone-2");
+        _cluster.Advance(30);
 
-        Assert.Equal(409, reply.Status);
-        Assert.Contains("tells nothing of its successor", reply.Body, StringComparison.Ordinal);
-        Assert.Empty(_cluster.Simulator.Faults.Rules);
+        Assert.DoesNotContain(UpdatesOf("lone-2"), update => update.State == TaskState.Running);
     }
 
     private void Launch(string id, string name, params Label[] labels)

@@ -8,21 +8,14 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     private static readonly TimeSpan LifetimeMax = Seconds(5);
 
-    // Failures are counted by task name and by the stem of the task id. Only a scan of all tasks of
-    // a name shows which of the two identifies the work.
-    private readonly RecentMap<Chain> _byName = new();
-    private readonly RecentMap<Chain> _byId = new();
-
-    // Some frameworks give each replacement a new name, such as tracker_7.
-    private readonly RecentMap<Chain> _byNameStem = new();
+    private readonly RecentMap<Chain> _chains = new();
 
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-NO-PAUSE",
         Severity = Severity.Warning,
         Fires = "A task and its replacements fail 10 times in 60 s, each within 5 s of its launch, "
-            + "and the pauses between them do not grow. A new name that differs only in a counter "
-            + "counts as a replacement.",
+            + "and the pauses between them do not grow.",
         Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between; "
             + "different commands under one name, or under numbered names.",
         Remedy = "Wait 1 s after the first failure, and double the pause after each further one.",
@@ -38,9 +31,10 @@ internal sealed class LaunchNoPause : FrameworkRule
             return;
         }
 
-        if (status.State == TaskState.Finished)
+        if (status.State == TaskState.Finished && !_chains.IsEmpty)
         {
-            OnFinished(task, name);
+            _chains.Set(KeyOf(task), Chain.Empty);
+            _chains.Set(task.Work ?? "", Chain.Empty);
         }
         else if (status.State is TaskState.Failed or TaskState.Error)
         {
@@ -48,16 +42,10 @@ internal sealed class LaunchNoPause : FrameworkRule
         }
     }
 
-    private void OnFinished(SeenTask task, string name)
-    {
-        var hasSeenFailures = !_byId.IsEmpty;
-        if (hasSeenFailures && task.Work is { } work)
-        {
-            _byName.Set(name, Chain.Empty);
-            _byId.Set(work, Chain.Empty);
-            _byNameStem.Set(StemOfName(name), Chain.Empty);
-        }
-    }
+    /// <summary>The task's replica. A refused launch has none, and stays with its name and stem.
+    /// </summary>
+    private string KeyOf(SeenTask task) =>
+        Framework.Record.Tasks.Find(task.Id) is { } record ? $"{record.Replica}" : task.Work ?? "";
 
     private void OnFailed(SeenTask task, string name, long entry)
     {
@@ -69,37 +57,18 @@ internal sealed class LaunchNoPause : FrameworkRule
         // Scale by the simulation speed, at which a long-lived task would look short-lived in real
         // time.
         var lifetime = (Now - launched) * Math.Max(1, Simulator.Clock.Speed);
-        if (lifetime > LifetimeMax || task.Work is not { } work)
+        if (lifetime > LifetimeMax)
         {
             return;
         }
 
-        var command = HashOf(Framework.Tasks.FindCommand(task));
-        var failure = new Failure(launched, task.LaunchEntry, entry, command);
-        var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
-        var nameStem = StemOfName(name);
-        var hasFailedBefore = _byName.Find(name).Failures.Count > 0;
-        if (hasFailedBefore)
+        var key = KeyOf(task);
+        var chain = Extend(_chains.Find(key), task, launched) with { LastEntry = entry };
+        _chains.Set(key, chain);
+        if (chain.IsLoop)
         {
-            // A task name that fails again identifies one replica with its own backoff, so reset
-            // the failure count shared by similar names.
-            _byNameStem.Set(nameStem, Chain.Empty);
-        }
-
-        var byNameStem = Extend(_byNameStem, nameStem, failure, hasStem: false);
-        var byId = Extend(_byId, work, failure, hasStem);
-        var byName = Extend(_byName, name, failure, hasStem: false);
-        if (byId.IsLoop)
-        {
-            ReportLoop(byId.Failures, task, name, entry);
-        }
-        else if (byName.IsLoop && NameIdentifiesWork(name))
-        {
-            ReportLoop(byName.Failures, task, name, entry);
-        }
-        else if (byNameStem.IsLoop)
-        {
-            ReportLoop(byNameStem.Failures, task, nameStem, entry);
+            var stem = WorkKey.StemOf(name).ToString();
+            ReportLoop(chain.Failures, task, name == chain.FirstName ? name : stem, entry);
         }
     }
 
@@ -107,9 +76,6 @@ internal sealed class LaunchNoPause : FrameworkRule
     private static ulong? HashOf(CommandInfo? command) => command is null
         ? null
         : DeterministicRandom.Subject(command.Value ?? "", string.Join('\0', command.Arguments));
-
-    private static string StemOfName(string name) =>
-        WorkKey.StemOf(name).TrimEnd("0123456789 #").ToString();
 
     private void ReportLoop(Repeats failures, SeenTask task, string name, long entry)
     {
@@ -125,23 +91,28 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     /// <summary>Adds a failure to a relaunch chain, in which each launch follows the failure of the
     /// one before.</summary>
-    private Chain Extend(RecentMap<Chain> chains, string key, in Failure failure, bool hasStem)
+    private Chain Extend(Chain before, SeenTask task, TimeSpan launched)
     {
-        var before = chains.Find(key);
-        var pause = failure.LaunchedAt - before.Failures.Last;
+        var pause = launched - before.Failures.Last;
         var followsFailure = before.Failures.Count > 0
-            && failure.LaunchEntry > before.LastEntry
+            && task.LaunchEntry > before.LastEntry
             && pause < Repeats.Minute;
 
-        // If the id has no stem, only the command distinguishes a replacement from other work.
-        var isSameCommand = failure.Command is not null && failure.Command == before.Command;
-        var isSameWork = hasStem || isSameCommand;
+        // A name alone does not tell a replacement from the next job of a queue.
+        var command = HashOf(Framework.Tasks.FindCommand(task));
+        var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
+        var work = hasStem ? DeterministicRandom.Subject(task.Work ?? "") : (ulong?)null;
+        var mayBeRetry =
+            !hasStem || Framework.Record.Tasks.Find(task.Id) is { Replaces.IsCertain: true };
+        var isSameWork = (mayBeRetry && command is not null && command == before.Command)
+            || (work is not null && work == before.Work);
         var chain = followsFailure && isSameWork ? before.After(pause) : Chain.Empty;
         chain = chain with
         {
-            Failures = chain.Failures.Increment(Now, failure.LaunchEntry, Repeats.Minute),
-            LastEntry = failure.Entry,
-            Command = hasStem ? null : failure.Command,
+            Failures = chain.Failures.Increment(Now, task.LaunchEntry, Repeats.Minute),
+            Command = command,
+            Work = work,
+            FirstName = chain.FirstName ?? task.Name,
         };
         if (chain.Failures.Count == 1)
         {
@@ -150,25 +121,16 @@ internal sealed class LaunchNoPause : FrameworkRule
             chain = chain with { HasGrown = false };
         }
 
-        chains.Set(key, chain);
         return chain;
     }
-
-    /// <summary>Whether a task name identifies one piece of work. This scans all tasks, so it runs
-    /// only after a whole loop of failed launches.</summary>
-    private bool NameIdentifiesWork(string name)
-    {
-        var census = new WorkCensus(
-            Simulator, task => task.Framework.Id == Framework.Id && task.Info.Name == name);
-        return census.IsByNames;
-    }
-
-    private readonly record struct Failure(
-        TimeSpan LaunchedAt, long LaunchEntry, long Entry, ulong? Command);
 
     private readonly record struct Chain(
         Repeats Failures, TimeSpan? FirstPause, bool HasGrown, long LastEntry, ulong? Command)
     {
+        public ulong? Work { get; init; }
+
+        public string? FirstName { get; init; }
+
         public static Chain Empty => default;
 
         public bool IsLoop => Failures.Count == FailuresMin && !HasGrown;

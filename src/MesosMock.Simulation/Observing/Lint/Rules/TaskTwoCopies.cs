@@ -4,15 +4,17 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class TaskTwoCopies : FrameworkRule
 {
+    public const string RuleId = "TASK-TWO-COPIES";
+
     private static readonly TimeSpan SearchInterval = Seconds(5);
 
     private readonly Dictionary<SeenTask, TaskReturn> _returned = [];
-    private readonly RecentMap<(TimeSpan At, long Entry)?> _losses = new();
+    private readonly RecentMap<long?> _losses = new();
     private TimeSpan _searchedAt;
 
     public override LintRuleInfo Info => field ??= new()
     {
-        Id = "TASK-TWO-COPIES",
+        Id = RuleId,
         Severity = Severity.Error,
         Fires = "An unreachable or lost task was replaced, is reported running again, and both "
             + "copies have run for 60 s.",
@@ -45,12 +47,12 @@ internal sealed class TaskTwoCopies : FrameworkRule
         var wasMissing = IsMissing(task.State);
         if (!wasMissing && IsMissing(status.State))
         {
-            _losses.Set(task.Id.Value, (Now, seen.Entry));
+            _losses.Set(task.Id.Value, seen.Entry);
         }
         else if (wasMissing && seen.IsGenuine && status.State == TaskState.Running)
         {
-            var (at, entry) = _losses.Find(task.Id.Value) ?? (task.StateSince, task.StateEntry);
-            _returned[task] = new TaskReturn(at, entry, Now, seen.Entry);
+            var lostEntry = _losses.Find(task.Id.Value) ?? task.StateEntry;
+            _returned[task] = new TaskReturn(lostEntry, Now, seen.Entry);
         }
     }
 
@@ -63,8 +65,6 @@ internal sealed class TaskTwoCopies : FrameworkRule
             return;
         }
 
-        Dictionary<string, SeenTask[]>? byName = null;
-        Dictionary<string, SeenTask[]>? byWork = null;
         foreach (var (old, back) in _returned)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
@@ -79,15 +79,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
                 continue;
             }
 
-            byName ??= FindPairs(task => task.Name);
-            var copy = FindReplacement(old, back, old.Name, byName);
-            if (copy is null)
-            {
-                byWork ??= FindPairs(task => task.Work);
-                copy = FindReplacement(old, back, old.Work, byWork);
-            }
-
-            if (copy is null)
+            if (FindReplacement(old, back) is not { } copy)
             {
                 _returned.Remove(old);
                 continue;
@@ -114,53 +106,29 @@ internal sealed class TaskTwoCopies : FrameworkRule
     private static bool IsMissing(TaskState? state) =>
         state is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown;
 
-    private static bool HasTwoLiveTasks(IEnumerable<SeenTask> tasks) =>
-        tasks.Count(task => task.IsLive) == 2;
-
-    /// <summary>Groups the tasks by a key, and keeps the groups with two live tasks.</summary>
-    private Dictionary<string, SeenTask[]> FindPairs(Func<SeenTask, string?> keyOf) =>
-        Framework.Tasks.All.GroupBy(task => keyOf(task) ?? "")
-            .Where(HasTwoLiveTasks)
-            .ToDictionary(tasks => tasks.Key, tasks => tasks.ToArray());
-
-    /// <summary>Finds a task's replacement: the only other live task with the same work key, unless
-    /// tasks with that key have run in parallel before.</summary>
-    private SeenTask? FindReplacement(
-        SeenTask old, TaskReturn back, string? key, Dictionary<string, SeenTask[]> pairs)
+    /// <summary>Finds the live replacement of a task that has come back. A name alone does not make
+    /// it the same job.</summary>
+    private SeenTask? FindReplacement(SeenTask old, TaskReturn back)
     {
-        var tasksOfKey = pairs.GetValueOrDefault(key ?? "", []);
-        var others = tasksOfKey.Where(task => task != old).ToArray();
-        var earlier = others.Where(task => task.LaunchedAt < back.LostAt);
-
-        // A name or id stem cannot identify a duplicate if another task with it ran beside the lost
-        // task: one that is still live, or ended after the lost task's launch.
-        var isKeyShared = earlier.Any(task => task.IsLive || task.StateSince > old.LaunchedAt);
-        var live = Array.FindAll(others, task => task.IsLive);
-        if (isKeyShared || live.Length != 1)
+        var record = Framework.Tasks.FindRunning(old);
+        var newest = Framework.Record.Tasks.LastOrDefault(task => task.Replica == record?.Replica
+            && task.LaunchedAt > record.LaunchedAt && !task.State.IsTerminal());
+        if (newest is not { Replaces.IsCertain: true }
+            || Framework.Tasks.Find(newest.Id) is not { IsKillAsked: false } copy
+            || copy.LaunchedAt > back.At)
         {
             return null;
         }
 
-        var copy = live[0];
-        var isReplacement = !copy.IsKillAsked && copy.LaunchedAt <= back.At && IsSameJob(old, copy);
-        return isReplacement ? copy : null;
-    }
-
-    private bool IsSameJob(SeenTask old, SeenTask copy)
-    {
-        var hasStem = !WorkKey.StemOf(old.Id.Value).IsEmpty;
-        if (hasStem && copy.Work == old.Work)
-        {
-            return true;
-        }
-
+        var stem = WorkKey.StemOf(old.Id.Value);
+        var hasSameStem = !stem.IsEmpty && stem.SequenceEqual(WorkKey.StemOf(copy.Id.Value));
         var tasks = Framework.Tasks;
-        return SeenTasks.AreSame(tasks.FindCommand(old), tasks.FindCommand(copy));
+        var hasSameCommand = SeenTasks.AreSame(tasks.FindCommand(old), tasks.FindCommand(copy));
+        return hasSameStem || hasSameCommand ? copy : null;
     }
 
     private bool Runs(SeenTask task) =>
         task.State == TaskState.Running && Framework.Tasks.FindRunning(task) is not null;
 
-    private readonly record struct TaskReturn(
-        TimeSpan LostAt, long LostEntry, TimeSpan At, long Entry);
+    private readonly record struct TaskReturn(long LostEntry, TimeSpan At, long Entry);
 }

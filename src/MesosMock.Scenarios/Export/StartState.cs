@@ -1,0 +1,67 @@
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>What the exported stories have recorded of the framework's work before their failures.
+/// The scenario waits for that state, and so need not learn it.</summary>
+internal sealed class StartState
+{
+    // A job that began later than this is not waited for, unless its place in the queue matters.
+    private static readonly TimeSpan JobWaitMax = TimeSpan.FromMinutes(1);
+
+    public StartState(ExportScope scope, ClusterView view)
+    {
+        var stories = view.Stories.Where(story => story.Work is not null
+            && scope.Includes(story.Sequence)
+            && !(scope.IsWholeRun && story.Source == StorySource.Configuration)).ToList();
+        var main = stories.Find(story => scope.Stories.Contains(story)) ?? stories.FirstOrDefault();
+        if (main?.Work is not { } work)
+        {
+            return;
+        }
+
+        // An earlier action during the framework's start says nothing about its work.
+        var place = stories.IndexOf(main);
+        var works = stories.Select(story => story.Work).OfType<SeenWork>().ToList();
+        var settled = works[..place].Where(earlier => !earlier.MayGrow).Append(work).ToList();
+        var later = works[place..];
+        var running = settled.Min(seen => seen.Running);
+        var isSame = settled.Concat(later)
+            .All(seen => !seen.MayGrow && seen.Services == work.Services);
+        Work = work with { Running = running };
+        IsExact = isSame && work.Services > 0 && (running == work.Services || main.Hits is not []);
+        Time = work.StartTime;
+
+        var jobs = stories.SelectMany(story => story.Told).Where(told => !told.IsService).ToList();
+        var lacksJob = main.Judgement?.Problem
+            is { Kind: ProblemKind.WorkMissing or ProblemKind.Left } or { IsExit: true, Found: 0 };
+        if (work.HasOnlyJobs && jobs is not [] && (lacksJob || jobs.Count > 1))
+        {
+            var first = main.Hits is [var hit, ..] ? hit.Time : main.Time;
+            var wait = (first - view.StartedAt) / view.Options.Speed;
+            var skips = !lacksJob && wait > JobWaitMax;
+            JobsSkipped = skips ? jobs.Min(job => job.Replica) - 1 : 0;
+            Time = skips ? TimeSpan.Zero : wait;
+        }
+    }
+
+    /// <summary>Null if the scenario must learn the work, or the user has stated it.</summary>
+    public SeenWork? Work { get; }
+
+    /// <summary>Whether the framework had all its services, so that the scenario states their
+    /// number.</summary>
+    public bool IsExact { get; }
+
+    /// <summary>The real time that the framework needed to reach the state.</summary>
+    public TimeSpan Time { get; }
+
+    /// <summary>If the scenario finds jobs by their numbers and keeps their times, how many jobs at
+    /// the start it leaves out of the count; else null.</summary>
+    public int? JobsSkipped { get; }
+
+    /// <summary>Adds what the stories have shown to what the user has stated.</summary>
+    public FrameworkDesign Complete(FrameworkDesign design) => Work switch
+    {
+        { HasOnlyJobs: true } => design with { Kind = design.Kind ?? FrameworkKind.Batch },
+        { } work when IsExact => design with { Replicas = work.Services },
+        _ => design,
+    };
+}

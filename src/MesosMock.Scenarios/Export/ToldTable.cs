@@ -1,0 +1,77 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>Writes the <c>[told]</c> of a scenario: the failures that the framework was told of in
+/// the exported stories.</summary>
+internal static class ToldTable
+{
+    public static IEnumerable<string> LinesOf(StepList steps, ExportScope scope, ClusterView view)
+    {
+        var written = steps.Steps.Where(step => step.Line is not null).ToList();
+        var names = written.SelectMany(step => step.Action.Facts.Tasks)
+            .ToLookup(task => task.Id, task => task.Name);
+        var works = written.SelectMany(step => FindRepeatable(step, view))
+            .DistinctBy(told => (told.Story, told.Place))
+            .Where(told => scope.IsPartOfCause(told.Story, told.Failure.Replica))
+            .Select(told => told.Failure)
+            .Where(failure => failure.Framework == steps.Framework?.Info.Name)
+            .GroupBy(failure => failure.Replica)
+            .ToList();
+        if (works is [])
+        {
+            yield break;
+        }
+
+        yield return "";
+        yield return "# The scenario is broken if the framework is told fewer or other failures.";
+        yield return $"[{ScenarioReader.ToldKey}]";
+        HashSet<string> keys = [];
+        foreach (var work in works)
+        {
+            var id = work.First().Task;
+            string[] choices = [.. names[id].Where(name => name is not ""), id, $"{id} {work.Key}"];
+            var key = TomlText.FormatKey(choices.First(keys.Add));
+            var states = work.Select(told => $"\"{EnumNames<TaskState>.ShortName(told.State)}\"");
+            yield return ScenarioWriter.Visible($"{key} = [{string.Join(", ", states)}]");
+        }
+    }
+
+    /// <summary>The failures of a step that do not depend on the moment or on the framework's pace.
+    /// </summary>
+    private static IEnumerable<(long Story, int Place, ToldFailure Failure)> FindRepeatable(
+        WrittenStep step, ClusterView view)
+    {
+        var action = step.Action;
+        var story = action.Origin
+            ?? view.Stories.FirstOrDefault(known => known.Sequence == action.Entry.Sequence);
+        if (story is null)
+        {
+            return [];
+        }
+
+        var hit = action.Facts.Tasks.Select(task => task.Id).ToHashSet();
+        var open = story.Judgement?.Doubt is null ? story.OpenTasks : [];
+        var givenUp = story.Told.Where(told => open.Contains(told.Task))
+            .Select(told => told.Replica)
+            .ToHashSet();
+        var goesOn = !action.IsRepeated
+            && (action.Facts.RuleAdded is not null || action.Parsed.Action is SetRatios);
+        return story.Told.Select((told, place) => (story.Sequence, place, told))
+            .Where(one => IsRepeatable(one.told, one.place));
+
+        bool IsRepeatable(ToldFailure told, int place)
+        {
+            // A fault that goes on hits as often as the framework tries, until that gives up.
+            if (goesOn)
+            {
+                return (place == 0 && told.IsService) || givenUp.Contains(told.Replica);
+            }
+
+            // Other jobs than the step's own may be over next time.
+            var isTarget = step.Targets.Any(task => task.Id == told.Task);
+            var isHit = hit.Contains(told.Task) || (hit.Count == 0 && !action.IsRepeated);
+            return isHit && (told.IsService || isTarget || givenUp.Contains(told.Replica));
+        }
+    }
+}

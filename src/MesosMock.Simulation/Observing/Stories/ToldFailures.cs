@@ -1,0 +1,106 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>A framework was told that a task has failed, or that a lost service runs again.
+/// </summary>
+/// <param name="Framework">The framework's name.</param>
+/// <param name="Replica">The task's replica.</param>
+/// <param name="Task">The task's id.</param>
+/// <param name="State">The state that the framework was told.</param>
+/// <param name="IsService">Whether the task was meant to keep running.</param>
+internal sealed record ToldFailure(
+    string Framework, int Replica, string Task, TaskState State, bool IsService);
+
+/// <summary>The newest failures that frameworks were told of, by which a test is compared with the
+/// story that it repeats.</summary>
+internal sealed class ToldFailures(Simulator simulator)
+{
+    private const int CountMax = 2_000;
+
+    // A resent update is no further failure, but a task that has the id of an older one may be.
+    private readonly LinkedDictionary<(ToldFailure, Instant LaunchedAt), Item> _items = new();
+
+    /// <summary>Compares the failures of a story with those of a test. The names of tasks may
+    /// differ in each run, so any piece of work may stand for one of the story.</summary>
+    /// <param name="expected">The states of each piece of work in the story.</param>
+    /// <param name="told">The failures of the test; it may have more.</param>
+    /// <returns>What the test lacks; null for nothing.</returns>
+    public static string? FindDifference(
+        IReadOnlyDictionary<string, TaskState[]> expected, IEnumerable<ToldFailure> told)
+    {
+        var works = told.GroupBy(failure => failure.Replica, failure => failure.State)
+            .Select(states => states.ToArray())
+            .OrderBy(states => states.Length)
+            .ToList();
+        foreach (var (name, states) in expected.OrderByDescending(work => work.Value.Length))
+        {
+            var nearest = works.MaxBy(other => CountShared(states, other)) ?? [];
+            works.Remove(nearest);
+            if (CountShared(states, nearest) < states.Length)
+            {
+                return $"in the story it was told {Describe(states)} for {name}, "
+                    + $"and now {Describe(nearest)}";
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The failures that a story has caused, the oldest first.</summary>
+    public IEnumerable<ToldFailure> Of(long story) =>
+        _items.Where(item => item.Story == story).Select(item => item.Failure);
+
+    /// <summary>The failures after a journal entry, whatever has caused them.</summary>
+    public IEnumerable<ToldFailure> After(long entry) =>
+        _items.Where(item => item.Entry > entry).Select(item => item.Failure);
+
+    /// <param name="entry">A new entry of the journal.</param>
+    /// <param name="cause">The story of the entry's cause; null for none.</param>
+    public void Observe(in JournalEntry entry, StoryDraft? cause)
+    {
+        if (entry is not { Kind: JournalKind.Event, Task: { } id, TaskState: { } state })
+        {
+            return;
+        }
+
+        var mayBeReturn = state == TaskState.Running && cause is not null;
+        if (!(mayBeReturn || FailureCount.IsFailure(state))
+            || FindTask(entry.Framework, new(id)) is not { OverAt: var overAt } task)
+        {
+            return;
+        }
+
+        var isService = task.IsService(simulator);
+        var isWanted = task.IsKillAsked && state == TaskState.Killed;
+        if (isWanted || (mayBeReturn && (overAt is null || !isService)))
+        {
+            return;
+        }
+
+        var failure = new ToldFailure(task.Framework.Info.Name, task.Replica, id, state, isService);
+        var key = (failure, task.LaunchedAt);
+        _items.TryAdd(key, new(failure, task.LaunchedAt, entry.Sequence, cause?.Head.Sequence));
+        if (_items.Count > CountMax && _items.First is { } oldest)
+        {
+            _items.Remove((oldest.Failure, oldest.LaunchedAt));
+        }
+    }
+
+    private static int CountShared(TaskState[] states, TaskState[] others) =>
+        states.CountBy(state => state).Sum(one => Math.Min(one.Value, others.Count(one.Key)));
+
+    private static string Describe(TaskState[] states) => states is []
+        ? "nothing"
+        : string.Join(", ", states.CountBy(state => state)
+            .Select(one => $"{one.Value} {EnumNames<TaskState>.ShortName(one.Key)}"));
+
+    private ClusterTask? FindTask(string? name, TaskId id) => simulator.FrameworkTable.Known
+        .Where(framework => framework.Info.Name == name)
+        .Select(framework => framework.Tasks.Find(id)
+            ?? framework.UnreachableTasks.Find(id)
+            ?? framework.Succession.Unreplaced.LastOrDefault(task => task.Id == id))
+        .FirstOrDefault(task => task is not null);
+
+    private sealed record Item(ToldFailure Failure, Instant LaunchedAt, long Entry, long? Story);
+}

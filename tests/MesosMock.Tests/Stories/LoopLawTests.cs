@@ -1,0 +1,74 @@
+namespace MesosMock.Tests.Stories;
+
+/// <summary>The laws of the loop, for frameworks and failures that a seed draws: a story is red
+/// only for a mistake, and its replay and its export tell unchanged from mended code.</summary>
+public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
+{
+    [Fact]
+    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 30);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(31, 300);
+
+    private async Task AssertLawsAsync(int first, int count)
+    {
+        List<string> broken = [];
+        List<Verdict> unchanged = [];
+        List<Verdict> mended = [];
+        foreach (var seed in Enumerable.Range(first, count))
+        {
+            var loop = new DrawnLoop(seed);
+            var correct = loop.Break(isMended: true);
+            if (DrawnLoop.IsRed(correct))
+            {
+                broken.Add($"{loop}\n  a correct framework is red: {EndsOf(correct)}");
+            }
+
+            var run = loop.Break(isMended: false);
+            if (!DrawnLoop.IsRed(run))
+            {
+                continue;
+            }
+
+            if (loop.Account is [])
+            {
+                broken.Add($"{loop}\n  it did nothing wrong, and is red: {EndsOf(run)}");
+                continue;
+            }
+
+            var text = run.ExportFailed();
+            Func<string, bool, Task<ScenarioResult>>[] ways =
+                [loop.ReplayAsync, loop.PlayExportAsync];
+            foreach (var play in ways)
+            {
+                var before = await play(text, false);
+                var after = await play(text, true);
+                unchanged.Add(before.Verdict);
+                mended.Add(after.Verdict);
+                var isBroken = before.Verdict is Verdict.Pass or Verdict.Weak || after.HasFailure;
+                if (isBroken || before.Verdict != Verdict.Fail || after.Verdict != Verdict.Pass)
+                {
+                    var report = $"{loop}\n  {play.Method.Name}: unchanged {Describe(before)}; "
+                        + $"mended {Describe(after)}";
+                    output.WriteLine(report);
+                    broken.AddRange(isBroken ? [report] : []);
+                }
+            }
+        }
+
+        var red = unchanged.Count(verdict => verdict == Verdict.Fail);
+        var green = mended.Count(verdict => verdict is Verdict.Pass or Verdict.Weak);
+        output.WriteLine($"{unchanged.Count} plays: unchanged {red} red, mended {green} green");
+        Assert.True(broken is [], string.Join('\n', broken));
+        Assert.InRange(unchanged.Count, count / 4, 2 * count);
+        Assert.InRange(red, unchanged.Count * 19 / 20, unchanged.Count);
+        Assert.InRange(green, mended.Count * 9 / 10, mended.Count);
+    }
+
+    private static string EndsOf(HandRun run) =>
+        string.Join(" | ", run.Stories.Select(story => story.End));
+
+    private static string Describe(ScenarioResult result) =>
+        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
+}
