@@ -108,23 +108,23 @@ internal sealed class WorkCensus
     /// and has no live replacement.</summary>
     public IReadOnlyList<string> FindMissing()
     {
-        var changes = FindLosses().Concat(FindArrivals()).OrderBy(change => change.At);
-        var missing = new Queue<string>();
-        foreach (var change in changes)
+        var nameless = _nameless.Select(task => new Piece(WorkKey.ById(task), [task]));
+        var pieces = _pieces.Concat(nameless).ToList();
+        var lost = pieces.Where(piece => IsLost(piece.Tasks))
+            .OrderBy(piece => piece.Tasks[^1].OverAt)
+            .ToList();
+
+        // Nothing shows whether new work is the retry of a job, so it may stand for any lost one.
+        foreach (var first in pieces.Select(piece => piece.Tasks[0]).Where(IsNewWork))
         {
-            if (change is WorkLost loss)
+            if (lost is [var oldest, ..] && oldest.Tasks[^1].OverAt <= first.LaunchedAt)
             {
-                missing.Enqueue(loss.Name);
-            }
-            else
-            {
-                // Count a launch under a new name as replacing the oldest lost task, since some
-                // frameworks rename each launch.
-                missing.TryDequeue(out _);
+                lost.RemoveAt(0);
             }
         }
 
-        return [.. missing];
+        return lost.ConvertAll(
+            piece => _pieces.Contains(piece) ? piece.Key.Text : piece.Tasks[0].Id.Value);
     }
 
     private static IEnumerable<ClusterTask> TasksOf(Simulator simulator)
@@ -136,32 +136,6 @@ internal sealed class WorkCensus
             .Where(agent => agent.Status == AgentStatus.Awaited)
             .SelectMany(agent => agent.Tasks);
         return knownToMaster.Union(onAwaitedAgents);
-    }
-
-    private IEnumerable<WorkChange> FindLosses()
-    {
-        foreach (var piece in _pieces.Where(piece => IsLost(piece.Tasks)))
-        {
-            yield return new WorkLost(EndOf(piece.Tasks[^1]), piece.Key.Text);
-        }
-
-        foreach (var task in _nameless.Where(task => IsLost([task])))
-        {
-            yield return new WorkLost(EndOf(task), task.Id.Value);
-        }
-    }
-
-    private IEnumerable<WorkChange> FindArrivals()
-    {
-        foreach (var piece in _pieces.Where(piece => piece.Tasks.Any(IsLiveOrHasRun)))
-        {
-            yield return new WorkArrived(piece.Tasks[0].LaunchedAt);
-        }
-
-        foreach (var task in _nameless.Where(IsLiveOrHasRun))
-        {
-            yield return new WorkArrived(task.LaunchedAt);
-        }
     }
 
     /// <summary>
@@ -232,7 +206,8 @@ internal sealed class WorkCensus
     private static bool IsLost(IReadOnlyList<ClusterTask> tasks)
     {
         var newest = tasks[^1];
-        if (tasks.Any(IsLive) || !tasks.Any(HasRun) || IsSettled(newest))
+        var hasRun = tasks.Any(task => HasRun(task) || task.Replaces is not null);
+        if (tasks.Any(IsLive) || !hasRun || newest.IsReplaced || IsSettled(newest))
         {
             return false;
         }
@@ -263,22 +238,13 @@ internal sealed class WorkCensus
         return task.Place == TaskPlace.Tracked || task.Agent.Status == AgentStatus.Awaited;
     }
 
-    private static bool HasRun(ClusterTask task) =>
-        task.Statuses.Any(status => status.State == TaskState.Running);
+    private static bool HasRun(ClusterTask task) => task.RanAt is not null;
 
-    private static bool IsLiveOrHasRun(ClusterTask task) =>
-        IsLive(task) || HasRun(task) || task.State == TaskState.Finished;
-
-    private static Instant EndOf(ClusterTask task) => task.OverAt ?? task.LaunchedAt;
+    private static bool IsNewWork(ClusterTask task) =>
+        task.Replaces is null && (IsLive(task) || HasRun(task) || task.State == TaskState.Finished);
 
     private static double LastStatusTime(ClusterTask task) =>
         task.Statuses is [.., var last] ? last.Timestamp.GetValueOrDefault() : 0;
-
-    private abstract record WorkChange(Instant At);
-
-    private sealed record WorkLost(Instant At, string Name) : WorkChange(At);
-
-    private sealed record WorkArrived(Instant At) : WorkChange(At);
 
     /// <param name="Key">The key that the tasks of this piece of work share.</param>
     /// <param name="Tasks">The tasks of this piece of work, in the order of their launches.</param>
