@@ -158,7 +158,7 @@ internal sealed class ExpectedWork(
         }
 
         var isStated = design.Replicas is not null && problem.Found != problem.Expected;
-        var isReturnedCopy = problem.Kind == ProblemKind.WorkTwice
+        var isReturnedCopy = problem.Kind is ProblemKind.WorkTwice or ProblemKind.TooManyTasks
             && TaskSuccession.FindReturnedCopy(tasks.Services) is not [];
         return isStated || isReturnedCopy ? problem : problem with { Guess = Guess.SameTasks };
     }
