@@ -100,18 +100,17 @@ internal sealed class LaunchNoPause : FrameworkRule
 
         // A name alone does not tell a replacement from the next job of a queue.
         var command = HashOf(Framework.Tasks.FindCommand(task));
-        var hasStem = !WorkKey.StemOf(task.Id.Value).IsEmpty;
-        var work = hasStem ? DeterministicRandom.Subject(task.Work ?? "") : (ulong?)null;
-        var mayBeRetry =
-            !hasStem || Framework.Record.Tasks.Find(task.Id) is { Replaces.IsCertain: true };
-        var isSameWork = (mayBeRetry && command is not null && command == before.Command)
-            || (work is not null && work == before.Work);
+        var stem = WorkKey.StemOf(task.Id.Value).ToString();
+        var isCertain = Framework.Record.Tasks.Find(task.Id) is { Replaces.IsCertain: true };
+        var isSameWork = command is not null && command == before.Command
+            ? stem == before.Stem || isCertain
+            : stem == before.Stem && stem is not "" && task.Name == before.FirstName;
         var chain = followsFailure && isSameWork ? before.After(pause) : Chain.Empty;
         chain = chain with
         {
             Failures = chain.Failures.Increment(Now, task.LaunchEntry, Repeats.Minute),
             Command = command,
-            Work = work,
+            Stem = stem,
             FirstName = chain.FirstName ?? task.Name,
         };
         if (chain.Failures.Count == 1)
@@ -127,7 +126,7 @@ internal sealed class LaunchNoPause : FrameworkRule
     private readonly record struct Chain(
         Repeats Failures, TimeSpan? FirstPause, bool HasGrown, long LastEntry, ulong? Command)
     {
-        public ulong? Work { get; init; }
+        public string? Stem { get; init; }
 
         public string? FirstName { get; init; }
 
