@@ -30,7 +30,10 @@ internal sealed class SidePanels(
             return ofTest;
         }
 
-        if (view.Scheduler is { State: SchedulerState.Exited } exited && !IsExitInStory(view))
+        var hasPassed = view.Scheduler?.ExitCode == 0
+            && view.StoriesByLastAction is [.., { Judgement.HasRecovered: true }];
+        if (view.Scheduler is { State: SchedulerState.Exited } exited
+            && !IsExitInStory(view) && !hasPassed)
         {
             return WriteExit(exited, size.Height);
         }
