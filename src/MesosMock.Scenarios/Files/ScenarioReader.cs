@@ -28,7 +28,7 @@ internal static class ScenarioReader
                 .. Enum.GetValues<TaskState>()
                     .Select(state => (EnumNames<TaskState>.ShortName(state), state)),
             ]),
-            "a list of task states");
+            "a list of task states, such as FAILED or LOST");
 
     /// <summary>The configuration keys that <see cref="Confine"/> drops: a scenario file from
     /// somebody else must be safe to try.</summary>

@@ -148,7 +148,7 @@ internal static class TextTypes
     public static TextType<IReadOnlyList<T>> List<T>(
         TextType<T> type, string allowed, StringSplitOptions options)
     {
-        return new TextType<IReadOnlyList<T>>(allowed, Read);
+        return new TextType<IReadOnlyList<T>>(allowed, Read) { Nearest = type.Nearest };
 
         string? Read(string text, out IReadOnlyList<T> value)
         {

@@ -95,8 +95,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private FailureProgress Progress => field ??= new(_ofActions, simulator);
 
-    private FrameworkDesign Design => simulator.Options.Design;
-
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
     public void BeforeShortening() => Progress.BeforeShortening();
 
