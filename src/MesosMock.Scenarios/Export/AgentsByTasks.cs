@@ -10,6 +10,7 @@ internal sealed class AgentsByTasks
     private const int TasksMax = 8;
 
     private readonly int _tasksMax;
+    private readonly bool _hasOneAgent;
     private readonly IReadOnlySet<int> _replicas;
 
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
@@ -43,7 +44,13 @@ internal sealed class AgentsByTasks
                 lastFailures[agent] = action;
             }
         }
+
+        _hasOneAgent = actions.SelectMany(action => action.Facts.Agents).Distinct().Count() == 1;
     }
+
+    /// <summary>Whether the scenario's only agent had too many tasks to name, so that it is the one
+    /// with the most tasks.</summary>
+    public bool TakesFullest { get; private set; }
 
     /// <summary>The failure that a repair of its agent ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -75,12 +82,17 @@ internal sealed class AgentsByTasks
     {
         var open = story?.OpenTasks ?? [];
         var named = story?.Judgement?.Problem?.Tasks ?? [];
-        var main = tasks.Find(task => open.Contains(task.Id))
-            ?? tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name))
-            ?? tasks.Find(task => _replicas.Contains(task.Replica))
-            ?? tasks.Find(task => task.IsService)
-            ?? tasks[0];
         var services = tasks.FindAll(task => task.IsService);
+        var blamed = tasks.Find(task => open.Contains(task.Id))
+            ?? tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name))
+            ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
+        if (services.Count > _tasksMax && blamed is null && _hasOneAgent)
+        {
+            TakesFullest = true;
+            return [];
+        }
+
+        var main = blamed ?? services.FirstOrDefault() ?? tasks[0];
         return main.IsService && services.Count <= _tasksMax ? services : [main];
     }
 }

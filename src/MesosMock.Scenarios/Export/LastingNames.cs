@@ -11,8 +11,10 @@ internal sealed partial class LastingNames
 {
     private const string Target = "target";
 
-    // This marker replaces {framework} until the braces in users' texts are doubled.
+    // These markers replace variables until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
+    private readonly string _agentMarker = $"{Guid.NewGuid():N}";
+    private readonly AgentsByTasks _agents;
     private readonly ClusterView _view;
     private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
@@ -25,8 +27,15 @@ internal sealed partial class LastingNames
     /// <param name="view">The cluster now.</param>
     /// <param name="start">The state from which the scenario starts.</param>
     /// <param name="firstActionAt">The time of the first action that becomes a step.</param>
-    public LastingNames(PastRun run, ClusterView view, StartState start, Instant firstActionAt)
+    /// <param name="agents">Chooses the tasks that stand for agents.</param>
+    public LastingNames(
+        PastRun run,
+        ClusterView view,
+        StartState start,
+        Instant firstActionAt,
+        AgentsByTasks agents)
     {
+        _agents = agents;
         _start = start;
         _view = view;
         _firstActionAt = firstActionAt;
@@ -53,16 +62,21 @@ internal sealed partial class LastingNames
 
     /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
     /// <param name="step">The step.</param>
-    /// <param name="tasks">The tasks that stand for the action's targets; none to keep its
-    /// selectors.</param>
-    public void Write(WrittenStep step, IReadOnlyList<TaskIdentity> tasks)
+    /// <param name="story">The action's story; null if it is not known.</param>
+    public void Write(WrittenStep step, ActionStory? story)
     {
+        var tasks = _agents.Choose(step.Action, story);
         var parsed = step.Action.Parsed;
         var found = new Targets(step);
         var hasOneSelector = parsed.Action is FaultShortcut or AddFault;
         var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
         var pinned = mayPin ? SelectTasks(tasks, found) : [];
         step.Targets = mayPin ? tasks : [];
+        if (_agents.TakesFullest && step.Action.Facts.Agents is not [])
+        {
+            pinned = [new(TargetKind.Agent, [new Glob(_agentMarker)], [])];
+        }
+
         var selectors = pinned is [] || parsed.Selectors is []
             ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
             : pinned;
@@ -156,7 +170,7 @@ internal sealed partial class LastingNames
             var value = parsed.Arguments.Required(name);
             if (name == Target && pinned is not [])
             {
-                value = $"{Merge(pinned)}";
+                value = $"{(pinned is [var only] ? only : Merge(pinned))}";
             }
             else if (name == Target && Selector.TryParse(value, out var target, out _))
             {
@@ -245,7 +259,7 @@ internal sealed partial class LastingNames
         {
             // A name helps only if no other job has it, and the scenario waits for this very job.
             var tasks = _frameworks.SelectMany(PastRun.AllTasksOf);
-            var hasOwnName = skipped == 0
+            var hasOwnName = skipped == 0 && Selector.Of(task.Selector).Names is not []
                 && tasks.All(job => job.Info.Name != task.Name || job.Replica == task.Replica);
             var number = Field(TargetField.ElseJob, $"{Math.Max(1, task.Replica - skipped)}");
             names = hasOwnName ? names : [];
@@ -398,9 +412,10 @@ internal sealed partial class LastingNames
 
     private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
-    /// <summary>Doubles all braces, then turns the marker into its variable.</summary>
-    private string Escape(string text) =>
-        Template.Escape(text).Replace(_frameworkMarker, "{" + Template.Framework + "}");
+    /// <summary>Doubles all braces, then turns the markers into their variables.</summary>
+    private string Escape(string text) => Template.Escape(text)
+        .Replace(_frameworkMarker, "{" + Template.Framework + "}")
+        .Replace(_agentMarker, "{" + Template.Agent + "}");
 
     // Matches the end of a name, from its first number or hash on: "12" in "job-12".
     [GeneratedRegex("([0-9a-fA-F]{8}|[0-9]).*")]

@@ -58,6 +58,12 @@ internal sealed class PastRun
     public static IEnumerable<TaskView> AllTasksOf(FrameworkView framework) =>
         framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
 
+    /// <summary>Whether the framework's process has exited with 0 after tasks have finished.
+    /// </summary>
+    public static bool IsFinishedJob(ClusterView view) => view.Scheduler?.ExitCode == 0
+        && view.Frameworks.Concat(view.CompletedFrameworks).SelectMany(AllTasksOf)
+            .Any(task => task.State == Protocol.V1.TaskState.Finished);
+
     private void Observe(in JournalEntry entry)
     {
         switch (entry)

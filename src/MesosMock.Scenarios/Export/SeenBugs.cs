@@ -54,7 +54,7 @@ internal sealed class SeenBugs
 
         var oldestFirst = findings.OrderBy(finding => finding.First);
         _findings = [.. oldestFirst.DistinctBy(finding => finding.Rule)];
-        if (_written.Length == 0)
+        if (_written.Length == 0 && !PastRun.IsFinishedJob(view))
         {
             _frameworkLeftAt = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
         }

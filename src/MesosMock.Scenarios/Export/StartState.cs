@@ -7,8 +7,11 @@ internal sealed class StartState
     // A job that began later than this is not waited for, unless its place in the queue matters.
     private static readonly TimeSpan JobWaitMax = TimeSpan.FromMinutes(1);
 
+    private readonly bool _isFinishedJob;
+
     public StartState(ExportScope scope, ClusterView view)
     {
+        _isFinishedJob = PastRun.IsFinishedJob(view);
         var stories = view.Stories.Where(story => story.Work is not null
             && scope.Includes(story.Sequence)
             && !(scope.IsWholeRun && story.Source == StorySource.Configuration)).ToList();
@@ -58,10 +61,13 @@ internal sealed class StartState
     public int? JobsSkipped { get; }
 
     /// <summary>Adds what the stories have shown to what the user has stated.</summary>
-    public FrameworkDesign Complete(FrameworkDesign design) => Work switch
+    public FrameworkDesign Complete(FrameworkDesign design)
     {
-        { HasOnlyJobs: true } => design with { Kind = design.Kind ?? FrameworkKind.Batch },
-        { } work when IsExact => design with { Replicas = work.Services },
-        _ => design,
-    };
+        if (Work?.HasOnlyJobs ?? _isFinishedJob)
+        {
+            return design with { Kind = design.Kind ?? FrameworkKind.Batch };
+        }
+
+        return IsExact ? design with { Replicas = Work?.Services } : design;
+    }
 }

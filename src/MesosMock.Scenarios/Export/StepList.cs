@@ -74,9 +74,9 @@ internal sealed class StepList
             .ThenBy(action => action.Entry.Sequence)
             .ToList();
         var firstAt = actions.Find(IsExported)?.Entry.Time ?? default;
-        _names = new LastingNames(run, view, start, firstAt);
         var agents = view.Options.Agents.Sum(group => group.Count);
         _agents = new AgentsByTasks(actions.Where(IsExported), agents, scope.Replicas);
+        _names = new LastingNames(run, view, start, firstAt, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {
@@ -193,7 +193,7 @@ internal sealed class StepList
         }
 
         _steps.Add(step);
-        _names.Write(step, _agents.Choose(action, action.Origin));
+        _names.Write(step, action.Origin);
         if (action.Parsed.Action is AddFault)
         {
             _newRules++;
@@ -279,8 +279,7 @@ internal sealed class StepList
             case var _ when _agents.FindRepaired(action) is { } failure:
                 return SetUndo(step, failure);
             default:
-                var story = _stories.GetValueOrDefault(action.Entry.Sequence);
-                _names.Write(step, _agents.Choose(action, story));
+                _names.Write(step, _stories.GetValueOrDefault(action.Entry.Sequence));
                 return null;
         }
     }

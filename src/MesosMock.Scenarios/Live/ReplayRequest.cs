@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Scenarios.Live;
 
 /// <summary>Prepares a replay as a scenario, for which <c>mesosmock -- COMMAND</c> replaces its
@@ -59,13 +57,8 @@ internal sealed class ReplayRequest : IReplayHost
     /// any fault is injected.</summary>
     private static PlayedScenario WriteStartOnly(ClusterView view)
     {
-        var design = view.Options.Design;
-        var tasks = view.Frameworks.Concat(view.CompletedFrameworks).SelectMany(PastRun.AllTasksOf);
-        if (view.Scheduler?.ExitCode == 0 && tasks.Any(task => task.State == TaskState.Finished))
-        {
-            design = design with { Kind = design.Kind ?? FrameworkKind.Batch };
-        }
-
+        var start = new StartState(new(Actions: new HashSet<long>(), Stories: []), view);
+        var design = start.Complete(view.Options.Design);
         string[] steps =
         [
             """{ never = "lint(error)" },""",

@@ -1,0 +1,101 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A run that has not met the failures of its story is no pass.</summary>
+public sealed class StoryComparisonTests
+{
+    private const string Steps = """
+        step = [
+          { wait = "steady", within = "60s" },
+          { do = "tasks force task(work-0) FAILED" },
+          { expect = "steady", within = "60s" },
+        ]
+
+        [told]
+
+        """;
+
+    [Theory]
+    [InlineData("work-0 = ['FAILED']")]
+    [InlineData("'a name of another run' = ['FAILED']")]
+    [InlineData("")]
+    public async Task A_run_passes_if_it_meets_all_failures_of_the_story(string told)
+    {
+        var result = await HandRun.PlayAsync(Steps + told, Bug.None);
+
+        Assert.Equal(Verdict.Pass, result.Verdict);
+    }
+
+    [Theory]
+    [InlineData("work-0 = ['FAILED', 'FAILED']", "told 2 FAILED for work-0, and now 1 FAILED")]
+    [InlineData("work-0 = ['LOST']", "told 1 LOST for work-0, and now 1 FAILED")]
+    [InlineData("a = ['FAILED']\nb = ['FAILED']", "told 1 FAILED for b, and now nothing")]
+    public async Task A_run_with_fewer_or_other_failures_names_the_difference(
+        string told, string difference)
+    {
+        var result = await HandRun.PlayAsync(Steps + told, Bug.None);
+
+        Assert.Equal(Verdict.Unclear, result.Verdict);
+        Assert.EndsWith(difference, result.AbortReason);
+        Assert.EndsWith(difference, LiveReplay.Conclude(result).Sentence);
+    }
+
+    [Fact]
+    public async Task A_difference_hides_no_failure()
+    {
+        var result = await HandRun.PlayAsync(Steps + "work-0 = ['LOST']", Bug.IgnoresFailed);
+
+        Assert.Equal(Verdict.Fail, result.Verdict);
+    }
+
+    [Theory]
+    [InlineData("work-0 = ['DROPED']", "DROPPED")]
+    [InlineData("work-0 = 2", "a list of task states")]
+    public void A_mistake_in_the_table_is_refused_with_its_line(string told, string hint)
+    {
+        var loaded = ScenarioReader.Read("a.toml", Steps + told, ScenarioOverrides.None);
+
+        var problem = Assert.Single(loaded.Problems);
+        Assert.StartsWith("a.toml:8: told: work-0: ", problem);
+        Assert.Contains(hint, problem);
+    }
+
+    [Fact]
+    public async Task An_agent_with_too_many_tasks_to_name_is_exported_as_the_fullest_one()
+    {
+        var traits = new FrameworkTraits(Bug.KeepsReplacedTasks)
+        {
+            NameOf = _ => "web",
+            IdOf = (_, launch) => $"{launch}",
+        };
+        var run = new HandRun(traits, agents: 2);
+        var fullest = run.Cluster.View.AllAgents.MaxBy(agent => agent.Tasks.Count)!;
+
+        var story = run.Act($"agents partition agent:{fullest.Id.Value} --return-after 20s", 150);
+        var text = run.ExportFailed();
+
+        Assert.Equal(Guess.None, story.Judgement?.Problem?.Guess);
+        Assert.Contains("agents partition agent({agent})", text);
+        Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(text, traits)).Verdict);
+        var mended = await HandRun.PlayAsync(text, traits with { Bug = Bug.None });
+        Assert.Equal(Verdict.Pass, mended.Verdict);
+    }
+
+    [Fact]
+    public async Task An_export_repeats_the_earlier_failures_that_a_retry_limit_has_counted()
+    {
+        var traits = new FrameworkTraits { FailuresMax = 3 };
+        var run = new HandRun(traits);
+        run.Act("tasks force task(work-1) FAILED", 100);
+        run.Act("tasks force task(work-2) FAILED", 100);
+        run.Act("tasks force task(work-1) FAILED", 100);
+        run.Act("tasks force task(work-1) FAILED", 130);
+
+        var text = run.ExportFailed();
+
+        Assert.Contains("[told]\nwork-1 = [\"FAILED\", \"FAILED\", \"FAILED\"]\n\n", text);
+        Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(text, traits)).Verdict);
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
+    }
+}
