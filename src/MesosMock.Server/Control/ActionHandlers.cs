@@ -13,15 +13,8 @@ internal sealed class ActionHandlers(EndpointServices services)
         return Task.FromResult<ControlAnswer?>(answer);
     }
 
-    public async Task<ControlAnswer?> ActAsync(HttpContext context)
+    public async Task<ControlAnswer?> ActAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "action", "targets", "parameters");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (ReadLine(request, out var line) is { } problem)
         {
             return ControlAnswer.BadRequest(problem);
@@ -73,14 +66,8 @@ internal sealed class ActionHandlers(EndpointServices services)
 
     /// <summary>Reports which action lines would be refused now, and what the others would do,
     /// without running any.</summary>
-    public async Task<ControlAnswer?> CheckAsync(HttpContext context)
+    public async Task<ControlAnswer?> CheckAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "lines");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         var lines = request.Find("lines").GetValueOrDefault();
         var isListOfTexts = lines.ValueKind == JsonValueKind.Array
             && lines.EnumerateArray().All(line => line.Text() is not null);

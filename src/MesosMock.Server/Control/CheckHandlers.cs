@@ -45,15 +45,8 @@ internal sealed class CheckHandlers(EndpointServices services)
         });
     }
 
-    public async Task<ControlAnswer?> PlayAsync(HttpContext context)
+    public async Task<ControlAnswer?> PlayAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) =
-            await ControlBody.ReadAsync(context, services.Bodies, "check", "framework");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (request.Find("check")?.Text() is not { } id)
         {
             return ControlAnswer.BadRequest("\"check\" must be an id such as \"task-failed\"");
@@ -78,14 +71,8 @@ internal sealed class CheckHandlers(EndpointServices services)
         return await BeginAsync(host, CheckIds.Current(id), name);
     }
 
-    public async Task<ControlAnswer?> CancelAsync(HttpContext context)
+    public async Task<ControlAnswer?> CancelAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) = await ControlBody.ReadAsync(context, services.Bodies, "number");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (request.Find("number") is not { ValueKind: JsonValueKind.Number } given
             || !given.TryGetInt64(out var number))
         {

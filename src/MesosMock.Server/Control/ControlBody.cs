@@ -11,7 +11,7 @@ internal static class ControlBody
     /// <summary>Reads a request body as a JSON object that may have only the given keys.</summary>
     /// <returns>The object, or what is wrong with the request.</returns>
     public static async Task<(JsonElement Body, ControlAnswer? Refusal)> ReadAsync(
-        HttpContext context, RequestBodyReader bodies, params string[] known)
+        HttpContext context, RequestBodyReader bodies, string[] known)
     {
         var contentType = context.Request.ContentType?.Split(';')[0].Trim();
         if (!string.Equals(contentType, MediaType.Json, StringComparison.OrdinalIgnoreCase))

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
@@ -16,12 +17,12 @@ internal sealed class ControlEndpoint(EndpointServices services)
     public static readonly IReadOnlyList<ControlRoute> Routes =
     [
         new("/actions", HttpMethods.Get, _ => ActionHandlers.ListAsync),
-        new("/actions", HttpMethods.Post, services => new ActionHandlers(services).ActAsync),
-        new("/check", HttpMethods.Post, services => new ActionHandlers(services).CheckAsync),
+        Post("/actions", ["action", "targets", "parameters"],
+            services => new ActionHandlers(services).ActAsync),
+        Post("/check", ["lines"], services => new ActionHandlers(services).CheckAsync),
         new("/checks", HttpMethods.Get, services => new CheckHandlers(services).ListAsync),
-        new("/checks", HttpMethods.Post, services => new CheckHandlers(services).PlayAsync),
-        new("/checks/cancel", HttpMethods.Post,
-            services => new CheckHandlers(services).CancelAsync),
+        Post("/checks", ["check", "framework"], services => new CheckHandlers(services).PlayAsync),
+        Post("/checks/cancel", ["number"], services => new CheckHandlers(services).CancelAsync),
         new("/console", HttpMethods.Get, services => new ConsoleHandler(services).NextAsync),
         new("/state", HttpMethods.Get, services => new StateHandlers(services).StateAsync),
         new("/faults", HttpMethods.Get, services => new StateHandlers(services).FaultsAsync),
@@ -32,17 +33,17 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/lint/rules", HttpMethods.Get, _ => LintHandlers.RulesAsync),
         new("/stories", HttpMethods.Get, services => new StoryHandlers(services).ListAsync),
         new("/output", HttpMethods.Get, services => new OutputHandler(services).ReadAsync),
-        new("/wait", HttpMethods.Post, services => new WaitHandler(services).WaitAsync),
-        new("/recovery", HttpMethods.Post, services => new RecoveryHandler(services).JudgeAsync),
+        Post("/wait", WaitHandler.Keys, services => new WaitHandler(services).WaitAsync),
+        Post("/recovery", ["action", "timeout", "after"],
+            services => new RecoveryHandler(services).JudgeAsync),
         new("/tasks", HttpMethods.Get, services => new HistoryHandlers(services).TasksAsync),
         new("/calls", HttpMethods.Get, services => new HistoryHandlers(services).CallsAsync),
-        new("/wait/exit", HttpMethods.Post,
-            services => new TestHandlers(services).WaitForExitAsync),
-        new("/checks/run", HttpMethods.Post, services => new TestHandlers(services).RunCheckAsync),
-        new("/scenario", HttpMethods.Post, services => new TestHandlers(services).RunScenarioAsync),
-        new(EvidencePath, HttpMethods.Post,
-            services => new TestHandlers(services).SaveEvidenceAsync),
-        new("/stop", HttpMethods.Post, services => new TestHandlers(services).StopAsync),
+        Post("/wait/exit", ["timeout"], services => new TestHandlers(services).WaitForExitAsync),
+        Post("/checks/run", ["check", "timeout"],
+            services => new TestHandlers(services).RunCheckAsync),
+        Post("/scenario", [], services => new TestHandlers(services).RunScenarioAsync),
+        Post(EvidencePath, [], services => new TestHandlers(services).SaveEvidenceAsync),
+        Post("/stop", [], services => new TestHandlers(services).StopAsync),
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 
@@ -57,6 +58,19 @@ internal sealed class ControlEndpoint(EndpointServices services)
             await answer.SendAsync(context);
         }
     }
+
+    /// <summary>A route whose body is a JSON object that may have only the given keys.</summary>
+    private static ControlRoute Post(
+        string path, string[] keys, Func<EndpointServices, PostHandler> create) =>
+        new(path, HttpMethods.Post, services =>
+        {
+            var handle = create(services);
+            return async context =>
+            {
+                var (body, refusal) = await ControlBody.ReadAsync(context, services.Bodies, keys);
+                return refusal ?? await handle(context, body);
+            };
+        });
 
     /// <summary>Creates the handlers, by path and then by method.</summary>
     private static Dictionary<string, Dictionary<string, ControlHandler>> CreateHandlers(
@@ -142,6 +156,9 @@ internal sealed class ControlEndpoint(EndpointServices services)
 /// <summary>Handles a request to one control API route.</summary>
 /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
 internal delegate Task<ControlAnswer?> ControlHandler(HttpContext context);
+
+/// <inheritdoc cref="ControlHandler"/>
+internal delegate Task<ControlAnswer?> PostHandler(HttpContext context, JsonElement request);
 
 /// <summary>A route of the control API; <c>openapi.json</c> describes it.</summary>
 /// <param name="Path">The path below <see cref="ControlEndpoint.Path"/>.</param>

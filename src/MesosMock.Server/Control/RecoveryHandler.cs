@@ -14,15 +14,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
     private readonly WaitAnswers _answers = new(services);
     private readonly ActionHandlers _actions = new(services);
 
-    public async Task<ControlAnswer?> JudgeAsync(HttpContext context)
+    public async Task<ControlAnswer?> JudgeAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) =
-            await ControlBody.ReadAsync(context, services.Bodies, "action", "timeout", "after");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         var timeout = services.Options.Cluster.Design.Timeout ?? TimeoutDefault;
         if (WaitHandler.ReadTimeout(request, ref timeout) is { } problem)
         {

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
@@ -15,15 +16,8 @@ internal sealed class TestHandlers(EndpointServices services)
     public static ControlAnswer NotOfTest { get; } =
         Conflict("only the mock of a test has this; start one with --json and --exit-with");
 
-    public async Task<ControlAnswer?> RunCheckAsync(HttpContext context)
+    public async Task<ControlAnswer?> RunCheckAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) =
-            await ControlBody.ReadAsync(context, services.Bodies, "check", "timeout");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (request.Find("check")?.Text() is not { } id)
         {
             return ControlAnswer.BadRequest("\"check\" must be an id such as \"task-failed\"");
@@ -45,22 +39,11 @@ internal sealed class TestHandlers(EndpointServices services)
             context, (host, token) => host.RunCheckAsync(CheckIds.Current(id), timeout, token));
     }
 
-    public async Task<ControlAnswer?> RunScenarioAsync(HttpContext context)
-    {
-        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
-        return unreadable
-            ?? await PlayAsync(context, (host, token) => host.RunScenarioAsync(token));
-    }
+    public Task<ControlAnswer?> RunScenarioAsync(HttpContext context, JsonElement request) =>
+        PlayAsync(context, (host, token) => host.RunScenarioAsync(token));
 
-    public async Task<ControlAnswer?> WaitForExitAsync(HttpContext context)
+    public async Task<ControlAnswer?> WaitForExitAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) =
-            await ControlBody.ReadAsync(context, services.Bodies, "timeout");
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         var timeout = ExitTimeoutDefault;
         if (WaitHandler.ReadTimeout(request, ref timeout) is { } problem)
         {
@@ -95,12 +78,11 @@ internal sealed class TestHandlers(EndpointServices services)
         return ControlAnswer.Create(json => json.WriteNumber("exit_code"u8, exitCode));
     }
 
-    public async Task<ControlAnswer?> SaveEvidenceAsync(HttpContext context)
+    public async Task<ControlAnswer?> SaveEvidenceAsync(HttpContext context, JsonElement request)
     {
-        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
-        if (unreadable is not null || !services.Options.IsDrivenByTest)
+        if (!services.Options.IsDrivenByTest)
         {
-            return unreadable ?? NotOfTest;
+            return NotOfTest;
         }
 
         if (services.Options.Scheduler is { } supervisor)
@@ -128,14 +110,8 @@ internal sealed class TestHandlers(EndpointServices services)
     }
 
     /// <summary>Shuts the mock down as SIGTERM does, since Windows has no SIGTERM.</summary>
-    public async Task<ControlAnswer?> StopAsync(HttpContext context)
+    public async Task<ControlAnswer?> StopAsync(HttpContext context, JsonElement request)
     {
-        var (_, unreadable) = await ControlBody.ReadAsync(context, services.Bodies);
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (services.Options.IsControlReadOnly)
         {
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, ReadOnlyGuard.Refusal);

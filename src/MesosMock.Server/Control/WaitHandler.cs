@@ -18,6 +18,9 @@ internal sealed class WaitHandler(EndpointServices services)
     // Stands in for the expression of a request that only asks whether the framework has exited.
     private const string AlwaysTrue = "count(agent(*)) >= 0";
 
+    public static readonly string[] Keys =
+        ["expr", "timeout", "after", Never, FailOnExit, FailOnMiss];
+
     public static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan RecoveryTimeDefault =
@@ -28,15 +31,8 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private readonly WaitAnswers _answers = new(services);
 
-    public async Task<ControlAnswer?> WaitAsync(HttpContext context)
+    public async Task<ControlAnswer?> WaitAsync(HttpContext context, JsonElement request)
     {
-        var (request, unreadable) = await ControlBody.ReadAsync(
-            context, services.Bodies, "expr", "timeout", "after", Never, FailOnExit, FailOnMiss);
-        if (unreadable is not null)
-        {
-            return unreadable;
-        }
-
         if (Read(request, out var expression, out var timeout, out var after) is { } problem)
         {
             return ControlAnswer.BadRequest(problem);
