@@ -30,26 +30,16 @@ internal sealed class ConsoleHandler(EndpointServices services)
                 $"{ConsolesMax} consoles are attached already");
         }
 
-        try
-        {
-            using var stop = CancellationTokenSource.CreateLinkedTokenSource(
-                context.RequestAborted, services.Stopping);
-            var part = await connection.NextAsync(RequestQuery.Of(context)["describe"], stop.Token);
-            var headers = context.Response.Headers;
-            headers.CacheControl = "no-store";
-            headers[SnapshotHeaders.Version] = ProgramVersion.Text;
-            headers[SnapshotHeaders.Format] = $"{SnapshotWriter.Format}";
-            headers[SnapshotHeaders.Run] = _run;
-            headers[SnapshotHeaders.Part] = connection.Part;
-            await PlainResponse.SendAsync(
-                context, StatusCodes.Status200OK, SnapshotHeaders.MediaType, part);
-        }
-        catch (OperationCanceledException)
-        {
-            // The client is gone, or the server stops.
-            context.Abort();
-        }
-
+        using var stop = services.CreateStop(context);
+        var part = await connection.NextAsync(RequestQuery.Of(context)["describe"], stop.Token);
+        var headers = context.Response.Headers;
+        headers.CacheControl = "no-store";
+        headers[SnapshotHeaders.Version] = ProgramVersion.Text;
+        headers[SnapshotHeaders.Format] = $"{SnapshotWriter.Format}";
+        headers[SnapshotHeaders.Run] = _run;
+        headers[SnapshotHeaders.Part] = connection.Part;
+        await PlainResponse.SendAsync(
+            context, StatusCodes.Status200OK, SnapshotHeaders.MediaType, part);
         return null;
     }
 

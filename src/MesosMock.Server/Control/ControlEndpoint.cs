@@ -141,8 +141,13 @@ internal sealed class ControlEndpoint(EndpointServices services)
         {
             return await handle(context);
         }
-        catch (Exception error) when (error is not OperationCanceledException
-            && !context.Response.HasStarted)
+        catch (OperationCanceledException)
+        {
+            // The client is gone, or the server stops.
+            context.Abort();
+            return null;
+        }
+        catch (Exception error) when (!context.Response.HasStarted)
         {
             // If the simulator failed, its loop has reported that, and the host ends the process.
             services.Logger.ControlBroke(error, context.Request.Method, $"{context.Request.Path}");

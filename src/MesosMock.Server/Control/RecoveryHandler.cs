@@ -35,22 +35,12 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return refusal;
         }
 
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(
-            context.RequestAborted, services.Stopping);
-        try
-        {
-            var own = request.Find("timeout") is null ? (TimeSpan?)null : timeout;
-            var question = new SteadyQuestion { Timeout = timeout, OwnTimeout = own };
-            return action?.Text() is { } line
-                ? await TestAsync(context, line, question with { LintAfter = after }, stop.Token)
-                : (await AskAsync(context, question, stop.Token)).Answer;
-        }
-        catch (OperationCanceledException)
-        {
-            // The client is gone, or the server stops.
-            context.Abort();
-            return null;
-        }
+        using var stop = services.CreateStop(context);
+        var own = request.Find("timeout") is null ? (TimeSpan?)null : timeout;
+        var question = new SteadyQuestion { Timeout = timeout, OwnTimeout = own };
+        return action?.Text() is { } line
+            ? await TestAsync(context, line, question with { LintAfter = after }, stop.Token)
+            : (await AskAsync(context, question, stop.Token)).Answer;
     }
 
     /// <summary>Validates the action line, so that a typo is refused before the wait for a steady

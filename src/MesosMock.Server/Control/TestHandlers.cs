@@ -55,15 +55,10 @@ internal sealed class TestHandlers(EndpointServices services)
             return Conflict("the mock runs no framework; give it the framework's command");
         }
 
-        using var stop = CreateStop(context);
+        using var stop = services.CreateStop(context);
         var code = await _answers.WaitForExitAsync(
             Task.Delay(timeout, services.Streams.Time, stop.Token));
-        if (stop.IsCancellationRequested)
-        {
-            context.Abort();
-            return null;
-        }
-
+        stop.Token.ThrowIfCancellationRequested();
         await stop.CancelAsync();
         if (code is not { } exitCode)
         {
@@ -154,19 +149,10 @@ internal sealed class TestHandlers(EndpointServices services)
             return NotOfTest;
         }
 
-        using var stop = CreateStop(context);
-        try
-        {
-            var outcome = await play(await hostReady.WaitAsync(stop.Token), stop.Token);
-            stop.Token.ThrowIfCancellationRequested();
-            return await AnswerAsync(context, outcome);
-        }
-        catch (OperationCanceledException)
-        {
-            // The client is gone, or the server stops.
-            context.Abort();
-            return null;
-        }
+        using var stop = services.CreateStop(context);
+        var outcome = await play(await hostReady.WaitAsync(stop.Token), stop.Token);
+        stop.Token.ThrowIfCancellationRequested();
+        return await AnswerAsync(context, outcome);
     }
 
     private async Task<ControlAnswer> AnswerAsync(HttpContext context, PlayOutcome outcome)
@@ -202,9 +188,6 @@ internal sealed class TestHandlers(EndpointServices services)
 
     private ValueTask<SchedulerView?> ReadProcessAsync() =>
         services.Loop.ReadAsync(static cluster => cluster.Simulator.Observers.Scheduler.View);
-
-    private CancellationTokenSource CreateStop(HttpContext context) =>
-        CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, services.Stopping);
 
     private static ControlAnswer Fail(
         HttpContext context, Verdict verdict, string error, string report)

@@ -91,8 +91,7 @@ internal sealed class WaitHandler(EndpointServices services)
             // This no-op read makes the cluster's loop evaluate the expression once before the
             // timeout starts.
             await services.Loop.ReadAsync(static _ => true);
-            using var stop = CancellationTokenSource.CreateLinkedTokenSource(
-                context.RequestAborted, services.Stopping);
+            using var stop = services.CreateStop(context);
             Task decided = asked.IsNever ? wait.Met : Task.WhenAny(wait.Met, wait.Failed);
             var over = decided.WaitAsync(timeMax, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
@@ -120,12 +119,6 @@ internal sealed class WaitHandler(EndpointServices services)
             services.Waits.Remove(wait);
             await stop.CancelAsync();
             return await AnswerAsync(context, wait, asked, exitCode);
-        }
-        catch (OperationCanceledException)
-        {
-            // The client is gone, or the server stops.
-            context.Abort();
-            return null;
         }
         finally
         {

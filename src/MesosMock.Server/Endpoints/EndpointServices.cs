@@ -75,6 +75,10 @@ internal sealed record EndpointServices
         return reply;
     }
 
+    /// <summary>Is cancelled when the client is gone, or the server stops.</summary>
+    public CancellationTokenSource CreateStop(HttpContext context) =>
+        CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, Stopping);
+
     /// <summary>A copy of the endpoint services for a listener that has its own control
     /// token.</summary>
     public EndpointServices WithControlToken(string? token)
