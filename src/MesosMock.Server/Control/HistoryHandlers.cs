@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text.Json;
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
@@ -85,11 +84,11 @@ internal sealed class HistoryHandlers(EndpointServices services)
 
         json.WriteEndObject();
         json.WritePropertyName("info"u8);
-        WriteMessage(task.Info, json);
+        json.WriteRawValue(WireText.Of(task.Info), skipInputValidation: true);
         json.WriteStartArray("statuses"u8);
         foreach (var state in task.History)
         {
-            WriteMessage(state.Status, json);
+            json.WriteRawValue(WireText.Of(state.Status), skipInputValidation: true);
         }
 
         json.WriteEndArray();
@@ -103,14 +102,6 @@ internal sealed class HistoryHandlers(EndpointServices services)
         json.WriteNumber("status"u8, call.Status);
         json.WriteStrings("task_ids", new TrafficMessage.OfScheduler(call.Call).TaskIds);
         json.WritePropertyName("body"u8);
-        WriteMessage(call.Call, json);
-    }
-
-    private static void WriteMessage<T>(T message, Utf8JsonWriter json)
-        where T : IWireMessage<T>
-    {
-        var buffer = new ArrayBufferWriter<byte>();
-        WireCodec.Write(message, WireFormat.Json, buffer);
-        json.WriteRawValue(buffer.WrittenSpan, skipInputValidation: true);
+        json.WriteRawValue(WireText.Of(call.Call), skipInputValidation: true);
     }
 }

@@ -108,9 +108,7 @@ internal static class SortedJson
             return;
         }
 
-        var buffer = new ArrayBufferWriter<byte>();
-        WireCodec.Write(message, WireFormat.Json, buffer);
-        using var document = JsonDocument.Parse(buffer.WrittenMemory);
+        using var document = JsonDocument.Parse(WireText.Of(message));
         Write(document.RootElement, ref json);
     }
 
