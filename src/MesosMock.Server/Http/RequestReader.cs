@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.IO.Compression;
+using System.Net;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -154,7 +155,7 @@ internal static class RequestPath
     public static bool TryRead(string target, out string path)
     {
         path = ExtractPath(target);
-        return HasValidEscapes(path);
+        return QueryText.FindEscapeError(path) is null;
     }
 
     private static string ExtractPath(string target)
@@ -174,22 +175,6 @@ internal static class RequestPath
 
         var pathStart = url.IndexOf('/', schemeEnd + "://".Length);
         return pathStart < 0 ? "/" : url[pathStart..];
-    }
-
-    private static bool HasValidEscapes(string path)
-    {
-        for (var i = path.IndexOf('%'); i >= 0; i = path.IndexOf('%', i + 1))
-        {
-            var hasTwoHexDigits = i + 2 < path.Length
-                && char.IsAsciiHexDigit(path[i + 1])
-                && char.IsAsciiHexDigit(path[i + 2]);
-            if (!hasTwoHexDigits)
-            {
-                return false;
-            }
-        }
-
-        return true;
     }
 }
 
@@ -225,14 +210,7 @@ internal sealed class RequestQuery
     public static bool IsWellFormed(string target)
     {
         var start = target.IndexOf('?', StringComparison.Ordinal);
-        var hasEscapes = start >= 0 && target.IndexOf('%', start) >= 0;
-        if (!hasEscapes)
-        {
-            return true;
-        }
-
-        var error = QueryText.Read(target[(start + 1)..], pairs: []);
-        return error is null;
+        return start < 0 || QueryText.FindEscapeError(target[start..]) is null;
     }
 }
 
@@ -251,58 +229,31 @@ internal static class QueryText
             var parts = token.Split('=', 2);
             var key = parts[0];
             var value = parts.Length == 2 ? parts[1] : "";
-            var error = Decode(ref key) ?? Decode(ref value);
+            var error = FindEscapeError(key) ?? FindEscapeError(value);
             if (error is not null)
             {
                 return error;
             }
 
-            pairs[key] = value;
+            pairs[WebUtility.UrlDecode(key)] = WebUtility.UrlDecode(value);
         }
 
         return null;
     }
 
-    /// <summary>URL-decodes a string in place.</summary>
-    /// <returns>Null, or libprocess's error for an invalid escape.</returns>
-    private static string? Decode(ref string text)
+    /// <returns>Null, or libprocess's error for the first invalid escape.</returns>
+    public static string? FindEscapeError(string text)
     {
-        if (text.AsSpan().IndexOfAny('%', '+') < 0)
+        const int EscapeBytes = 3; // such as %2F
+        for (var i = text.IndexOf('%'); i >= 0; i = text.IndexOf('%', i + 1))
         {
-            return null;
+            if (!Uri.IsHexEncoding(text, i))
+            {
+                byte[] escape = [.. Encoding.UTF8.GetBytes(text[i..]).Take(EscapeBytes)];
+                return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
+            }
         }
 
-        const int EscapeLength = 3; // such as %2F
-        var unread = Encoding.UTF8.GetBytes(text).AsSpan();
-        var output = new byte[unread.Length];
-        var length = 0;
-        while (!unread.IsEmpty)
-        {
-            if (unread[0] == '%')
-            {
-                var escape = unread[..Math.Min(EscapeLength, unread.Length)];
-                var isCutOff = escape.Length < EscapeLength;
-                var digits = escape[1..];
-                if (isCutOff || !TryDecodeHex(digits, output.AsSpan(length)))
-                {
-                    return $"Malformed % escape in '{text}': '{Encoding.UTF8.GetString(escape)}'";
-                }
-
-                unread = unread[EscapeLength..];
-            }
-            else
-            {
-                output[length] = unread[0] == '+' ? (byte)' ' : unread[0];
-                unread = unread[1..];
-            }
-
-            length++;
-        }
-
-        text = Encoding.UTF8.GetString(output, 0, length);
         return null;
     }
-
-    private static bool TryDecodeHex(ReadOnlySpan<byte> digits, Span<byte> output) =>
-        Convert.FromHexString(digits, output, out _, out _) == OperationStatus.Done;
 }
