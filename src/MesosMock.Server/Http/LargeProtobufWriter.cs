@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Numerics;
 using MesosMock.Protocol.Protobuf;
 
 namespace MesosMock.Server.Http;
@@ -74,15 +73,16 @@ internal sealed class LargeProtobufWriter
     /// tags.</summary>
     private async Task<long> MeasurePartAsync(AnswerPart part, MessageDescriptor parent)
     {
+        var measured = new MeasuredPieces();
         if (part is AnswerPart.Message nested)
         {
             var field = parent.Find(part.Name)!; // the names are those of the schema
             var schema = field.Message!.Invoke(); // a part with fields is a message
             var length = await MeasureContentAsync(nested, schema);
-            return HeadLength(field.Number, length) + length;
+            WriteHead(field.Number, length, measured.Buffer);
+            return measured.Length + length;
         }
 
-        var measured = new MeasuredPieces();
         await WritePartAsync(part, parent, measured);
         return measured.Length;
     }
@@ -111,15 +111,6 @@ internal sealed class LargeProtobufWriter
         items.Write(source, WireFormat.Protobuf, item);
         WriteHead(number, item.Body.Length, output);
         output.Write(item.Body);
-    }
-
-    private static int HeadLength(int number, long length) =>
-        VarintLength(number << WireTypeBits) + VarintLength(length);
-
-    private static int VarintLength(long value)
-    {
-        var highestBit = BitOperations.Log2((ulong)value);
-        return (highestBit / VarintBits) + 1;
     }
 
     /// <summary>Writes a field's tag and the length of its content.</summary>
