@@ -230,74 +230,41 @@ internal static class OperatorForms
     }
 
     /// <summary>Turns the form posted to <c>/unreserve</c> into an operator call.</summary>
-    public static Call? Unreserve(string body, out string problem)
-    {
-        if (!TryReadOperation(body, "resources", out var agentId, out var resources, out problem))
-        {
-            return null;
-        }
-
-        return new Call
+    public static Call? Unreserve(string body, out string problem) =>
+        ReadOperation(body, "resources", out problem, (agentId, resources) => new Call
         {
             Type = CallType.UnreserveResources,
             UnreserveResources = new() { AgentId = agentId, Resources = resources },
-        };
-    }
+        });
 
     /// <summary>Turns the form posted to <c>/create-volumes</c> into an operator call.</summary>
-    public static Call? CreateVolumes(string body, out string problem)
-    {
-        if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))
-        {
-            return null;
-        }
-
-        return new Call
+    public static Call? CreateVolumes(string body, out string problem) =>
+        ReadOperation(body, "volumes", out problem, (agentId, volumes) => new Call
         {
             Type = CallType.CreateVolumes,
             CreateVolumes = new() { AgentId = agentId, Volumes = volumes },
-        };
-    }
+        });
 
     /// <summary>Turns the form posted to <c>/destroy-volumes</c> into an operator call.</summary>
-    public static Call? DestroyVolumes(string body, out string problem)
+    public static Call? DestroyVolumes(string body, out string problem) =>
+        ReadOperation(body, "volumes", out problem, (agentId, volumes) => new Call
+        {
+            Type = CallType.DestroyVolumes,
+            DestroyVolumes = new() { AgentId = agentId, Volumes = volumes },
+        });
+
+    /// <summary>Parses a form body that has an agent id, and resources in the given
+    /// parameter.</summary>
+    private static Call? ReadOperation(
+        string body, string key, out string problem, Func<AgentId, Repeated<Resource>, Call> create)
     {
-        if (!TryReadOperation(body, "volumes", out var agentId, out var volumes, out problem))
+        if (ReadForm(body, out problem, WireNames.AgentFormKey, key) is not { } form)
         {
             return null;
         }
 
-        return new Call
-        {
-            Type = CallType.DestroyVolumes,
-            DestroyVolumes = new() { AgentId = agentId, Volumes = volumes },
-        };
-    }
-
-    /// <summary>Parses a form body that has an agent id, and resources in the given
-    /// parameter.</summary>
-    private static bool TryReadOperation(
-        string body,
-        string key,
-        out AgentId agentId,
-        out Repeated<Resource> resources,
-        out string problem)
-    {
-        agentId = default;
-        resources = [];
-        if (ReadForm(body, out problem, WireNames.AgentFormKey, key) is not { } form)
-        {
-            return false;
-        }
-
-        if (ReadResources(form, key, "Error in parsing", out problem) is not { } parsed)
-        {
-            return false;
-        }
-
-        agentId = AgentOf(form);
-        resources = parsed;
-        return true;
+        var resources = ReadResources(form, key, "Error in parsing", out problem);
+        return resources is null ? null : create(AgentOf(form), resources.Value);
     }
 
     /// <summary>Parses a form body and checks that it has the required parameters.</summary>
