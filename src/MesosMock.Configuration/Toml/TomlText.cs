@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Tomlyn.Helpers;
 using Tomlyn.Model;
 using Tomlyn.Syntax;
@@ -56,56 +57,27 @@ internal static class TomlTypedJson
         var buffer = new System.Buffers.ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(buffer, options))
         {
-            WriteValue(writer, document.Root);
+            NodeOf(document.Root).WriteTo(writer);
         }
 
         return buffer.WrittenSpan.ToArray();
     }
 
-    private static void WriteValue(Utf8JsonWriter writer, TomlValue value)
+    private static JsonNode NodeOf(TomlValue value) => value switch
     {
-        switch (value)
-        {
-            case TomlTable table:
-                writer.WriteStartObject();
-                foreach (var entry in table.Entries)
-                {
-                    writer.WritePropertyName(entry.Key);
-                    WriteValue(writer, entry.Value);
-                }
+        TomlTable table => new JsonObject(table.Entries.Select(MemberOf)),
+        TomlArray array => new JsonArray([.. array.Items.Select(NodeOf)]),
+        TomlString text => Scalar("string", text.Value),
+        TomlInteger => Scalar("integer", TomlText.TextOf(value)),
+        TomlFloat number => Scalar("float", TomlText.Format(number.Value)),
+        TomlBoolean => Scalar("bool", TomlText.TextOf(value)),
+        TomlDateTime time => Scalar(time.Kind, time.Value),
+        _ => throw new InvalidOperationException($"{value.TypeName} is no scalar."),
+    };
 
-                writer.WriteEndObject();
-                break;
-            case TomlArray array:
-                writer.WriteStartArray();
-                foreach (var item in array.Items)
-                {
-                    WriteValue(writer, item);
-                }
+    private static KeyValuePair<string, JsonNode?> MemberOf(TomlEntry entry) =>
+        new(entry.Key, NodeOf(entry.Value));
 
-                writer.WriteEndArray();
-                break;
-            default:
-                WriteScalar(writer, value);
-                break;
-        }
-    }
-
-    private static void WriteScalar(Utf8JsonWriter writer, TomlValue value)
-    {
-        var (type, text) = value switch
-        {
-            TomlString scalar => ("string", scalar.Value),
-            TomlInteger scalar =>
-                ("integer", scalar.Value.ToString(CultureInfo.InvariantCulture)),
-            TomlFloat scalar => ("float", TomlText.Format(scalar.Value)),
-            TomlBoolean scalar => ("bool", scalar.Value ? "true" : "false"),
-            TomlDateTime scalar => (scalar.Kind, scalar.Value),
-            _ => throw new InvalidOperationException($"{value.TypeName} is no scalar."),
-        };
-        writer.WriteStartObject();
-        writer.WriteString("type", type);
-        writer.WriteString("value", text);
-        writer.WriteEndObject();
-    }
+    private static JsonObject Scalar(string type, string? text) =>
+        new() { ["type"] = type, ["value"] = text };
 }
