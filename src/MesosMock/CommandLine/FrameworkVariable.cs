@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>An argument of <c>--env</c>.</summary>
+/// <summary>An argument of <c>--env</c> or <c>--task-env</c>.</summary>
 /// <param name="Name">The variable's name.</param>
 /// <param name="Value">The value with its placeholders; null for that of this process.</param>
 internal sealed partial record FrameworkVariable(string Name, string? Value)
@@ -22,6 +22,8 @@ internal sealed partial record FrameworkVariable(string Name, string? Value)
 
     /// <returns>Null if no value is given, and this process has no such variable.</returns>
     public string? FindValue() => Value ?? Environment.GetEnvironmentVariable(Name);
+
+    public KeyValuePair<string, string> Resolve() => new(Name, FindValue() ?? "");
 
     /// <summary>A secret can have any name, so a value counts as one unless it is plainly a
     /// setting: words, small numbers, a path or an address.</summary>

@@ -27,7 +27,7 @@ internal sealed class ProcessOptions
 
     /// <summary>The variables with all their values, which only the process may get.</summary>
     public KeyValuePair<string, string>[] VariablesOf(ParseResult line) =>
-        [.. Parse(line).Select(one => KeyValuePair.Create(one.Name, one.FindValue() ?? ""))];
+        [.. Parse(line).Select(variable => variable.Resolve())];
 
     public IEnumerable<string> FindProblems(ParseResult line, string[]? command)
     {

@@ -45,7 +45,7 @@ internal sealed class RealTaskFlags
             IgnoresImages = IgnoresImages(line),
         },
         SandboxFolder = line.GetValue(_sandboxes),
-        TaskEnvironment = [.. VariablesOf(line).Select(Resolve)],
+        TaskEnvironment = [.. VariablesOf(line).Select(variable => variable.Resolve())],
     };
 
     /// <summary>The real-task options for a rerun command. Values of environment variables are left
@@ -95,13 +95,14 @@ internal sealed class RealTaskFlags
             }
         }
 
-        foreach (var (name, value) in VariablesOf(line))
+        foreach (var variable in VariablesOf(line))
         {
+            var name = variable.Name;
             if (name.Length == 0)
             {
                 yield return $"{_environment.Name}: has no name; allowed: NAME=VALUE, or NAME";
             }
-            else if (value is null && Environment.GetEnvironmentVariable(name) is null)
+            else if (variable.FindValue() is null)
             {
                 yield return $"{_environment.Name}: {name} is not set; give it as {name}=VALUE";
             }
@@ -126,22 +127,6 @@ internal sealed class RealTaskFlags
         return switches.Where(option => line.GetValue(option)).Select(option => option.Name);
     }
 
-    private IEnumerable<Variable> VariablesOf(ParseResult line)
-    {
-        foreach (var text in line.GetValue(_environment) ?? [])
-        {
-            var parts = text.Split('=', 2);
-            yield return new Variable(Name: parts[0], Value: parts.ElementAtOrDefault(1));
-        }
-    }
-
-    private static KeyValuePair<string, string> Resolve(Variable variable)
-    {
-        var value = variable.Value ?? Environment.GetEnvironmentVariable(variable.Name);
-        return new(variable.Name, value ?? "");
-    }
-
-    /// <summary>An environment variable for tasks. Without a value, it inherits this process's
-    /// value.</summary>
-    private sealed record Variable(string Name, string? Value);
+    private IEnumerable<FrameworkVariable> VariablesOf(ParseResult line) =>
+        (line.GetValue(_environment) ?? []).Select(FrameworkVariable.Parse);
 }
