@@ -20,27 +20,33 @@ internal sealed class SupervisorOptions
         Description = "Start the framework again 1 s after it has exited, as a supervisor does.",
     };
 
-    private readonly ProcessOptions _process = new();
+    private readonly Option<string?> _folder =
+        TextOptions.Create("--cwd", "DIR", "Folder in which the framework's command starts.");
 
-    public void AddTo(Command command)
+    private readonly Option<string[]> _variables = new("--env")
     {
-        command.AddOptions(_work, _reset, _probe, _supervise);
-        _process.AddTo(command);
-    }
+        Description = "Set a variable for the framework's command. NAME alone passes yours on. "
+            + "Repeat it for more.",
+        HelpName = "NAME=VALUE",
+    };
 
-    public FrameworkFlags Read(ParseResult line)
+    public void AddTo(Command command) =>
+        command.AddOptions(_work, _reset, _probe, _supervise, _folder, _variables);
+
+    /// <summary>Reads the flags, without the values of variables that may be secrets.</summary>
+    public FrameworkFlags Read(ParseResult line) => new(
+        line.GetValue(_work),
+        line.GetValue(_reset),
+        line.GetValue(_probe),
+        line.GetValue(_supervise))
     {
-        var flags = new FrameworkFlags(
-            line.GetValue(_work),
-            line.GetValue(_reset),
-            line.GetValue(_probe),
-            line.GetValue(_supervise));
-        return _process.Complete(line, flags);
-    }
+        Folder = line.GetValue(_folder),
+        Variables = [.. Parse(line).Select(variable => variable.Shown)],
+    };
 
-    /// <inheritdoc cref="ProcessOptions.VariablesOf"/>
+    /// <summary>The variables with all their values, which only the process may get.</summary>
     public KeyValuePair<string, string>[] VariablesOf(ParseResult line) =>
-        _process.VariablesOf(line);
+        [.. Parse(line).Select(variable => variable.Resolve())];
 
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
@@ -60,9 +66,34 @@ internal sealed class SupervisorOptions
             yield return $"{_supervise.Name}: needs the framework's command after --";
         }
 
-        foreach (var problem in _process.FindProblems(line, framework))
+        var folder = line.GetValue(_folder);
+        var variables = Parse(line);
+        if (folder is not null && !Directory.Exists(folder))
         {
-            yield return problem;
+            yield return SafeText.Of($"{_folder.Name}: there is no folder \"{folder}\"");
+        }
+
+        foreach (var variable in variables)
+        {
+            var name = SafeText.Of(variable.Name);
+            if (name.Length == 0)
+            {
+                yield return $"{_variables.Name}: has no name; allowed: NAME=VALUE, or NAME";
+            }
+            else if (variable.FindValue() is null)
+            {
+                yield return
+                    $"{_variables.Name}: {name} is not set; export it, or give it as {name}=VALUE";
+            }
+        }
+
+        if (framework is null && (folder is not null || variables.Length > 0))
+        {
+            var name = folder is null ? _variables.Name : _folder.Name;
+            yield return $"{name}: needs the framework's command after --";
         }
     }
+
+    private FrameworkVariable[] Parse(ParseResult line) =>
+        [.. (line.GetValue(_variables) ?? []).Select(FrameworkVariable.Parse)];
 }
