@@ -66,9 +66,15 @@ internal static class FrameworkCommand
         ParseResult line,
         CancellationToken cancellationToken)
     {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var hangUp = new HangUp(stop);
         try
         {
-            return await HangUp.RunAsync(token => run(line, token), cancellationToken);
+            return await run(line, stop.Token);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return ExitCodes.Interrupted;
         }
         catch (IOException error)
         {

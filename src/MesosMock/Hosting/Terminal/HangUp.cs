@@ -22,21 +22,5 @@ internal sealed class HangUp(CancellationTokenSource stop) : IDisposable
             }
         });
 
-    /// <summary>Runs a command with a token that SIGHUP cancels, too.</summary>
-    public static async Task<int> RunAsync(
-        Func<CancellationToken, Task<int>> command, CancellationToken cancellationToken)
-    {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var hangUp = new HangUp(stop);
-        try
-        {
-            return await command(stop.Token);
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            return ExitCodes.Interrupted;
-        }
-    }
-
     public void Dispose() => _registration.Dispose();
 }
