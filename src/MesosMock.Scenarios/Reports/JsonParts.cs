@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Reports;
 
@@ -23,7 +24,7 @@ internal static class JsonParts
         json.WriteNumber(name, Math.Round(seconds, 3));
 
     public static void Write(this Utf8JsonWriter json, IEnumerable<Evidence> evidence) =>
-        json.WriteAll("evidence", evidence, entry =>
+        json.WriteObjects("evidence", evidence, entry =>
         {
             json.WriteNumber("seq", entry.Sequence);
             json.WriteString("time", entry.Time);
@@ -32,7 +33,7 @@ internal static class JsonParts
         });
 
     public static void Write(this Utf8JsonWriter json, IEnumerable<ProvenFinding> findings) =>
-        json.WriteAll("findings", findings, proven =>
+        json.WriteObjects("findings", findings, proven =>
         {
             var finding = proven.Finding;
             json.WriteString("rule", finding.Rule);
@@ -51,7 +52,7 @@ internal static class JsonParts
         json.WriteStartObject("timeline");
         json.WriteSeconds("seconds", timeline.Seconds);
         json.WriteBoolean("incomplete", timeline.IsIncomplete);
-        json.WriteAll("lanes", timeline.Lanes, lane =>
+        json.WriteObjects("lanes", timeline.Lanes, lane =>
         {
             json.WriteString("kind", TextTypes.WordOf(lane.Kind));
             json.WriteString("name", lane.Name);
@@ -64,45 +65,8 @@ internal static class JsonParts
         json.WriteEndObject();
     }
 
-    public static void Write(this Utf8JsonWriter json, string name, int? number)
-    {
-        if (number is { } known)
-        {
-            json.WriteNumber(name, known);
-        }
-        else
-        {
-            json.WriteNull(name);
-        }
-    }
-
-    public static void Write(this Utf8JsonWriter json, string name, IEnumerable<string> texts)
-    {
-        json.WriteStartArray(name);
-        foreach (var text in texts)
-        {
-            json.WriteStringValue(text);
-        }
-
-        json.WriteEndArray();
-    }
-
-    public static void WriteAll<T>(
-        this Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
-    {
-        json.WriteStartArray(name);
-        foreach (var item in items)
-        {
-            json.WriteStartObject();
-            write(item);
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-    }
-
     private static void Write(this Utf8JsonWriter json, string name, IEnumerable<Moment> moments) =>
-        json.WriteAll(name, moments, moment =>
+        json.WriteObjects(name, moments, moment =>
         {
             json.WriteSeconds("at", moment.At);
             json.WriteString("text", moment.Text);

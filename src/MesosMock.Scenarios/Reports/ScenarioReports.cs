@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Reports;
 
@@ -21,7 +22,7 @@ internal sealed class ScenarioReports(
         stream, Title, [.. results.Select(TextReport.Summarize)], [.. results.Select(SectionOf)]);
 
     private void WriteScenarios(Utf8JsonWriter json) =>
-        json.WriteAll("scenarios", results, result => Write(json, result));
+        json.WriteObjects("scenarios", results, result => Write(json, result));
 
     private void Write(Utf8JsonWriter json, ScenarioResult result)
     {
@@ -37,12 +38,12 @@ internal sealed class ScenarioReports(
         json.Write(result.Evidence);
         json.WriteStartObject("framework");
         json.WriteString("name", result.Framework.Name);
-        json.Write("level", result.Framework.Replicas);
+        json.WriteNumberOrNull("level", result.Framework.Replicas);
         json.WriteString("compared_by", result.Framework.Naming);
-        json.Write("exit_code", result.Framework.ExitCode);
-        json.Write("output", result.Output);
+        json.WriteNumberOrNull("exit_code", result.Framework.ExitCode);
+        json.WriteStrings("output", result.Output);
         json.WriteEndObject();
-        json.WriteAll("steps", result.Steps, step =>
+        json.WriteObjects("steps", result.Steps, step =>
         {
             json.WriteString("step", step.Step.Number);
             json.WriteNumber("line", step.Step.Line);
@@ -50,8 +51,8 @@ internal sealed class ScenarioReports(
             json.WriteString("verdict", ScenarioResult.WordOf(step.Verdict));
             json.WriteSeconds("seconds", step.Duration.TotalSeconds);
             json.WriteString("because", step.Because);
-            json.Write("details", step.Details);
-            json.Write("unverified", step.Unverified);
+            json.WriteStrings("details", step.Details);
+            json.WriteStrings("unverified", step.Unverified);
             json.Write(step.Evidence);
         });
         json.Write(result.Findings);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -31,14 +32,14 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteStartObject("framework");
         json.WriteString("name", Facts.Seen.Name);
         json.WriteString("kind", Facts.AbortReason is null ? Kind : null);
-        json.Write("level", Facts.Seen.Replicas);
+        json.WriteNumberOrNull("level", Facts.Seen.Replicas);
         json.WriteString("found_out", Facts.How);
         json.WriteString("compared_by", Facts.Seen.Naming);
-        json.Write("others", Facts.Seen.Others);
+        json.WriteStrings("others", Facts.Seen.Others);
         json.WriteEndObject();
-        json.WriteAll("checks", grade.Checks, check => Write(json, check));
-        json.WriteAll("not_counted", grade.Unplanned, check => Write(json, check));
-        json.WriteAll("causes", Causes, cause => Write(json, cause));
+        json.WriteObjects("checks", grade.Checks, check => Write(json, check));
+        json.WriteObjects("not_counted", grade.Unplanned, check => Write(json, check));
+        json.WriteObjects("causes", Causes, cause => Write(json, cause));
         json.Write(grade.LateFindings);
     });
 
@@ -109,7 +110,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var text = new CauseText(cause);
         json.WriteString("title", text.Title);
         json.WriteString("remedy", text.Remedy);
-        json.Write("checks", cause.Checks.Select(one => CheckIds.Released(one.Result.Check.Id)));
+        var ids = cause.Checks.Select(one => CheckIds.Released(one.Result.Check.Id));
+        json.WriteStrings("checks", ids);
         json.Write(cause.Checks[0].Evidence);
     }
 
@@ -137,8 +139,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("damage", result.Damage is null ? null : result.Word);
         json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
         json.WriteString("sentence", result.Sentence);
-        json.Write("unverified", result.Unverified);
-        json.Write("notes", [.. result.Notes]);
+        json.WriteStrings("unverified", result.Unverified);
+        json.WriteStrings("notes", result.Notes);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("known", grade.Baseline.Excuse(result)?.Because);
         json.WriteString("repetition", result.Repetition);
@@ -148,8 +150,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteNull("started_anew");
         json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
         json.WriteString("console", ConsoleCommandOf(result));
-        json.Write("exit_code", result.ExitCode);
-        json.Write("output", result.Output);
+        json.WriteNumberOrNull("exit_code", result.ExitCode);
+        json.WriteStrings("output", result.Output);
         json.Write(result.Evidence);
         json.Write(result.Findings);
         json.Write(result.Timeline);
