@@ -211,6 +211,8 @@ internal sealed class ActionArguments
 
     public int Integer(string name) => Read(TextTypes.Integer(0, int.MaxValue), name);
 
+    public int? OptionalInteger(string name) => Has(name) ? Integer(name) : null;
+
     public double Number(string name) => ParameterValues.Number(_values[name]);
 
     public double Ratio(string name) => Read(TextTypes.Ratio, name);

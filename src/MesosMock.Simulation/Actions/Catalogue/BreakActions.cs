@@ -135,7 +135,7 @@ internal static class BreakActions
     {
         var breakpoints = context.Simulator.Breakpoints;
         var stoodAt = breakpoints.Current;
-        var number = FindNumber(context);
+        var number = context.Arguments.OptionalInteger(Number);
         var count = breakpoints.Remove(number);
         var subject = number is null ? Counts.Of(count, "breakpoint") : $"breakpoint {number}";
         var effect = $"{subject} removed";
@@ -150,7 +150,7 @@ internal static class BreakActions
     private static string? RefuseMissing(ActionContext context)
     {
         var all = context.Simulator.Breakpoints.All;
-        if (FindNumber(context) is not { } number)
+        if (context.Arguments.OptionalInteger(Number) is not { } number)
         {
             return all.Count == 0 ? "no breakpoint is set" : null;
         }
@@ -158,7 +158,4 @@ internal static class BreakActions
         var isSet = all.Any(breakpoint => breakpoint.Number == number);
         return isSet ? null : $"there is no breakpoint {number}";
     }
-
-    private static int? FindNumber(ActionContext context) =>
-        context.Arguments.Has(Number) ? context.Arguments.Integer(Number) : null;
 }

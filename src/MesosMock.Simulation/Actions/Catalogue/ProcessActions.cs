@@ -32,7 +32,8 @@ internal static class ProcessActions
         {
             Refuse = RefuseCrash,
             Describe = (_, _) => "crashed",
-            Act = (task, context) => Crash(task, ExitStatusOf(context), context.Simulator),
+            Act = (task, context) =>
+                Crash(task, context.Arguments.OptionalInteger(ExitStatus), context.Simulator),
         },
         new(new ActionInfo(
             "tasks pause",
@@ -145,9 +146,6 @@ internal static class ProcessActions
 
         return effect;
     }
-
-    private static int? ExitStatusOf(ActionContext context) =>
-        context.Arguments.Has(ExitStatus) ? context.Arguments.Integer(ExitStatus) : null;
 
     private static void Crash(ClusterTask task, int? exitStatus, Simulator simulator)
     {

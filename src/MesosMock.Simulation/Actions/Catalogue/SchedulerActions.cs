@@ -107,7 +107,7 @@ internal static class SchedulerActions
 
     private static ActionOutcome ReplayStory(ActionContext context)
     {
-        long? story = context.Arguments.Has(Story) ? context.Arguments.Integer(Story) : null;
+        var story = context.Arguments.OptionalInteger(Story);
         var refusal = context.Simulator.AskHost(new Effect.ReplayStory(story));
         return refusal ?? ActionOutcome.Done("a fresh cluster starts") with
         {

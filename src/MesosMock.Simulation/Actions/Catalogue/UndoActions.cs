@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace MesosMock.Simulation.Actions;
 
 internal sealed class UndoAction : ClusterAction
@@ -35,9 +33,9 @@ internal sealed class UndoAction : ClusterAction
 
     public override ActionRefusal? WhyNot(ActionContext context)
     {
-        if (context.Arguments.Text(Number) is { } text)
+        if (context.Arguments.OptionalInteger(Number) is { } sequence)
         {
-            var (found, refusal) = Find(NumberIn(text), context);
+            var (found, refusal) = Find(sequence, context);
             if (found is null)
             {
                 return refusal;
@@ -59,9 +57,9 @@ internal sealed class UndoAction : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (context.Arguments.Text(Number) is { } text)
+        if (context.Arguments.OptionalInteger(Number) is { } sequence)
         {
-            var (found, refusal) = Find(NumberIn(text), context);
+            var (found, refusal) = Find(sequence, context);
             return refusal ?? Undo(found!, context); // not refused, so found
         }
 
@@ -184,8 +182,6 @@ internal sealed class UndoAction : ClusterAction
 
     private static bool CanUndo(PastAction past, ActionContext context) =>
         Refuse(past, context) is null;
-
-    private static long NumberIn(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }
 
 internal sealed class HealAllAction(string name, string help) : ClusterAction
