@@ -196,8 +196,8 @@ internal abstract class ClusterAction
 {
     public abstract ActionInfo Info { get; }
 
-    /// <summary>Validates the action and then runs it; a refused action has changed
-    /// nothing.</summary>
+    /// <summary>Runs the action, which <see cref="WhyNot"/> has not refused. It may still be
+    /// refused, and has then changed nothing.</summary>
     public abstract ActionOutcome Run(ActionContext context);
 
     /// <summary>
@@ -205,6 +205,10 @@ internal abstract class ClusterAction
     /// Changes nothing.
     /// </summary>
     public virtual ActionRefusal? WhyNot(ActionContext context) => null;
+
+    /// <summary>Like <see cref="WhyNot"/>, for an action that is only checked and not run.
+    /// </summary>
+    public virtual ActionRefusal? Check(ActionContext context) => WhyNot(context);
 
     /// <summary>
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
@@ -229,8 +233,7 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
     public override ActionRefusal? WhyNot(ActionContext context) =>
         ActionRefusal.FromReason(Refuse(context));
 
-    public override ActionOutcome Run(ActionContext context) =>
-        Refuse(context) is { } reason ? ActionRefusal.Impossible(reason) : Act(context);
+    public override ActionOutcome Run(ActionContext context) => Act(context);
 }
 
 /// <summary>
@@ -283,19 +286,8 @@ internal abstract class TargetedAction<T>(
 
     public sealed override ActionOutcome Run(ActionContext context)
     {
-        var (found, refusal) = context.FindTargets<T>(Kind);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
+        var found = context.FindTargets<T>(Kind).Found;
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
-        if (eligible.Length == 0)
-        {
-            var firstReason = Refuse(found[0], context)!; // every target was refused
-            return ActionRefusal.Impossible(firstReason);
-        }
-
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
@@ -336,12 +328,7 @@ internal abstract class TargetedAction<T>(
 
     public sealed override string? ForecastOf(ActionContext context)
     {
-        var (found, refusal) = context.FindTargets<T>(Kind);
-        if (refusal is not null)
-        {
-            return null;
-        }
-
+        var found = context.FindTargets<T>(Kind).Found;
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
         var areTargetsCertain = eligible.Length > 0 && context.Line.Mode.TakesAll(eligible.Length);
         return areTargetsCertain && CanForecast(eligible) ? Forecast(eligible, context) : null;

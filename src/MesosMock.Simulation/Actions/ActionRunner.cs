@@ -62,7 +62,7 @@ internal sealed class ActionRunner(Simulator simulator)
     /// little to tell.
     /// </summary>
     public IReadOnlyList<ActionRefusal?> Check(params IReadOnlyList<string> lines) =>
-        Ask(lines, static (action, context) => action.WhyNot(context));
+        Ask(lines, static (action, context) => action.Check(context));
 
     /// <summary>Predicts what each action line would do now; null where that is
     /// uncertain.</summary>
@@ -101,9 +101,9 @@ internal sealed class ActionRunner(Simulator simulator)
         var name = parsed.Action.Info.Name;
         var count = _successes.GetValueOrDefault(name);
         var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
-        var context = new ActionContext(simulator, parsed, sequence) { Occurrence = drawKey };
+        var context = new ActionContext(simulator, parsed, sequence, []) { Occurrence = drawKey };
         var ignored = parsed.Action.Info.DescribeIgnored(context);
-        var outcome = parsed.Action.Run(context);
+        var outcome = parsed.Action.WhyNot(context) ?? parsed.Action.Run(context);
         if (outcome.Refusal is not null)
         {
             return outcome;
@@ -127,9 +127,10 @@ internal sealed class ActionRunner(Simulator simulator)
 /// <param name="simulator">The simulator.</param>
 /// <param name="line">The parsed line.</param>
 /// <param name="sequence">The action's number in the journal; 0 if it is only checked.</param>
-/// <param name="cache">Where found targets are kept; null if something may change.</param>
+/// <param name="cache">Keeps the found targets, so an action must find them before it changes
+/// anything.</param>
 internal sealed class ActionContext(
-    Simulator simulator, ParsedAction line, long sequence, TargetCache? cache = null)
+    Simulator simulator, ParsedAction line, long sequence, TargetCache cache)
 {
     public Simulator Simulator => simulator;
 
@@ -150,14 +151,14 @@ internal sealed class ActionContext(
         where T : class
     {
         var key = (kind, string.Join(' ', line.Selectors));
-        if (cache is not null && cache.TryGetValue(key, out var cached))
+        if (cache.TryGetValue(key, out var cached))
         {
             return ((IReadOnlyList<T>)cached.Found, cached.Missing);
         }
 
         var found = SelectTargets<T>(kind);
         var missing = found.Count > 0 ? null : NothingFound(kind);
-        cache?.Add(key, (found, missing));
+        cache.Add(key, (found, missing));
         return (found, missing);
     }
 

@@ -32,11 +32,6 @@ internal sealed class AddAgents : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (WhyNot(context) is { } refusal)
-        {
-            return refusal;
-        }
-
         // A stand-in for mesos-master begins without an agent group.
         var group = context.Simulator.Options.Agents is [var first, ..] ? first : new();
         var added = new List<Agent>();

@@ -104,11 +104,6 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (WhyNot(context) is { } refusal)
-        {
-            return refusal;
-        }
-
         var number = context.Arguments.Integer(Number);
         var rule = context.Simulator.Faults.Find(number)!; // not refused, so found
         var effect = Act(rule);
@@ -223,11 +218,6 @@ internal sealed class FaultShortcut(
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (RefuseUnknown(context) is { } refusal)
-        {
-            return refusal;
-        }
-
         var launched = FindLaunched(context);
         var id = FaultIdOf(context);
         var line = $"fault add {id} {WriteTargets(context)}";
@@ -270,7 +260,14 @@ internal sealed class FaultShortcut(
         };
     }
 
-    public override ActionRefusal? WhyNot(ActionContext context) => RefuseUnknown(context);
+    /// <summary>Agents and frameworks must exist before the action. A fault rule for tasks is
+    /// mostly meant for tasks that are launched later.</summary>
+    public override ActionRefusal? WhyNot(ActionContext context) => info.Targets switch
+    {
+        TargetKind.Agent => context.FindTargets<Agent>(TargetKind.Agent).Refusal,
+        TargetKind.Framework => context.FindTargets<Framework>(TargetKind.Framework).Refusal,
+        _ => null,
+    };
 
     public static IEnumerable<FaultShortcut> All() =>
     [
@@ -459,15 +456,6 @@ internal sealed class FaultShortcut(
             .ToArray();
         return tasks.Length < count ? [] : context.Pick(tasks, task => task.DrawKey);
     }
-
-    /// <summary>Agents and frameworks must exist before the action. A fault rule for tasks is
-    /// mostly meant for tasks that are launched later.</summary>
-    private ActionRefusal? RefuseUnknown(ActionContext context) => info.Targets switch
-    {
-        TargetKind.Agent => context.FindTargets<Agent>(TargetKind.Agent).Refusal,
-        TargetKind.Framework => context.FindTargets<Framework>(TargetKind.Framework).Refusal,
-        _ => null,
-    };
 
     /// <summary>The targets, if the fault comes too late for all of them, and so is aimed at their
     /// replacements; else none.</summary>

@@ -61,11 +61,6 @@ internal sealed class ShortageAction : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        if (WhyNot(context) is { } refusal)
-        {
-            return refusal;
-        }
-
         var pressure = context.Simulator.ResourcePressure;
         var share = context.Arguments.Ratio(Share);
         if (share == 0)

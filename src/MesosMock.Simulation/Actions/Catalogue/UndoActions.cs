@@ -31,61 +31,24 @@ internal sealed class UndoAction : ClusterAction
         Key = 'u',
     };
 
+    /// <summary>With <c>--if-last</c>, the action is undone only if no other came after it.
+    /// </summary>
     public override ActionRefusal? WhyNot(ActionContext context)
     {
-        if (context.Arguments.OptionalInteger(Number) is { } sequence)
+        if (context.Arguments.OptionalInteger(Number) is not { } sequence)
         {
-            var (found, refusal) = Find(sequence, context);
-            if (found is null)
-            {
-                return refusal;
-            }
-
-            var reason = Refuse(found, context);
-            return ActionRefusal.FromReason(reason);
+            return context.Arguments.Flag(IfLast) ? ActionRefusal.Bad(NumberMissing) : null;
         }
 
-        if (context.Arguments.Flag(IfLast))
-        {
-            return ActionRefusal.Bad(NumberMissing);
-        }
-
-        var candidates = context.Simulator.Actions.History.Undoable;
-        var canUndoAny = candidates.Any(past => CanUndo(past, context));
-        return canUndoAny ? null : ActionRefusal.Impossible(Nothing);
-    }
-
-    public override ActionOutcome Run(ActionContext context)
-    {
-        if (context.Arguments.OptionalInteger(Number) is { } sequence)
-        {
-            var (found, refusal) = Find(sequence, context);
-            return refusal ?? Undo(found!, context); // not refused, so found
-        }
-
-        if (context.Arguments.Flag(IfLast))
-        {
-            return ActionRefusal.Bad(NumberMissing);
-        }
-
-        return UndoLast(context);
-    }
-
-    /// <summary>Finds the action to undo; with <c>--if-last</c>, only if no other action came after
-    /// it.</summary>
-    private static (PastAction? Found, ActionRefusal? Refusal) Find(
-        long sequence, ActionContext context)
-    {
         var history = context.Simulator.Actions.History;
         if (history.Find(sequence) is not { } found)
         {
-            return (null, ActionRefusal.Missing($"there is no action {sequence} to undo"));
+            return ActionRefusal.Missing($"there is no action {sequence} to undo");
         }
 
         if (found.IsDone)
         {
-            var reason = $"action {sequence} is undone, or an undo itself";
-            return (null, ActionRefusal.Impossible(reason));
+            return ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself");
         }
 
         if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
@@ -93,11 +56,26 @@ internal sealed class UndoAction : ClusterAction
             var reason = $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
                 + $"{found.Result.Line} ({sequence}); "
                 + $"undo {sequence} takes back that one all the same";
-            return (null, ActionRefusal.Impossible(reason));
+            return ActionRefusal.Impossible(reason);
         }
 
-        return (found, null);
+        return ActionRefusal.FromReason(Refuse(found, context));
     }
+
+    /// <summary>Also checks that there is something to undo. A run finds that out itself, and then
+    /// says why.</summary>
+    public override ActionRefusal? Check(ActionContext context)
+    {
+        var candidates = context.Simulator.Actions.History.Undoable;
+        var hasCandidate =
+            context.Arguments.Has(Number) || candidates.Any(past => CanUndo(past, context));
+        return WhyNot(context) ?? (hasCandidate ? null : ActionRefusal.Impossible(Nothing));
+    }
+
+    public override ActionOutcome Run(ActionContext context) =>
+        context.Arguments.OptionalInteger(Number) is { } sequence
+            ? Undo(context.Simulator.Actions.History.Find(sequence)!, context) // not refused
+            : UndoLast(context);
 
     /// <summary>
     /// Undoes the last action. If that is irreversible, this undo says so and only the next skips
