@@ -181,7 +181,8 @@ internal sealed class TargetFaults(Simulator simulator, FaultTargetKind kind)
 
 /// <summary>An action that injects one fault of the catalogue by adding an armed fault rule for the
 /// action's targets.</summary>
-/// <param name="info">Describes the action, without its parameters.</param>
+/// <param name="info">Describes the action, without its parameters. Its keywords default to those
+/// of the fault.</param>
 /// <param name="fault">The id of the fault.</param>
 /// <param name="own">Parameters of the fault that have a place in the line.</param>
 internal sealed class FaultShortcut(
@@ -201,6 +202,8 @@ internal sealed class FaultShortcut(
 
     public override ActionInfo Info { get; } = info with
     {
+        Role = ActionRole.Failure,
+        Keywords = info.Keywords is "" ? DefinitionOf(fault).Keywords : info.Keywords,
         Parameters =
         [
             .. info.Parameters,
@@ -271,13 +274,12 @@ internal sealed class FaultShortcut(
 
     public static IEnumerable<FaultShortcut> All() =>
     [
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "tasks duplicate",
                 "duplicate updates",
                 "Sends the task's updates more than once.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"duplicate updates of {targets}",
                 Targets = TargetKind.Task,
                 Key = 'u',
@@ -289,7 +291,6 @@ internal sealed class FaultShortcut(
                 "stall task in staging",
                 "Keeps the task in TASK_STAGING: a slow pull.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"stall the start of {targets}",
                 Targets = TargetKind.Task,
                 Key = 's',
@@ -304,7 +305,6 @@ internal sealed class FaultShortcut(
                 "drop task's next message…",
                 "Drops the task's next launch, KILL or update.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"drop a message of {targets}",
                 Targets = TargetKind.Task,
                 Key = 'd',
@@ -319,86 +319,79 @@ internal sealed class FaultShortcut(
                 Keywords = "packet loss, message loss",
             },
             FaultsByMessage["launch"]),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "tasks ignore-kill",
                 "ignore task's KILL",
                 "Drops the framework's KILL for the task.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"ignore KILL for {targets}",
                 Targets = TargetKind.Task,
                 Key = 'z',
             },
             "kill.lost"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "tasks hold",
                 "hold updates back",
                 "Holds the task's updates until later updates have overtaken them.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"hold updates of {targets}",
                 IsRare = true,
                 Targets = TargetKind.Task,
                 Key = 'o',
             },
             "update.reorder"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "tasks crash-loop",
                 "crash-loop task",
                 "Makes the task fail soon after each start.")
             {
-                Role = ActionRole.Failure,
                 Targets = TargetKind.Task,
                 Key = 'c',
             },
             "task.crash-loop"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "tasks flap-health",
                 "flap task's health",
                 "Makes the task alternate between healthy and unhealthy.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"flap the health of {targets}",
                 IsRare = true,
                 Targets = TargetKind.Task,
                 Key = 'h',
             },
             "task.health-flap"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "agents black-hole",
                 "make agent a black hole",
                 "Makes every launch on the agent fail at once.")
             {
-                Role = ActionRole.Failure,
                 IsRare = true,
                 Targets = TargetKind.Agent,
                 Key = 'b',
             },
             "agent.black-hole"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "frameworks throttle",
                 "throttle connection",
                 "Slows the framework's stream down.")
             {
-                Role = ActionRole.Failure,
                 IsRare = true,
                 Targets = TargetKind.Framework,
                 Key = 't',
             },
             "conn.slow"),
-        WithFaultKeywords(
+        new(
             new ActionInfo(
                 "frameworks silence",
                 "silence connection",
                 "Keeps the framework's stream open, but sends nothing on it.")
             {
-                Role = ActionRole.Failure,
                 Targets = TargetKind.Framework,
                 Key = 's',
             },
@@ -409,7 +402,6 @@ internal sealed class FaultShortcut(
                 "hold messages…",
                 "Holds the framework's events and calls.")
             {
-                Role = ActionRole.Failure,
                 StoryTitle = (targets, _) => $"hold messages of {targets}",
                 Targets = TargetKind.Framework,
                 Key = 'm',
@@ -445,7 +437,7 @@ internal sealed class FaultShortcut(
     /// <returns>No tasks if the rule is to select tasks as they appear.</returns>
     private IReadOnlyList<ClusterTask> PickTasks(ActionContext context)
     {
-        var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
+        var definition = DefinitionOf(FaultIdOf(context));
         if (!definition.AffectsReplacements || context.Line.Mode.Count is not { } count)
         {
             return [];
@@ -469,7 +461,7 @@ internal sealed class FaultShortcut(
         }
 
         var found = context.FindTargets<ClusterTask>(TargetKind.Task).Found;
-        var definition = FaultCatalogue.Find(FaultIdOf(context))!; // every action here has a fault
+        var definition = DefinitionOf(FaultIdOf(context));
         return found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task))
             ? []
             : found;
@@ -477,6 +469,9 @@ internal sealed class FaultShortcut(
 
     private string FaultIdOf(ActionContext context) =>
         context.Arguments.Text(Next) is { } next ? FaultsByMessage[next] : fault;
+
+    private static FaultDefinition DefinitionOf(string id) =>
+        FaultCatalogue.Find(id)!; // every action here has a fault
 
     /// <summary>Whether <c>--next</c> chooses the action's fault.</summary>
     private static bool HasNext(ActionInfo info) =>
@@ -486,13 +481,6 @@ internal sealed class FaultShortcut(
         HasNext(info) ? string.Join(" or ", FaultsByMessage.Values) : fault;
 
     private static bool NeedsDuration(string id, ActionContext context) =>
-        FaultCatalogue.Find(id) is { } definition
-        && definition.Parameters.Any(parameter => parameter.Name == For)
+        DefinitionOf(id).Parameters.Any(parameter => parameter.Name == For)
         && !context.Line.Pairs.Any(pair => pair.Key == $"parameters.{For}");
-
-    private static FaultShortcut WithFaultKeywords(ActionInfo info, string fault)
-    {
-        var definition = FaultCatalogue.Find(fault)!; // every action here has a fault
-        return new(info with { Keywords = definition.Keywords }, fault);
-    }
 }
