@@ -190,66 +190,46 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     {
         var done = new List<string>();
         var touched = new List<TouchedTarget>();
-        var removed = context.Simulator.Breakpoints.Remove(number: null);
-        if (removed > 0)
+        var simulator = context.Simulator;
+        AddCount(done, simulator.Breakpoints.Remove(number: null), "breakpoint", "removed");
+        AddCount(done, simulator.Messages.SendAll(), "held message", "sent on");
+        AddCount(done, simulator.Faults.HealAll().Count, "fault", "healed and disarmed");
+        HealAgents(simulator, done, touched);
+        HealFrameworks(simulator, done, touched);
+        HealChecks(simulator, done);
+        AddCount(done, simulator.RealTasks?.Host.ResumeAll() ?? 0, "paused program", "resumed");
+        if (simulator.ResourcePressure.Shortage is not null)
         {
-            done.Add($"{Counts.Of(removed, "breakpoint")} removed");
-        }
-
-        var sent = context.Simulator.Messages.SendAll();
-        if (sent > 0)
-        {
-            done.Add($"{Counts.Of(sent, "held message")} sent on");
-        }
-
-        var healed = context.Simulator.Faults.HealAll();
-        if (healed.Count > 0)
-        {
-            done.Add($"{Counts.Of(healed.Count, "fault")} healed and disarmed");
-        }
-
-        HealAgents(context.Simulator, done, touched);
-        HealFrameworks(context.Simulator, done, touched);
-        HealChecks(context.Simulator, done);
-        var resumed = context.Simulator.RealTasks?.Host.ResumeAll() ?? 0;
-        if (resumed > 0)
-        {
-            done.Add($"{Counts.Of(resumed, "paused program")} resumed");
-        }
-
-        if (context.Simulator.ResourcePressure.Shortage is not null)
-        {
-            context.Simulator.ResourcePressure.EndShortage();
+            simulator.ResourcePressure.EndShortage();
             done.Add(ShortageAction.Ended);
         }
 
-        var temporary = context.Simulator.SettingOverrides.EndTemporaries();
-        if (temporary > 0)
+        var overrides = simulator.SettingOverrides;
+        AddCount(done, overrides.EndTemporaries(), "temporary ratio", "ended");
+        AddCount(done, overrides.EndServiceRatios(), "ratio", "for services ended");
+        if (simulator.Clock.IsPaused || simulator.Clock.Speed != 1)
         {
-            done.Add($"{Counts.Of(temporary, "temporary ratio")} ended");
-        }
-
-        var ofServices = context.Simulator.SettingOverrides.EndServiceRatios();
-        if (ofServices > 0)
-        {
-            done.Add($"{Counts.Of(ofServices, "ratio")} for services ended");
-        }
-
-        if (context.Simulator.Clock.IsPaused || context.Simulator.Clock.Speed != 1)
-        {
-            context.Simulator.SetClock(new ClockState(Speed: 1, IsPaused: false));
+            simulator.SetClock(new ClockState(Speed: 1, IsPaused: false));
             done.Add("time runs at 1x");
         }
 
-        EmulationSetting[] changed = [.. context.Simulator.SettingOverrides.PermanentlyChanged];
+        EmulationSetting[] changed = [.. overrides.PermanentlyChanged];
         if (changed.Length > 0)
         {
-            var ratios = RatioLines.Of(changed, context.Simulator.SettingOverrides.Lasting);
+            var ratios = RatioLines.Of(changed, overrides.Lasting);
             done.Add($"ratios stay as set: {ratios} (ratio reset)");
         }
 
         var effect = done.Count > 0 ? string.Join("; ", done) : "nothing was wrong";
         return ActionOutcome.Done(effect) with { Touched = touched };
+    }
+
+    private static void AddCount(List<string> done, int count, string noun, string what)
+    {
+        if (count > 0)
+        {
+            done.Add($"{Counts.Of(count, noun)} {what}");
+        }
     }
 
     private static void HealAgents(
@@ -295,10 +275,7 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
             simulator.TaskChecks.CheckNow(task, readyAt: simulator.Now);
         }
 
-        if (unready.Length > 0)
-        {
-            done.Add($"{Counts.Of(unready.Length, "task")} made ready");
-        }
+        AddCount(done, unready.Length, "task", "made ready");
     }
 
     private static void HealFrameworks(
