@@ -42,28 +42,22 @@ internal abstract class WaitNode(params WaitNode[] parts)
 
     /// <summary>Evaluates all operands of a wait expression without short-circuiting, so that each
     /// can report why it is unmet.</summary>
-    protected (bool AnyTrue, bool AnyFalse, bool AnyUnknown) EvaluateParts(in WaitFacts facts)
+    /// <param name="facts">The state of the cluster.</param>
+    /// <param name="decisive">The result of one operand that decides the whole.</param>
+    /// <param name="otherwise">The result if no operand is decisive or unknown.</param>
+    protected Truth EvaluateParts(in WaitFacts facts, Truth decisive, Truth otherwise)
     {
-        var anyTrue = false;
-        var anyFalse = false;
-        var anyUnknown = false;
+        var whole = otherwise;
         foreach (var part in parts)
         {
-            switch (part.Evaluate(facts))
+            var truth = part.Evaluate(facts);
+            if (whole != decisive && truth != otherwise)
             {
-                case Truth.True:
-                    anyTrue = true;
-                    break;
-                case Truth.False:
-                    anyFalse = true;
-                    break;
-                case Truth.Unknown:
-                    anyUnknown = true;
-                    break;
+                whole = truth;
             }
         }
 
-        return (anyTrue, anyFalse, anyUnknown);
+        return whole;
     }
 }
 
@@ -82,12 +76,8 @@ internal enum Truth
 /// time.</summary>
 internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
-    {
-        { AnyFalse: true } => Truth.False,
-        { AnyUnknown: true } => Truth.Unknown,
-        _ => Truth.True,
-    };
+    public override Truth Evaluate(in WaitFacts facts) =>
+        EvaluateParts(facts, decisive: Truth.False, otherwise: Truth.True);
 
     public override IEnumerable<Unmet> FindUnmet() =>
         Parts.SelectMany(part => part.FindUnmet());
@@ -96,12 +86,8 @@ internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 /// <summary>The <c>or</c> of a wait expression: at least one of its conditions must hold.</summary>
 internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
-    {
-        { AnyTrue: true } => Truth.True,
-        { AnyUnknown: true } => Truth.Unknown,
-        _ => Truth.False,
-    };
+    public override Truth Evaluate(in WaitFacts facts) =>
+        EvaluateParts(facts, decisive: Truth.True, otherwise: Truth.False);
 
     public override IEnumerable<Unmet> FindUnmet()
     {
