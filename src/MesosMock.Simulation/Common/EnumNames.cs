@@ -29,6 +29,9 @@ public static class EnumNames<T>
     /// <summary>The enum's wire names without their common prefix, in numeric order.</summary>
     public static IReadOnlyList<string> All { get; } = [.. Values.Distinct().Select(Upper)];
 
+    /// <summary>The enum's wire names without their common prefix, and then with it.</summary>
+    internal static IReadOnlyList<string> Spellings { get; } = [.. Short.Values, .. Long.Values];
+
     /// <summary>The name as it is on the wire, such as <c>TASK_RUNNING</c>.</summary>
     public static string Name(T value) => Long.TryGetValue(value, out var name) ? name : $"{value}";
 

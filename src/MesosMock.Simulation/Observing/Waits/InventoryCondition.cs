@@ -18,12 +18,6 @@ internal sealed class InventoryCondition(
 
     private static readonly string[] Booleans = ["true", "false"];
 
-    private static readonly string[] OperationStates =
-    [
-        .. Enum.GetValues<OperationState>().Select(EnumNames<OperationState>.ShortName),
-        .. Enum.GetValues<OperationState>().Select(EnumNames<OperationState>.Name),
-    ];
-
     /// <summary>The kind that a selector names; null unless it is a reservation, volume or
     /// operation.</summary>
     public static string? FindKind(string text)
@@ -121,7 +115,7 @@ internal sealed class InventoryCondition(
         var values = field switch
         {
             "used" => Booleans,
-            "state" => OperationStates,
+            "state" => EnumNames<OperationState>.Spellings,
             "type" => EnumNames<OfferOperationType>.All,
             _ => null,
         };

@@ -92,9 +92,7 @@ internal sealed class KnownNames(Simulator simulator)
 
     private static string? CheckReason(Glob glob)
     {
-        var reasons = Enum.GetValues<TaskStatusReason>();
-        var all = reasons.Select(EnumNames<TaskStatusReason>.ShortName)
-            .Concat(reasons.Select(EnumNames<TaskStatusReason>.Name));
+        var all = EnumNames<TaskStatusReason>.Spellings;
         var inCapitals = new Glob(glob.Text.ToUpperInvariant());
         return Check(EntryCondition.Reason, inCapitals, all, "no update can have it");
     }

@@ -29,17 +29,8 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         WorkCondition.Missing, SteadyCondition.Word, ProcessCondition.Word,
     ];
 
-    private static readonly string[] Reasons =
-    [
-        .. Enum.GetValues<TaskStatusReason>().Select(EnumNames<TaskStatusReason>.ShortName),
-        .. Enum.GetValues<TaskStatusReason>().Select(EnumNames<TaskStatusReason>.Name),
-    ];
-
-    private static readonly string[] TaskStates =
-    [
-        .. Enum.GetValues<TaskState>().Select(EnumNames<TaskState>.ShortName),
-        .. Enum.GetValues<TaskState>().Select(EnumNames<TaskState>.Name),
-    ];
+    private static readonly IReadOnlyList<string> Reasons = EnumNames<TaskStatusReason>.Spellings;
+    private static readonly IReadOnlyList<string> TaskStates = EnumNames<TaskState>.Spellings;
 
     private int _position;
     private int _depth;
