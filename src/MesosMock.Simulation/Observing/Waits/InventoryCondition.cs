@@ -55,18 +55,8 @@ internal sealed class InventoryCondition(
             return $"\"{text}\" is incomplete; write {kind}(*) or {kind}(FIELD=GLOB, …)";
         }
 
-        foreach (var field in fields)
-        {
-            foreach (var glob in field)
-            {
-                if (FindProblem(kind, field.Key, glob) is { } problem)
-                {
-                    return problem;
-                }
-            }
-        }
-
-        return null;
+        return Errors.First(
+            fields, field => Errors.First(field, glob => FindProblem(kind, field.Key, glob)));
     }
 
     public override Truth Evaluate(in WaitFacts facts)
@@ -178,18 +168,8 @@ internal sealed class InventoryCondition(
     }
 
     /// <summary>Whether each field matches at least one of its patterns.</summary>
-    private bool MatchesAllFields(Func<string, Glob, bool> matches)
-    {
-        foreach (var field in fields)
-        {
-            if (!field.Any(glob => matches(field.Key, glob)))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    private bool MatchesAllFields(Func<string, Glob, bool> matches) =>
+        fields.All(field => field.Any(glob => matches(field.Key, glob)));
 
     private static bool HasLabel(Labels? labels, string key, Glob value) =>
         labels is not null
