@@ -62,7 +62,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         // its first task starts.
         var members = task.Group ?? [task];
         var isFirstOfGroup = task == members[0];
-        if (isFirstOfGroup && TryFireForAny(members))
+        if (isFirstOfGroup && members.Any(member => TryFire(FaultSubject.Of(member))))
         {
             foreach (var member in members)
             {
@@ -95,19 +95,6 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         }
 
         return CallVerdict.Pass;
-    }
-
-    private bool TryFireForAny(IEnumerable<ClusterTask> tasks)
-    {
-        foreach (var task in tasks)
-        {
-            if (TryFire(FaultSubject.Of(task)))
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 
     /// <summary>Reports the task as an agent would that never received its launch.</summary>
