@@ -51,16 +51,8 @@ internal sealed record ExploreFault(string Name, CheckStep Step, TimeSpan Lasts,
     public static IEnumerable<string> UnusedFaults =>
         FaultCatalogue.All.Select(fault => fault.Id).Except(All.Select(fault => fault.Name));
 
-    private static List<ExploreFault[]> ReadGroups(SectionReader root)
-    {
-        var groups = new List<ExploreFault[]>();
-        foreach (var name in GroupNames)
-        {
-            groups.Add([.. root.Sections(name).Select(Read)]);
-        }
-
-        return groups;
-    }
+    private static ExploreFault[][] ReadGroups(SectionReader root) =>
+        Array.ConvertAll(GroupNames, name => root.Sections(name).Select(Read).ToArray());
 
     private static ExploreFault Read(SectionReader table) => new(
         table.ReadRequired("name", "", OptionTypes.AnyText),

@@ -34,18 +34,8 @@ internal sealed partial class ScenarioVariables(
 
     /// <summary>Gives the built-in variables of a step their values, in order.</summary>
     /// <returns>False as soon as a variable has no value yet.</returns>
-    public bool TryResolveAll(Step step, bool withLines)
-    {
-        foreach (var name in FindUnresolved(step, withLines))
-        {
-            if (!TryResolve(name))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    public bool TryResolveAll(Step step, bool withLines) =>
+        FindUnresolved(step, withLines).All(TryResolve);
 
     /// <summary>Resolves a built-in variable, which then keeps its value for the rest of the
     /// scenario.</summary>
