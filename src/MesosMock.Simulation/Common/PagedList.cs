@@ -29,18 +29,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     public int Count { get; private set; }
 
     /// <summary>The oldest item; null if there is none.</summary>
-    public T? First
-    {
-        get
-        {
-            foreach (var item in this)
-            {
-                return item;
-            }
-
-            return null;
-        }
-    }
+    public T? First => this.FirstOrDefault();
 
     public ViewList<TView> Views
     {
@@ -70,7 +59,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
 
             if (!page.HasViews)
             {
-                page.CacheViews(view);
+                page.GetOrMakeViews(view);
                 yield return page.Count;
             }
         }
@@ -231,8 +220,6 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
             _views = null;
             list._isStale = true;
         }
-
-        public void CacheViews(Func<T, TView> view) => _views = MakeViews(view);
 
         public TView[] GetOrMakeViews(Func<T, TView> view) => _views ??= MakeViews(view);
 

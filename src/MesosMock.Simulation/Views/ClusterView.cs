@@ -294,18 +294,8 @@ public sealed partial class ClusterView
 
     /// <summary>What a task waits for its framework to do, however short the wait is.</summary>
     /// <returns>The wait; null if there is none.</returns>
-    public FrameworkWait? FindWait(FrameworkId frameworkId, TaskId taskId)
-    {
-        foreach (var wait in Unacknowledged)
-        {
-            if (wait.TaskId == taskId && wait.FrameworkId == frameworkId)
-            {
-                return wait;
-            }
-        }
-
-        return null;
-    }
+    public FrameworkWait? FindWait(FrameworkId frameworkId, TaskId taskId) => Unacknowledged
+        .FirstOrDefault(wait => wait.TaskId == taskId && wait.FrameworkId == frameworkId);
 
     /// <summary>Whether the cluster has waited longer than usual for a framework, so that users
     /// should know.</summary>
