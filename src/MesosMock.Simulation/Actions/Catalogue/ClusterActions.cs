@@ -195,10 +195,7 @@ internal static class ClusterActions
         {
             const string AnyFollower = "0";
             parameters += $" down={given.Words(Down)} to={next ?? AnyFollower}";
-            if (given.Duration(Down) > ruleDuration)
-            {
-                ruleDuration = given.Duration(Down);
-            }
+            ruleDuration = Durations.Max(ruleDuration, given.Duration(Down));
         }
 
         var line = string.Create(

@@ -152,18 +152,8 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
         // The election ends within the failover's leaderless period, and the old leader is down at
         // least until then.
-        var election = Draw(Election, target);
-        if (election > gap)
-        {
-            election = gap;
-        }
-
-        var down = Draw(Down, target);
-        if (down < election)
-        {
-            down = election;
-        }
-
+        var election = Durations.Min(Draw(Election, target), gap);
+        var down = Durations.Max(Draw(Down, target), election);
         After(election, () =>
         {
             if (masters.Term == term)

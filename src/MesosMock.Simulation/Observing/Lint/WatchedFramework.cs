@@ -95,14 +95,8 @@ internal sealed class WatchedFramework
     public bool HasReceived(TimeSpan sent) => Since(sent) > InFlight;
 
     /// <param name="after">How long from now on the framework is still kept from working.</param>
-    public void RestartLimits(TimeSpan after = default)
-    {
-        var unblockedAt = Now + after;
-        if (unblockedAt > _unblockedSince)
-        {
-            _unblockedSince = unblockedAt;
-        }
-    }
+    public void RestartLimits(TimeSpan after = default) =>
+        _unblockedSince = Durations.Max(_unblockedSince, Now + after);
 
     public void OnSubscribed(SeenStream stream)
     {

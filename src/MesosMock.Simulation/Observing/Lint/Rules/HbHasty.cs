@@ -56,14 +56,8 @@ internal sealed class HbHasty : FrameworkRule
         _lastClose = (Now, silence, previous.EndEntry);
     }
 
-    public override void OnTick(SeenStream stream)
-    {
-        var silence = SilenceOf(stream, Now);
-        if (silence > _longestSilence)
-        {
-            _longestSilence = silence;
-        }
-    }
+    public override void OnTick(SeenStream stream) =>
+        _longestSilence = Durations.Max(_longestSilence, SilenceOf(stream, Now));
 
     private bool LooksLikeTimeout(TimeSpan silence, TimeSpan lastSilence)
     {
