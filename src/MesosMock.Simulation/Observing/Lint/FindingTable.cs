@@ -41,33 +41,14 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         var existing = _kept.GetValueOrDefault(key);
         var severity = claim.Severity ?? rule.Severity;
         var isNews = existing is null || severity > existing.Severity;
-        Finding finding;
-        if (existing is null)
-        {
-            _lastNumber++;
-            var created = Create(rule, name, claim, severity);
-            finding = created with { Number = _lastNumber, Count = 1, First = simulator.Now };
-        }
-        else if (severity > existing.Severity)
-        {
-            var worse = Create(rule, name, claim, severity);
-            finding = worse with
-            {
-                Number = existing.Number,
-                Count = existing.Count,
-                First = existing.First,
-            };
-        }
-        else
-        {
-            finding = existing with
+        var finding = existing is null || isNews
+            ? Create(rule, name, claim, existing)
+            : existing with
             {
                 Count = existing.Count + 1,
                 Last = simulator.Now,
                 LastEntry = simulator.Journal.Last,
             };
-        }
-
         if (simulator.Observers.Stories.IsOn)
         {
             var newestEvidence = claim.Evidence.DefaultIfEmpty().Max();
@@ -131,18 +112,20 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     private bool IsIgnored(LintRuleInfo rule, string name) => _ignored.Any(pattern =>
         pattern.Rule.Matches(rule.Id, ignoreCase: true) && pattern.Framework.Matches(name));
 
-    private Finding Create(LintRuleInfo rule, string name, Claim claim, Severity severity) => new()
+    /// <summary>A finding that replaces a milder one keeps its number, count and first time.
+    /// </summary>
+    private Finding Create(LintRuleInfo rule, string name, Claim claim, Finding? milder) => new()
     {
-        Number = 0,
+        Number = milder?.Number ?? ++_lastNumber,
         Rule = rule.Id,
-        Severity = severity,
+        Severity = claim.Severity ?? rule.Severity,
         Framework = Truncate(name),
         Subject = Truncate(claim.Subject),
         Message = Truncate(claim.Message),
         Remedy = claim.Remedy ?? rule.Remedy,
         Source = rule.Source,
-        Count = 0,
-        First = default,
+        Count = milder?.Count ?? 1,
+        First = milder?.First ?? simulator.Now,
         Last = simulator.Now,
         LastEntry = simulator.Journal.Last,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
