@@ -13,22 +13,9 @@ internal sealed class HtmlText
     private readonly StringBuilder _html = new();
 
     /// <summary>Truncates a text, and marks the cut.</summary>
-    public static string Cut(string text, int lettersMax)
-    {
-        if (text.Length <= lettersMax)
-        {
-            return text;
-        }
-
-        // The ellipsis takes one character, and a surrogate pair must stay whole.
-        var end = lettersMax - 1;
-        if (char.IsLowSurrogate(text[end]))
-        {
-            end--;
-        }
-
-        return $"{text[..end]}…";
-    }
+    public static string Cut(string text, int lettersMax) =>
+        // The ellipsis takes one character.
+        text.Length <= lettersMax ? text : TextLengths.Clip(text, lettersMax - 1);
 
     /// <summary>Adds a line of markup, and escapes its values.</summary>
     public void Add(FormattableString markup)
