@@ -28,11 +28,6 @@ internal static class CheckReader
         ("restart", "the process is restarted", "scheduler-restart", Step.Restart),
     ];
 
-    private static readonly OptionType<Ending> Endings = OptionTypes.Choice(
-        ("steady", Ending.Steady),
-        ("steady-or-waiting", Ending.SteadyOrWaiting),
-        ("open", Ending.Open));
-
     /// <exception cref="InvalidOperationException">The file has a mistake.</exception>
     public static IReadOnlyList<Check> Read(string id) =>
         ReadFile($"Checks/{id}.toml", root => ReadChecks(id, root));
@@ -73,7 +68,7 @@ internal static class CheckReader
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
             TimeoutOfFull = table.Read("timeout_of_full", TimeSpan.Zero, OptionTypes.Duration),
-            Ending = table.Read("ending", Ending.Steady, Endings),
+            Ending = table.Read("ending", Ending.Steady, EnumChoice<Ending>()),
             MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
             KeepsTasks = table.Read("keeps_tasks", false, OptionTypes.Boolean),
             HitsEachSort = table.Read("each_sort", false, OptionTypes.Boolean),
