@@ -214,7 +214,7 @@ internal sealed class ScenarioInterpreter
     {
         _run.CurrentStep = step;
         _run.StepBegan = _run.Now;
-        _run.Notes.Clear();
+        _run.Notes = new();
         var due = _run.Cluster.Now + (step.After ?? TimeSpan.Zero);
         if (step.At is { } at && _run.SubscribedAt is { } start)
         {

@@ -56,7 +56,7 @@ internal sealed class ScenarioRun(
     public Watch? CurrentWatch { get; set; }
 
     /// <summary>Further details for the result of the current step.</summary>
-    public StepNotes Notes { get; } = new();
+    public StepNotes Notes { get; set; } = new();
 
     /// <summary>The journal entry of the latest <c>do</c> step; expressions count only events after
     /// it.</summary>
@@ -216,21 +216,8 @@ internal sealed class ScenarioRun(
 
     /// <summary>Whether an optional step achieved nothing: it has a problem, or each of its action
     /// lines failed.</summary>
-    private bool HasDoneNothing(Step step, IReadOnlyList<string> problems)
-    {
-        if (problems.Count > 0)
-        {
-            return true;
-        }
-
-        var failedAttempts = Notes.FailureCount;
-        if (step.Lines.Count == 0)
-        {
-            return failedAttempts > 0;
-        }
-
-        return failedAttempts >= step.Lines.Count;
-    }
+    private bool HasDoneNothing(Step step, IReadOnlyList<string> problems) =>
+        problems.Count > 0 || (Notes.FailureCount > 0 && Notes.FailureCount >= step.Lines.Count);
 }
 
 /// <summary>Further details for the result of a step. Only some are about failures.</summary>
@@ -256,13 +243,5 @@ internal sealed class StepNotes
     {
         _texts.Add(text);
         FailureCount++;
-    }
-
-    public void Clear()
-    {
-        _texts.Clear();
-        Unverified.Clear();
-        Facts.Clear();
-        FailureCount = 0;
     }
 }

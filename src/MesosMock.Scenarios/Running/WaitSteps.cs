@@ -85,7 +85,7 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         run.BackgroundSteps.Clear();
         run.CurrentStep = step;
-        run.Notes.Clear();
+        run.Notes = new();
         foreach (var turn in Decide(watch, isWhole: true, judgesHit: !testsMessages))
         {
             yield return turn;
