@@ -144,14 +144,7 @@ internal static partial class ShortNames
     /// <summary>Hashes a text with FNV-1a, which gives the same result in every process.</summary>
     private static string HashOf(string text)
     {
-        const uint OffsetBasis = 2166136261;
-        const uint Prime = 16777619;
-        var hash = OffsetBasis;
-        foreach (var character in text)
-        {
-            hash = unchecked((hash ^ character) * Prime);
-        }
-
+        var hash = text.Aggregate(StableHash.Seed, (sum, letter) => StableHash.Add(sum, letter));
         return $"{hash:x8}";
     }
 
