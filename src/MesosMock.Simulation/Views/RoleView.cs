@@ -159,9 +159,9 @@ internal sealed class RoleViews
 
     private void ForRoleAndAncestors(string name, Action<Role> act)
     {
-        AddWithAncestors(name);
         for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
         {
+            _roles.TryAdd(ancestor, new Role());
             act(_roles[ancestor]);
         }
     }
@@ -172,13 +172,7 @@ internal sealed class RoleViews
         return _roles[name];
     }
 
-    private void AddWithAncestors(string name)
-    {
-        for (var ancestor = name; ancestor.Length > 0; ancestor = RoleNames.ParentOf(ancestor))
-        {
-            _roles.TryAdd(ancestor, new Role());
-        }
-    }
+    private void AddWithAncestors(string name) => ForRoleAndAncestors(name, _ => { });
 
     private sealed class Role
     {
