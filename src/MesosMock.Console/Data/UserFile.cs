@@ -36,6 +36,24 @@ internal static class UserFile
         }
     }
 
+    /// <returns>Why the file could not be written; null if it was written.</returns>
+    public static string? WriteReport(string path, Action<Stream> write)
+    {
+        try
+        {
+            using var content = new MemoryStream();
+            write(content);
+            Write(path, content.ToArray());
+            return null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // An unwritable report file is not fatal: the terminal shows the report, and the other
+            // files may still be written.
+            return SafeText.Of($"{path}: cannot be written: {error.Message}");
+        }
+    }
+
     /// <summary>Creates a new file; fails if it already exists.</summary>
     /// <exception cref="IOException">The file exists, or cannot be written; no new file is left
     /// behind.</exception>

@@ -271,8 +271,9 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         }
 
         var bytes = Encoding.UTF8.GetBytes(baseline.Write());
-        if (!ReportOptions.TryWrite(path, file => file.Write(bytes), context.Error))
+        if (UserFile.WriteReport(path, file => file.Write(bytes)) is { } problem)
         {
+            context.Error.WriteLine(problem);
             return false;
         }
 

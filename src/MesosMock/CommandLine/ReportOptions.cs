@@ -66,25 +66,6 @@ internal sealed class ReportOptions
         return CanWriteInPlace(path) ? null : $"{path}: {problem}";
     }
 
-    /// <returns>Whether the file was written. If not, a line says why.</returns>
-    public static bool TryWrite(string path, Action<Stream> write, TextWriter errors)
-    {
-        try
-        {
-            using var content = new MemoryStream();
-            write(content);
-            UserFile.Write(path, content.ToArray());
-            return true;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // An unwritable report file is not fatal: the terminal shows the report, and the other
-            // files may still be written.
-            errors.WriteLine(SafeText.Of($"{path}: cannot be written: {error.Message}"));
-            return false;
-        }
-    }
-
     public void AddTo(Command command) => command.AddOptions(Options);
 
     /// <summary>Checks the paths of the report files before the tests run, which may take
@@ -117,8 +98,10 @@ internal sealed class ReportOptions
         foreach (var (option, write) in _kinds)
         {
             var path = line.GetValue(option);
-            if (path is not null && !TryWrite(path, stream => write(reports, stream), errors))
+            if (path is not null
+                && UserFile.WriteReport(path, file => write(reports, file)) is { } problem)
             {
+                errors.WriteLine(problem);
                 areWritten = false;
             }
         }
@@ -134,7 +117,7 @@ internal sealed class ReportOptions
         {
             if (line.GetValue(option) is { } path && !UserFile.IsDevice(path))
             {
-                TryWrite(path, stream => write(reports, stream), TextWriter.Null);
+                UserFile.WriteReport(path, file => write(reports, file));
             }
         }
     }

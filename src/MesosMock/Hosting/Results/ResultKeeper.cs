@@ -56,7 +56,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         List<string> lines = [.. Results.Describe(listed)];
         if (path is not null)
         {
-            Write(path);
+            Problem = UserFile.WriteReport(path, Page.Write);
             lines.Add(Problem ?? SafeText.Of($"report: {path}"));
         }
 
@@ -95,7 +95,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
 
         if (!UserFile.IsDevice(path))
         {
-            Write(path);
+            Problem = UserFile.WriteReport(path, Page.Write);
         }
 
         _isPageStale = false;
@@ -113,22 +113,6 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         {
             // A mistake in an export must not end the run or lose its verdicts; the end reports it.
             _internalError = error;
-        }
-    }
-
-    private void Write(string file)
-    {
-        try
-        {
-            using var content = new MemoryStream();
-            Page.Write(content);
-            UserFile.Write(file, content.ToArray());
-            Problem = null;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // The run goes on without its page, and says so when it ends.
-            Problem = SafeText.Of($"{file}: cannot be written: {error.Message}");
         }
     }
 }
