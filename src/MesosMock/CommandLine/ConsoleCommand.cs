@@ -12,29 +12,16 @@ internal sealed class ConsoleCommand
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<string?> _url = new("--url")
-    {
-        Description = MockAddress.UrlHelp,
-        HelpName = "URL",
-    };
+    private readonly Option<string?> _url = TextOptions.Create("--url", "URL", MockAddress.UrlHelp);
 
-    private readonly Option<string?> _port = new("--port")
-    {
-        Description = MockAddress.PortHelp,
-        HelpName = "PORT",
-    };
+    private readonly Option<string?> _port =
+        TextOptions.Create("--port", "PORT", MockAddress.PortHelp);
 
-    private readonly Option<string?> _theme = new("--theme")
-    {
-        Description = "Name or path of the console's theme.",
-        HelpName = "THEME",
-    };
+    private readonly Option<string?> _theme =
+        TextOptions.Create("--theme", "THEME", "Name or path of the console's theme.");
 
-    private readonly Option<string?> _config = new("--config", "-c")
-    {
-        Description = "Configuration file (TOML), for its [console] and [keys].",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _config = TextOptions.Create(
+        "--config", "FILE", "Configuration file (TOML), for its [console] and [keys].", "-c");
 
     private readonly Option<string?> _html = ReportOptions.CreateForRun();
 
@@ -50,13 +37,8 @@ internal sealed class ConsoleCommand
             options._url,
             options._port,
         };
-        foreach (var option in AccessFlags.CreateOptions().Append(options._theme))
-        {
-            command.Add(option);
-        }
-
-        command.Add(options._config);
-        command.Add(options._html);
+        command.AddOptions(AccessFlags.CreateOptions());
+        command.AddOptions(options._theme, options._config, options._html);
         options._flags.AddTo(command);
         command.SetAction((result, token) => options.RunAsync(result, context, token));
         return command;
@@ -142,11 +124,8 @@ internal sealed class ConsoleFlags
         Description = "Draw the console with ASCII only.",
     };
 
-    private readonly Option<string?> _color = new("--color")
-    {
-        Description = "Colours of the console: auto, mono, 16, 256, true.",
-        HelpName = "MODE",
-    };
+    private readonly Option<string?> _color =
+        TextOptions.Create("--color", "MODE", "Colours of the console: auto, mono, 16, 256, true.");
 
     private readonly Option<bool> _readOnly = new("--read-only")
     {
@@ -162,13 +141,7 @@ internal sealed class ConsoleFlags
     /// <summary>The options that only say how the terminal is used.</summary>
     public Option[] TerminalOptions => [_ascii, _color, _noGuard];
 
-    public void AddTo(Command command)
-    {
-        command.Add(_ascii);
-        command.Add(_color);
-        command.Add(_readOnly);
-        command.Add(_noGuard);
-    }
+    public void AddTo(Command command) => command.AddOptions(_ascii, _color, _readOnly, _noGuard);
 
     public LoadedConfiguration Complete(LoadedConfiguration loaded, ParseResult result)
     {

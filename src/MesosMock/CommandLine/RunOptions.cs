@@ -22,19 +22,14 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     private readonly Option<bool> _keepsTasks = new("--keep-tasks-running") { Hidden = true };
     private readonly Option<bool> _realistic = new("--realistic") { Hidden = true };
 
-    private readonly Option<string?> _record = new("--record")
-    {
-        Description = "Write every command of the run to a file, as JSON lines.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _record = TextOptions.Create(
+        "--record", "FILE", "Write every command of the run to a file, as JSON lines.");
 
     private readonly Option<string?> _html = ReportOptions.CreateForRun();
 
-    private readonly Option<string?> _portFile = new("--port-file")
-    {
-        Description = "Write the port to a file once the mock listens; remove it at the end.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _portFile = TextOptions.Create(
+        "--port-file", "FILE",
+        "Write the port to a file once the mock listens; remove it at the end.");
 
     private readonly Option<bool> _json = new("--json")
     {
@@ -42,19 +37,15 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             + "Implies --headless.",
     };
 
-    private readonly Option<string?> _failOn = new("--fail-on")
-    {
-        Description = "End with exit code 1 if the linter has a finding of this severity or a "
+    private readonly Option<string?> _failOn = TextOptions.Create(
+        "--fail-on", "SEVERITY",
+        "End with exit code 1 if the linter has a finding of this severity or a "
             + "worse one: error, warning "
-            + "or hint.",
-        HelpName = "SEVERITY",
-    };
+            + "or hint.");
 
-    private readonly Option<string?> _exitWith = new("--exit-with")
-    {
-        Description = "End when this process has ended, such as the test that starts the mock.",
-        HelpName = "PID",
-    };
+    private readonly Option<string?> _exitWith = TextOptions.Create(
+        "--exit-with", "PID",
+        "End when this process has ended, such as the test that starts the mock.");
 
     private readonly Option<string?> _scenario = TextOptions.Create(
         "--scenario", "FILE", "Start the cluster of a scenario file, which a test then plays.");
@@ -70,11 +61,9 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     private readonly KeyOption[] _overrides =
     [
         new KeyOption(
-            new Option<string?>("--log-level", "-logLevel", "--logLevel")
-            {
-                Description = "panic, fatal, error, warn, info, debug or trace.",
-                HelpName = "LEVEL",
-            },
+            TextOptions.Create(
+                "--log-level", "LEVEL", "panic, fatal, error, warn, info, debug or trace.",
+                aliases: ["-logLevel", "--logLevel"]),
             Key: "log.level",
             IsNumber: false),
         new KeyOption(
@@ -128,20 +117,10 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         _cluster.AddTo(command);
         _state.AddTo(command);
         _masterFlags.AddTo(command);
-        foreach (var (option, _, _) in _overrides)
-        {
-            command.Add(option);
-        }
-
+        command.AddOptions(_overrides.Select(flag => flag.Option));
         command.AddOptions(_realistic, _keepsTasks);
         _realTasks.AddTo(command);
-        command.Add(_headless);
-        command.Add(_portFile);
-        command.Add(_json);
-        command.Add(_exitWith);
-        command.Add(_failOn);
-        command.Add(_record);
-        command.Add(_html);
+        command.AddOptions(_headless, _portFile, _json, _exitWith, _failOn, _record, _html);
         _console.AddTo(command);
     }
 

@@ -22,11 +22,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         HelpName = "NAME=VALUE",
     };
 
-    private readonly Option<string?> _seed = new("--seed")
-    {
-        Description = "Seed of all IDs and random draws, in place of the file's.",
-        HelpName = "N",
-    };
+    private readonly Option<string?> _seed = TextOptions.Create(
+        "--seed", "N", "Seed of all IDs and random draws, in place of the file's.");
 
     private readonly ClusterFlags _cluster = new();
     private readonly FrameworkOptions _frameworkOptions = new();

@@ -12,11 +12,8 @@ internal sealed class StateOption
     /// state.</summary>
     public const string Tasks = "--with-tasks";
 
-    private readonly Option<string?> _file = new(Name)
-    {
-        Description = "Start with the agents of a real cluster: a saved /state of its master.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _file = TextOptions.Create(
+        Name, "FILE", "Start with the agents of a real cluster: a saved /state of its master.");
 
     private readonly Option<bool> _tasks = new(Tasks)
     {
@@ -28,11 +25,7 @@ internal sealed class StateOption
     // When a changed configuration is reloaded, the saved cluster state is not read again.
     private SavedState? _state;
 
-    public void AddTo(Command command)
-    {
-        command.Add(_file);
-        command.Add(_tasks);
-    }
+    public void AddTo(Command command) => command.AddOptions(_file, _tasks);
 
     /// <summary>Reads the saved cluster state from the file that the option names.</summary>
     /// <returns>The state, or the problem; neither without the option.</returns>

@@ -24,11 +24,7 @@ internal static class CtlCommand
         {
             new Argument<string[]>("LINE") { Description = "An action or a query." },
         };
-        foreach (var option in CtlArguments.CreateOptions())
-        {
-            command.Add(option);
-        }
-
+        command.AddOptions(CtlArguments.CreateOptions());
         command.SetAction((_, token) => RunAsync([], context, token));
         return command;
     }

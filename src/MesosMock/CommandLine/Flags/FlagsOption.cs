@@ -12,12 +12,10 @@ internal sealed class FlagsOption
     private const int FileBytesMax = 512 * 1024 * 1024;
     private const int PipeBytesMax = 64 * 1024 * 1024;
 
-    private readonly Option<string?> _file = new(Name)
-    {
-        Description = "Take the flags of a real master: its saved /flags, its log, or the file "
-            + "that starts it. The configuration file and other options override them.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _file = TextOptions.Create(
+        Name, "FILE",
+        "Take the flags of a real master: its saved /flags, its log, or the file "
+            + "that starts it. The configuration file and other options override them.");
 
     // When a changed configuration is reloaded, the imported master flags are not read again, as
     // they may come from a pipe.
