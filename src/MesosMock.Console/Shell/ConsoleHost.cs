@@ -223,7 +223,6 @@ internal sealed class ConsoleHost : IDisposable
 
     private void Run()
     {
-        Exception? fault = null;
         try
         {
             do
@@ -238,20 +237,13 @@ internal sealed class ConsoleHost : IDisposable
                 }
             }
             while (_restartsLibrary && !_isStopped);
+
+            _ended.TrySetResult();
         }
         catch (Exception error)
         {
             // The executable reports the error after the terminal is restored.
-            fault = error;
-        }
-
-        if (fault is null)
-        {
-            _ended.TrySetResult();
-        }
-        else
-        {
-            _ended.TrySetException(fault);
+            _ended.TrySetException(error);
         }
     }
 
