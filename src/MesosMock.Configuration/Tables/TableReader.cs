@@ -94,8 +94,7 @@ internal class TableReader(FileProblems file, TomlTable? table, string prefix)
         return unknown.Length == 0;
     }
 
-    protected TomlEntry? EntryOf(string key) =>
-        table is not null && table.TryGet(key, out var entry) ? entry : null;
+    protected TomlEntry? EntryOf(string key) => table?.Find(key);
 
     /// <summary>Formats a TOML key for the start of an error message.</summary>
     protected virtual string AsSubject(string key) => key;

@@ -56,7 +56,7 @@ internal static partial class TomlEditor
     }
 
     private static TomlValue? Child(TomlValue? value, string key) =>
-        value is TomlTable table && table.TryGet(key, out var entry) ? entry.Value : null;
+        (value as TomlTable)?.Find(key)?.Value;
 
     private static void CheckIsOneValue(string valueText)
     {

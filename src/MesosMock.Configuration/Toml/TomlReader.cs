@@ -171,7 +171,7 @@ internal sealed class TomlReader(string text)
 
     private TomlTable? OpenParent(TomlTable parent, (string Key, TomlSpan Span) part)
     {
-        if (!parent.TryGet(part.Key, out var entry))
+        if (parent.Find(part.Key) is not { } entry)
         {
             var insertion = new TomlInsertion(TomlInsertionForm.NewHeader, Offset: 0, Prefix: "");
             var table = new TomlTable(TomlTableOrigin.Implicit, part.Span, insertion);
@@ -189,7 +189,7 @@ internal sealed class TomlReader(string text)
 
     private TomlTable? OpenDotted(TomlTable parent, (string Key, TomlSpan Span) part)
     {
-        if (!parent.TryGet(part.Key, out var entry))
+        if (parent.Find(part.Key) is not { } entry)
         {
             var table = new TomlTable(TomlTableOrigin.DottedKey, part.Span, parent.Insertion);
             parent.Add(new TomlEntry(part.Key, part.Span, table));

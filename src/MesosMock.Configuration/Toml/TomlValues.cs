@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace MesosMock.Configuration.Toml;
 
 /// <summary>A value of a TOML document: one of the types in this file.</summary>
@@ -102,9 +100,6 @@ internal sealed class TomlTable(TomlTableOrigin origin, TomlSpan span, TomlInser
     public TomlInsertion Insertion { get; set; } = insertion;
 
     public override string TypeName => "a table";
-
-    public bool TryGet(string key, [NotNullWhen(true)] out TomlEntry? entry) =>
-        _byKey.TryGetValue(key, out entry);
 
     /// <returns>The entry; null if the table has no such key.</returns>
     public TomlEntry? Find(string key) => _byKey.GetValueOrDefault(key);
