@@ -254,6 +254,7 @@ internal sealed record TaskIdentity(string Id, string Name, string Selector)
 
     public bool IsService { get; init; }
 
+    /// <summary>Only older consoles read this.</summary>
     public bool IsReplacement { get; init; }
 
     /// <summary>The number of the task's replica; 0 from an older mock.</summary>

@@ -54,10 +54,12 @@ internal sealed class TaskSuccession(Framework framework)
     public static ClusterTask[] FindReturnedCopy(IReadOnlyList<ClusterTask> tasks)
     {
         var running = tasks.Where(task => task is { State: TaskState.Running, Kill: null });
+        ILookup<(Framework, int), ClusterTask>? byReplica = null;
         foreach (var old in running.Where(task => task is { OverAt: not null, IsReplaced: true }))
         {
-            var newest = running.LastOrDefault(task => task.LaunchedAt > old.LaunchedAt
-                && task.Replica == old.Replica && task.Framework == old.Framework);
+            byReplica ??= running.ToLookup(task => (task.Framework, task.Replica));
+            var newest = byReplica[(old.Framework, old.Replica)]
+                .LastOrDefault(task => task.LaunchedAt > old.LaunchedAt);
             if (newest is not null)
             {
                 return [old, newest];
@@ -228,12 +230,18 @@ internal sealed class TaskSuccession(Framework framework)
             }
         }
 
-        var corrections =
-            from guess in _guesses
-            from own in guess.Old.Signs
-            where WorkSigns.Has(task, own.Sign, own.Text)
-            select new Match(guess.Old, own.Sign, IsAmbiguous: false);
-        return _guesses is [] ? null : corrections.FirstOrDefault();
+        foreach (var (old, _) in _guesses)
+        {
+            foreach (var (sign, text) in old.Signs)
+            {
+                if (WorkSigns.Has(task, sign, text))
+                {
+                    return new(old, sign, IsAmbiguous: false);
+                }
+            }
+        }
+
+        return null;
     }
 
     private Match? Guess(ClusterTask task)
@@ -289,9 +297,12 @@ internal sealed class TaskSuccession(Framework framework)
     {
         var task = waiting.Task;
         _waiting.Add(task, waiting);
-        waiting.Signs.ForEach(own => _bySign[(int)own.Sign][own.Text] = waiting);
 
-        // The next job is no retry, and a sign that has lasted once is expected to last again.
+        // Only some tasks were searched for a shared sign, so a waiting one may have it.
+        waiting.Signs.RemoveAll(own => !_bySign[(int)own.Sign].TryAdd(own.Text, waiting));
+
+        // Do not guess if the replacement will carry a sign. A retry keeps its job's own sign, and
+        // a service keeps the sign that an earlier replacement has kept.
         var awaitsSign = waiting.Signs.Exists(own => waiting.IsService
             ? own.Sign == LastingSign
             : own.Text != task.Id.Value && own.Sign != WorkSign.Id);

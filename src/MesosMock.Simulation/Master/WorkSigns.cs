@@ -38,8 +38,9 @@ internal static class WorkSigns
         ClusterTask task, IEnumerable<ClusterTask> lost)
     {
         // A finished task with the same name is an earlier run of a periodic job.
-        var finished = task.Framework.CompletedTasks.Take(EndedMax).Where(
-            other => other.State == TaskState.Finished && other.Info.Name != task.Info.Name);
+        var finished = task.Framework.CompletedTasks
+            .Where(other => other.State == TaskState.Finished && other.Info.Name != task.Info.Name)
+            .Take(EndedMax);
         var others = task.Framework.Tasks.Take(LiveMax).Concat(lost.Take(EndedMax)).Concat(finished)
             .Where(other => other.Replica != task.Replica)
             .ToList();

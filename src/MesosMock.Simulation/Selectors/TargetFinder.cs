@@ -48,7 +48,7 @@ internal sealed class TargetFinder(Simulator simulator)
 
         return found;
 
-        // A replica is its newest task, or the next one if an action is about to end that.
+        // A replica means its newest task. If an action is about to end that, it means the next.
         bool IsSelected(ClusterTask task) => selector.Matches(task)
             && !(selector.HasOrder && (task.IsReplaced || task.HasForcedEnd));
     }

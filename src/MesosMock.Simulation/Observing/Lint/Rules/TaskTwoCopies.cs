@@ -65,6 +65,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
             return;
         }
 
+        ILookup<int, ClusterTask>? byReplica = null;
         foreach (var (old, back) in _returned)
         {
             if (Framework.Since(back.At) <= Repeats.Minute)
@@ -79,7 +80,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
                 continue;
             }
 
-            if (FindReplacement(old, back) is not { } copy)
+            byReplica ??= Framework.Record.Tasks.ToLookup(task => task.Replica);
+            if (FindReplacement(old, back, byReplica) is not { } copy)
             {
                 _returned.Remove(old);
                 continue;
@@ -108,11 +110,12 @@ internal sealed class TaskTwoCopies : FrameworkRule
 
     /// <summary>Finds the live replacement of a task that has come back. A name alone does not make
     /// it the same job.</summary>
-    private SeenTask? FindReplacement(SeenTask old, TaskReturn back)
+    private SeenTask? FindReplacement(
+        SeenTask old, TaskReturn back, ILookup<int, ClusterTask> byReplica)
     {
         var record = Framework.Tasks.FindRunning(old);
-        var newest = Framework.Record.Tasks.LastOrDefault(task => task.Replica == record?.Replica
-            && task.LaunchedAt > record.LaunchedAt && !task.State.IsTerminal());
+        var newest = byReplica[record?.Replica ?? 0].LastOrDefault(
+            task => task.LaunchedAt > record?.LaunchedAt && !task.State.IsTerminal());
         if (newest is not { Replaces.IsCertain: true }
             || Framework.Tasks.Find(newest.Id) is not { IsKillAsked: false } copy
             || copy.LaunchedAt > back.At)
