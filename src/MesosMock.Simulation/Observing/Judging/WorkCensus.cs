@@ -108,23 +108,24 @@ internal sealed class WorkCensus
     /// and has no live replacement.</summary>
     public IReadOnlyList<string> FindMissing()
     {
-        var nameless = _nameless.Select(task => new Piece(WorkKey.ById(task), [task]));
+        var nameless = _nameless.Select(
+            task => new Piece(WorkKey.ById(task) with { Text = task.Id.Value }, [task]));
         var pieces = _pieces.Concat(nameless).ToList();
-        var lost = pieces.Where(piece => IsLost(piece.Tasks))
-            .OrderBy(piece => piece.Tasks[^1].OverAt)
-            .ToList();
+        var lost = new Queue<Piece>(pieces.Where(piece => IsLost(piece.Tasks)).OrderBy(EndOf));
+        var newWork = pieces.Select(piece => piece.Tasks[0]).Where(IsNewWork);
 
         // Nothing shows whether new work is the retry of a job, so it may stand for any lost one.
-        foreach (var first in pieces.Select(piece => piece.Tasks[0]).Where(IsNewWork))
+        foreach (var launchedAt in newWork.Select(task => task.LaunchedAt).Order())
         {
-            if (lost is [var oldest, ..] && oldest.Tasks[^1].OverAt <= first.LaunchedAt)
+            if (lost.TryPeek(out var oldest) && EndOf(oldest) <= launchedAt)
             {
-                lost.RemoveAt(0);
+                lost.Dequeue();
             }
         }
 
-        return lost.ConvertAll(
-            piece => _pieces.Contains(piece) ? piece.Key.Text : piece.Tasks[0].Id.Value);
+        return [.. lost.Select(piece => piece.Key.Text)];
+
+        static Instant EndOf(Piece piece) => piece.Tasks[^1].OverAt ?? piece.Tasks[^1].LaunchedAt;
     }
 
     private static IEnumerable<ClusterTask> TasksOf(Simulator simulator)
