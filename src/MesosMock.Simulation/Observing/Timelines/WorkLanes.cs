@@ -38,11 +38,11 @@ internal sealed class WorkLanes(Simulator simulator)
             // A row without a replacement also names the rows that may lack one in its place.
             var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
             var doubted = open.Where(task => task.IsReplaced).Select(FindWork).OfType<Work>()
-                .Where(work => !work.IsOpen);
-            var others = string.Concat(doubted.Select(work => $" or {work.Name}"));
+                .Where(work => !work.IsOpen)
+                .ToLookup(work => work.Framework, work => $" or {work.Name}");
             var works = _services.Works.Concat(_jobs.Works);
-            return works.SelectMany(work => others is not "" && work.IsOpen
-                ? work.Lanes.Select(lane => lane with { Work = work.Name + others })
+            return works.SelectMany(work => doubted.Contains(work.Framework) && work.IsOpen
+                ? work.LanesNamed(work.Name + string.Concat(doubted[work.Framework]))
                 : work.Lanes);
         }
     }
@@ -104,7 +104,7 @@ internal sealed class WorkLanes(Simulator simulator)
             if (FindWork(task) is { } other && other != work)
             {
                 Remove(other);
-                other.Lanes.ForEach(lane => Add(lane with { Work = work.Name }, work));
+                other.LanesNamed(work.Name).ForEach(lane => Add(lane, work));
             }
 
             Index(task, work);
@@ -145,7 +145,7 @@ internal sealed class WorkLanes(Simulator simulator)
             return null;
         }
 
-        var work = new Work(ChooseName(task), task.IsService(simulator));
+        var work = new Work(ChooseName(task), task.Framework.Id, task.IsService(simulator));
         PoolOf(work).Works.Add(work, work);
         Index(task, work);
         return work;
@@ -261,9 +261,11 @@ internal sealed class WorkLanes(Simulator simulator)
     }
 
     /// <summary>A task and its replacements.</summary>
-    private sealed class Work(string name, bool isService)
+    private sealed class Work(string name, FrameworkId framework, bool isService)
     {
         public string Name => name;
+
+        public FrameworkId Framework => framework;
 
         public bool IsService => isService;
 
@@ -274,6 +276,9 @@ internal sealed class WorkLanes(Simulator simulator)
         /// <summary>Whether the work is a service that has no running task.</summary>
         public bool IsOpen =>
             isService && !Lanes.Exists(lane => lane.Stretches[^1].Phase == Phase.Well);
+
+        public List<Lane> LanesNamed(string work) =>
+            Lanes.ConvertAll(lane => lane with { Work = work });
     }
 
     /// <summary>Pieces of work, by when they last got a task, and the number of their lanes.
