@@ -56,7 +56,7 @@ public static partial class FaultPage
         - A changed rule also applies to open streams.
         - Healing stops a fault. *Healing* in an entry says what happens to the fault's effects.
         - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
-        - A task's *successors* are its framework's later tasks with the same name.
+        - A task's *successors* are its replacements, and later tasks with a name that only it had.
         - "(TASK_LOST)" after a state is what a framework without PARTITION_AWARE gets instead.
         - Parameters are listed with their defaults. A time is a duration or a distribution, in
           simulated time unless stated. A share is `0.3` or `"30%"`. A list has commas, and `""`

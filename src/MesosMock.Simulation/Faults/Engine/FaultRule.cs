@@ -157,7 +157,8 @@ internal sealed class FaultRule
             var others = tasks.Select(task => task.Framework).Distinct()
                 .SelectMany(framework => framework.Tasks)
                 .Except(tasks);
-            Names = Names.Union(tasks.Select(NameOf).Except(others.Select(NameOf)));
+            var named = tasks.Where(task => task.Info.Name is not "");
+            Names = Names.Union(named.Select(NameOf).Except(others.Select(NameOf)));
         }
 
         Simulator.Faults.Refresh(this);
