@@ -141,9 +141,9 @@ internal sealed class ControlEndpoint(EndpointServices services)
         {
             return await handle(context);
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested
+            || services.Stopping.IsCancellationRequested)
         {
-            // The client is gone, or the server stops.
             context.Abort();
             return null;
         }

@@ -75,7 +75,7 @@ internal sealed record EndpointServices
         return reply;
     }
 
-    /// <summary>Is cancelled when the client is gone, or the server stops.</summary>
+    /// <summary>A source that is cancelled when the client is gone, or the server stops.</summary>
     public CancellationTokenSource CreateStop(HttpContext context) =>
         CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, Stopping);
 
