@@ -42,7 +42,8 @@ internal sealed class TaskFollower
     private static bool IsAlive(TaskView task) =>
         !task.State.IsTerminal() && task.State != TaskState.Unreachable;
 
-    /// <summary>An older mock sends no replicas, so the name must tell.</summary>
+    /// <summary>Finds a later live task of the same replica. An older mock sends no replicas, so
+    /// the names must then be equal.</summary>
     private static TaskView? FindReplacement(TaskView ended, ClusterView view) =>
         (view.FindFramework(ended.FrameworkId)?.Tasks ?? default).FirstOrDefault(task =>
             task.Replica == ended.Replica && task.LaunchedAt > ended.LaunchedAt && IsAlive(task)

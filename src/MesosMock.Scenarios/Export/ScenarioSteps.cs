@@ -11,6 +11,7 @@ internal sealed class ScenarioSteps(
     private const string Within = "60s";
     private const string JobWithin = "5m";
     private const string RelaunchWithin = "2m";
+    private const string Optional = "optional";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Duel = "framework.duel";
@@ -274,23 +275,25 @@ internal sealed class ScenarioSteps(
         };
 
         // Later failures keep their distance, so the first one must meet its job at the same age.
-        var age = step.Action.Entry.Time - step.Targets.Max(task => task.RanAt) ?? default;
-        var awaitsAge = start.JobsSkipped is not null && step == First && PauseOf(age) is not null;
+        var ranAt = step.Targets.Max(task => task.RanAt);
+        var age = (step.Action.Entry.Time - ranAt) ?? TimeSpan.Zero;
+        var isFirstJob = start.JobsSkipped is not null && step == First && step.When is not null;
+        var awaitsAge = isFirstJob && PauseOf(age) is not null;
         if (awaitsAge)
         {
             yield return Table(("wait", step.When), ("within", within));
         }
 
         // A repeated failure may find its task gone. [told] then says whether that matters.
-        var table = Table(
+        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
+        yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
             ("when", awaitsAge ? null : step.When),
             ("within", awaitsAge ? null : within),
             ("do", line),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
-            ("id", id));
-        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
-        yield return isOptional ? $"{table[..^3]}, optional = true }}," : table;
+            ("id", id),
+            (Optional, isOptional ? "true" : null));
         if (step.Story is { } story)
         {
             // Leave out the framework's output: it may have secrets, and the scenario file is meant
@@ -311,7 +314,8 @@ internal sealed class ScenarioSteps(
     {
         var pairs = from key in keys
                     where key.Value is not null
-                    select $"{key.Key} = {Quote(key.Value)}";
+                    let value = key.Key == Optional ? key.Value : Quote(key.Value)
+                    select $"{key.Key} = {value}";
         return $"{{ {string.Join(", ", pairs)} }},";
     }
 }

@@ -56,8 +56,8 @@ internal sealed class StartState
     /// <summary>The real time that the framework needed to reach the state.</summary>
     public TimeSpan Time { get; }
 
-    /// <summary>If the scenario finds jobs by their numbers and keeps their times, how many jobs at
-    /// the start it leaves out of the count; else null.</summary>
+    /// <summary>How many early jobs the scenario subtracts from each job's number; null if it does
+    /// not select jobs by number.</summary>
     public int? JobsSkipped { get; }
 
     /// <summary>Adds what the stories have shown to what the user has stated.</summary>

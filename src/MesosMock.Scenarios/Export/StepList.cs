@@ -346,8 +346,9 @@ internal sealed class StepList
     private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
-        var gap = action.Entry.Time - _lastStepEnd ?? TimeSpan.Zero;
-        step.After = Durations.Max(Durations.Min(gap, FindLongestPause(step) ?? gap), default);
+        var gap = (action.Entry.Time - _lastStepEnd) ?? TimeSpan.Zero;
+        var longest = FindLongestPause(step) ?? gap;
+        step.After = Durations.Max(Durations.Min(gap, longest), TimeSpan.Zero);
         RealTime += (step.AwaitsJob ? gap : step.After) / _lowestSpeed;
 
         var sequence = action.Entry.Sequence;
@@ -377,15 +378,15 @@ internal sealed class StepList
     private TimeSpan? FindLongestPause(WrittenStep step)
     {
         var action = step.Action;
-        var isJobsTime = _start.JobsSkipped is not null;
-        if (action.HitsStart || (isJobsTime && action.Entry.Time < action.Hit?.Time))
+        var keepsJobTimes = _start.JobsSkipped is not null;
+        if (action.HitsStart || (keepsJobTimes && action.Entry.Time < action.Hit?.Time))
         {
             // The step waits for its task's start, which it must not miss.
-            return isJobsTime ? TimeSpan.Zero : _lastPlannedChange - _lastStepEnd;
+            return keepsJobTimes ? TimeSpan.Zero : _lastPlannedChange - _lastStepEnd;
         }
 
         Instant[] ends = [_recoveredAt, _lastPlannedChange];
-        var mayShorten = (action.IsRepeated || _followsPreparation) && !isJobsTime;
+        var mayShorten = (action.IsRepeated || _followsPreparation) && !keepsJobTimes;
 
         // A job may be over soon.
         var isOfJob = action.IsRepeated && step.Targets is [{ IsService: false }];

@@ -40,8 +40,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     private readonly Option<string?> _failOn = TextOptions.Create(
         "--fail-on", "SEVERITY",
         "End with exit code 1 if the linter has a finding of this severity or a "
-            + "worse one: error, warning "
-            + "or hint.");
+            + "worse one: error, warning or hint.");
 
     private readonly Option<string?> _exitWith = TextOptions.Create(
         "--exit-with", "PID",

@@ -105,12 +105,15 @@ internal sealed class StoryHits(Simulator simulator)
         IsAnyOver = IsAnyOver || All.Any(IsOver);
         var unmended = problem is { Damage: Damage.Lost } ? All.TakeWhile(IsOld).Where(IsOpen) : [];
         var named = All.LastOrDefault(hit => hit.Failure.Tasks.Any(IsNamed));
-        if ((unmended.FirstOrDefault() ?? named ?? All.LastOrDefault()) is not { } last)
+        var newest = All.LastOrDefault(hit => hit.Failure.Tasks is not []) ?? All.LastOrDefault();
+        if ((unmended.FirstOrDefault() ?? named ?? newest) is not { } last)
         {
             return;
         }
 
-        var end = last.Time + (CauseTimeMax * simulator.Clock.Speed);
+        var end = named is null && !unmended.Any()
+            ? simulator.Now
+            : last.Time + (CauseTimeMax * simulator.Clock.Speed);
         _chosen = [.. All.TakeWhile(hit => hit.Time <= end)];
         IsPartial = _chosen.Length > RepeatedMax || _chosen[0].Sequence != First;
         if (IsPartial)

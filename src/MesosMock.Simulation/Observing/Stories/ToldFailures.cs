@@ -35,7 +35,8 @@ internal sealed class ToldFailures(Simulator simulator)
             .ToList();
         foreach (var (name, states) in expected.OrderByDescending(work => work.Value.Length))
         {
-            var nearest = works.MaxBy(other => CountShared(states, other)) ?? [];
+            var nearest = works.OrderBy(other => other.Except(states).Count())
+                .MaxBy(other => CountShared(states, other)) ?? [];
             works.Remove(nearest);
             if (CountShared(states, nearest) < states.Length)
             {
