@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.Simulation.Emulation;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;

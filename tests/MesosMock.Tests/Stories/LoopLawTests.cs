@@ -62,7 +62,7 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
         output.WriteLine($"{unchanged.Count} plays: unchanged {red} red, mended {green} green");
         Assert.True(broken is [], string.Join('\n', broken));
         Assert.InRange(unchanged.Count, count / 4, 2 * count);
-        Assert.InRange(red, unchanged.Count * 19 / 20, unchanged.Count);
+        Assert.True(20 * red >= 19 * unchanged.Count, $"{red} of {unchanged.Count} are red");
         Assert.InRange(green, mended.Count * 9 / 10, mended.Count);
     }
 

@@ -1,6 +1,4 @@
-using MesosMock.Console.Panes;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Timelines;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
