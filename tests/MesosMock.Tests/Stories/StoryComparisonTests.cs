@@ -83,6 +83,21 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
+    public void A_ratio_names_the_work_that_a_retry_limit_has_given_up_before_it_fails()
+    {
+        var run = new HandRun(new FrameworkTraits { FailuresMax = 2 });
+        run.Act("ratio set task_failed=1 --every 20s", 0);
+
+        var stories = Enumerable.Range(0, 600).Select(_ => run.Wait(1)).ToList();
+
+        var lastPass = stories.Last(story => story.Judgement?.Verdict == Verdict.Pass);
+        var lastOpen = stories.Last(story => story.Outcome == StoryOutcome.Open);
+        Assert.Contains("that it mends the newest failure", lastPass.Judgement!.Unverified);
+        Assert.Contains("3 tasks still missing", lastOpen.End);
+        Assert.Equal(StoryOutcome.Failed, stories[^1].Outcome);
+    }
+
+    [Fact]
     public async Task An_export_repeats_the_earlier_failures_that_a_retry_limit_has_counted()
     {
         var traits = new FrameworkTraits { FailuresMax = 3 };

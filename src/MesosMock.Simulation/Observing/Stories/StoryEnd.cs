@@ -320,9 +320,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private LastLine DescribeRatio(Doubt lasting)
     {
         var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
-        var text = $"{failures}; {lasting.Subject} goes on{JudgementText.NotVerified(_unverified)}";
+        var unverified = Problem is { Damage: Damage.Lost }
+            ? [.. _unverified, "that it mends the newest failure"]
+            : _unverified;
+        var text = $"{failures}; {lasting.Subject} goes on{JudgementText.NotVerified(unverified)}";
         var verdict = _wasLate ? Verdict.Weak : Verdict.Pass;
-        return new(StoryOutcome.Recovered, text, new(verdict) { Unverified = _unverified });
+        return new(StoryOutcome.Recovered, text, new(verdict) { Unverified = unverified });
     }
 
     /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's
@@ -340,7 +343,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
             ? other
             : lasting;
-        return Unclear(doubt, Problem) with { Text = $"{Failures.Text}; {doubt.Text}" };
+
+        // A ratio excuses a framework for minutes, so the line says what is missing meanwhile.
+        var missing = Problem is { Damage: Damage.Lost } lost && cause.Rules is []
+            ? $"{JudgementText.Still(lost)}; "
+            : "";
+        return Unclear(doubt, Problem) with { Text = $"{Failures.Text}; {missing}{doubt.Text}" };
     }
 
     private LastLine Describe(Problem problem)
