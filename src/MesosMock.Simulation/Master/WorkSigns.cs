@@ -15,9 +15,9 @@ internal enum WorkSign
 /// <summary>Reads the signs by which a task's replacement is recognised.</summary>
 internal static class WorkSigns
 {
-    // The most live tasks, and the most ended ones, that are searched for a shared sign.
-    private const int LiveMax = 64;
-    private const int EndedMax = 16;
+    // The most live tasks, completed ones and lost ones that are searched for a shared sign.
+    private const int TasksMax = 64;
+    private const int LostMax = 16;
 
     public static readonly WorkSign[] All = Enum.GetValues<WorkSign>();
 
@@ -38,10 +38,9 @@ internal static class WorkSigns
         ClusterTask task, IEnumerable<ClusterTask> lost)
     {
         // A finished task with the same name is an earlier run of a periodic job.
-        var finished = task.Framework.CompletedTasks
-            .Where(other => other.State == TaskState.Finished && other.Info.Name != task.Info.Name)
-            .Take(EndedMax);
-        var others = task.Framework.Tasks.Take(LiveMax).Concat(lost.Take(EndedMax)).Concat(finished)
+        var finished = task.Framework.CompletedTasks.Take(TasksMax).Where(
+            other => other.State == TaskState.Finished && other.Info.Name != task.Info.Name);
+        var others = task.Framework.Tasks.Take(TasksMax).Concat(lost.Take(LostMax)).Concat(finished)
             .Where(other => other.Replica != task.Replica)
             .ToList();
         List<(WorkSign, string)> own = [];
