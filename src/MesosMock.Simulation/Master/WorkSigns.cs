@@ -19,6 +19,9 @@ internal static class WorkSigns
     private const int TasksMax = 64;
     private const int LostMax = 16;
 
+    // A longer command is no sign, since each comparison would read all of it.
+    private const int CommandLengthMax = 4_000;
+
     public static readonly WorkSign[] All = Enum.GetValues<WorkSign>();
 
     /// <returns>Empty if the task lacks the sign.</returns>
@@ -64,7 +67,14 @@ internal static class WorkSigns
         return mayHave && Of(task, sign).SequenceEqual(text);
     }
 
-    private static string TextOf(CommandInfo? command) => command is { Arguments.Count: > 0 }
-        ? string.Join('\0', command.Arguments.Prepend(command.Value))
-        : command?.Value ?? "";
+    private static string TextOf(CommandInfo? command)
+    {
+        if (command is null or { Value.Length: > CommandLengthMax })
+        {
+            return "";
+        }
+
+        var length = command.Arguments.Take(CommandLengthMax).Sum(word => word.Length + 1);
+        return length > CommandLengthMax ? "" : LargeTasks.DigestOf(command);
+    }
 }
