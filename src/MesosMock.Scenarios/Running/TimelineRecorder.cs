@@ -68,8 +68,15 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
         {
             var replica = (task.Framework, task.Replica);
-            var isSameWork = task.Replaces is { IsCertain: true } && _works.ContainsKey(replica);
-            var work = isSameWork ? _works[replica] : WorkCensus.PieceOf(task, known);
+            var work = WorkCensus.PieceOf(task, known);
+
+            // A replacement whose name differs in more than a counter may do other work.
+            if (task.Replaces is { IsCertain: true } && _works.TryGetValue(replica, out var before)
+                && WorkKey.StemOf(before).SequenceEqual(WorkKey.StemOf(work)))
+            {
+                work = before;
+            }
+
             if (_works.Count < LanesMax)
             {
                 _works[replica] = work;
