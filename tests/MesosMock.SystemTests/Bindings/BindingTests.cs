@@ -81,7 +81,8 @@ public sealed class BindingTests
 
         var played = Cases.Select(one => JsonSerializer.Serialize(one));
         var changed = cases.ExceptBy(played, one => JsonSerializer.Serialize(one));
-        return [.. changed.Union([cases.First(one => !one.RunsSample)])];
+        var shortCase = cases.First(one => !one.RunsSample && !one.Except.Contains(released.Name));
+        return [.. changed.Union([shortCase])];
     }
 
     private static bool IsUnchanged(Binding released, string part)
