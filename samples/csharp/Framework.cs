@@ -14,9 +14,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 
+// Only Ctrl-C tears down. A deployment sends SIGTERM, and the tasks must outlive it.
 using var stop = new CancellationTokenSource();
 using var onInterrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
-using var onTerminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
 var master = args.FirstOrDefault()
     ?? Environment.GetEnvironmentVariable("MESOSMOCK_URL") ?? "http://127.0.0.1:5050";
 new Framework(new Uri(new Uri(master), "/api/v1/scheduler"), stop.Token).Run();
@@ -134,7 +134,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         Save();
     }
 
-    /// <summary>Follows one event stream. Returns after a signal; throws when it is lost.</summary>
+    /// <summary>Follows one event stream. Returns after Ctrl-C; throws when it is lost.</summary>
     private void Subscribe()
     {
         var info = new

@@ -21,7 +21,6 @@ import (
 	"sort"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -198,7 +197,7 @@ func (f *framework) run(stop context.Context) {
 	}
 }
 
-// subscribe follows one event stream. It returns nil after a signal, else why the stream is lost.
+// subscribe follows one event stream. It returns nil after Ctrl-C, else why the stream is lost.
 func (f *framework) subscribe(stop context.Context) error {
 	info := object{"user": "nobody", "name": "sample-go", "checkpoint": true,
 		"failover_timeout": 7 * 24 * 3600, "capabilities": []object{{"type": "PARTITION_AWARE"}}}
@@ -497,7 +496,8 @@ func main() {
 		master = "http://127.0.0.1:5050"
 	}
 	url := strings.TrimRight(master, "/") + "/api/v1/scheduler"
-	stop, release := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	// Only Ctrl-C tears down. A deployment sends SIGTERM, and the tasks must outlive it.
+	stop, release := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer release()
 	f := framework{home: url, leader: url}
 	if err := f.load(); err != nil {

@@ -61,16 +61,10 @@ public class Framework {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var framework = new Framework(arguments.length > 0 ? arguments[0]
             : System.getenv().getOrDefault("MESOSMOCK_URL", "http://127.0.0.1:5050"));
-        var done = new CompletableFuture<Void>();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> { // on SIGINT and SIGTERM
-            framework.stop.countDown();
-            done.join();
-        }));
-        try {
-            framework.run();
-        } finally {
-            done.complete(null);
-        }
+        // Only Ctrl-C tears down. A deployment sends SIGTERM, and the tasks must outlive it.
+        // A shutdown hook cannot tell the two apart.
+        sun.misc.Signal.handle(new sun.misc.Signal("INT"), signal -> framework.stop.countDown());
+        framework.run();
     }
 
     void load() throws IOException {
@@ -124,7 +118,7 @@ public class Framework {
         } while (!stop.await((long) (pause * (500 + Math.random() * 500)), MILLISECONDS));
     }
 
-    /** Follows one event stream. Returns after a signal; throws when the stream is lost. */
+    /** Follows one event stream. Returns after Ctrl-C; throws when the stream is lost. */
     void subscribe() throws IOException, InterruptedException {
         var info = new HashMap<String, Object>(Map.of(
             "user", "nobody", "name", "sample-java", "checkpoint", true,

@@ -81,7 +81,7 @@ class Framework {
         }
     }
 
-    // Follows one event stream. Returns after a signal; throws when the stream is lost.
+    // Follows one event stream. Returns after Ctrl-C; throws when the stream is lost.
     async subscribe() {
         const info = {
             id: this.id, user: "nobody", name: "sample-javascript", checkpoint: true,
@@ -294,5 +294,6 @@ async function readRecords(stream, events) {
 
 const framework =
     new Framework(process.argv[2] || process.env.MESOSMOCK_URL || "http://127.0.0.1:5050");
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => framework.stopping = true);
+// Only Ctrl-C tears down. A deployment sends SIGTERM, and the tasks must outlive it.
+process.on("SIGINT", () => framework.stopping = true);
 await framework.run();

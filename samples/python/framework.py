@@ -101,7 +101,7 @@ class Framework:
                 time.sleep(0.1)
 
     def subscribe(self):
-        """Follows one event stream. Returns after a signal; raises when the stream is lost."""
+        """Follows one event stream. Returns after Ctrl-C; raises when the stream is lost."""
         info = {"user": "nobody", "name": "sample-python", "checkpoint": True,
                 "failover_timeout": 7 * 24 * 3600, "capabilities": [{"type": "PARTITION_AWARE"}]}
         call = {"type": "SUBSCRIBE", "subscribe": {"framework_info": info}}
@@ -280,8 +280,9 @@ def read_records(stream, events):
 def main(kind):
     framework = kind(sys.argv[1] if len(sys.argv) > 1
                      else os.environ.get("MESOSMOCK_URL") or "http://127.0.0.1:5050")
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: setattr(framework, "stopping", True))
+    # Only Ctrl-C tears down. A deployment sends SIGTERM, and the tasks must outlive it.
+    signal.signal(signal.SIGINT, lambda *_: setattr(framework, "stopping", True))
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     framework.run()
 
 

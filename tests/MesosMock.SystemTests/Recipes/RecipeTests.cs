@@ -60,7 +60,7 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         Assert.True(status == 200, $"{body}\n{framework.Output}");
         Assert.Equal(Recipe.Instructions("EXPOSE").Single(), $"{master.Port}");
         await framework.SignalAsync("TERM");
-        await framework.LineWithAsync("torn down");
+        await framework.SucceedsAsync();
 
         string[] CommandOf(string service)
         {

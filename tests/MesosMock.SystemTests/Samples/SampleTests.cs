@@ -91,6 +91,31 @@ public sealed class SampleTests
         }
     }
 
+    [TheoryWith("bash", "setsid")]
+    [Sample("python3")]
+    [Sample("node")]
+    [Sample("go")]
+    [Sample("java")]
+    [Sample("dotnet")]
+    public async Task A_sample_framework_keeps_its_tasks_at_SIGTERM(string program)
+    {
+        using var configuration = new TemporaryFile(Hurry);
+        await using var mock =
+            await MockProcess.StartAsync("--like-mesos", "--config", configuration.Path);
+        var command = CommandOf(program).Replace(Master, $"http://127.0.0.1:{mock.Port}");
+        await using var sample =
+            new BackgroundProgram(command.Split(' '), Checkout.Root, NoServers());
+        await sample.LineWithAsync("subscribed as ");
+        await mock.Control.WaitAsync(ThreeRun);
+
+        await sample.SignalAsync("TERM");
+
+        await mock.Control.WaitAsync("count(framework(state=connected)) == 0");
+        var wait = JsonSerializer.Serialize(new { expr = ThreeRun, timeout = "0s" });
+        var (status, body) = await mock.Control.PostAsync("wait", wait);
+        Assert.True(status == 200, $"{body}\n{sample.Output}");
+    }
+
     private static string CommandOf(string start) =>
         Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
 
