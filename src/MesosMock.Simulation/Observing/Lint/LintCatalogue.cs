@@ -23,6 +23,7 @@ public static class LintCatalogue
         () => new CallMalformed(),
         () => new CallUnknownId(),
         () => new CallNoTimeout(),
+        () => new CallRepeated(),
         () => new OfferRescinded(),
         () => new OfferOldMaster(),
         () => new OfferTwice(),

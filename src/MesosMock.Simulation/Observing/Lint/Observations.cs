@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
-/// <summary>Kinds of calls and events. A call may be of several kinds, or of none.</summary>
+/// <summary>Kinds of calls and events. A call may be of several kinds.</summary>
 [Flags]
 internal enum Traffic
 {
@@ -27,6 +27,9 @@ internal enum Traffic
     /// <summary>An UPDATE event with a task's status.</summary>
     Update = 1 << 8,
     OtherEvent = 1 << 9,
+
+    /// <summary>Any call.</summary>
+    Call = 1 << 10,
 }
 
 /// <summary>A call that reached the master, with its answer.</summary>
@@ -85,6 +88,14 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         }
     }
 
+    /// <summary>The offers that the call accepts or declines.</summary>
+    public Repeated<OfferId> OfferIds => Call.Type switch
+    {
+        CallType.Accept => Call.Accept?.OfferIds ?? [],
+        CallType.Decline => Call.Decline?.OfferIds ?? [],
+        _ => [],
+    };
+
     public KillCall? Kill => Call.Type == CallType.Kill ? Call.Kill : null;
 
     public ReconcileCall? Reconcile => Call.Type == CallType.Reconcile ? Call.Reconcile : null;
@@ -119,7 +130,7 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
                 kinds |= Traffic.OperationAcknowledgement;
             }
 
-            return kinds;
+            return kinds | Traffic.Call;
         }
     }
 }

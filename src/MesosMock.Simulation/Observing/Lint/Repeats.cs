@@ -40,6 +40,32 @@ internal readonly record struct Repeats(
     public Repeats ResetIfReached(int limit) => Count < limit ? this : default;
 }
 
+/// <summary>A lint rule that reports a call which is sent too often for the same subject.</summary>
+/// <param name="callsMin">The number of calls that makes a finding.</param>
+/// <param name="sparesBackoff">Whether growing pauses excuse the calls.</param>
+internal abstract class RepeatRule(int callsMin, bool sparesBackoff = true) : FrameworkRule
+{
+    protected RecentMap<Repeats> Calls { get; } = new();
+
+    /// <summary>What the framework did, such as <c>revived 30 times</c>.</summary>
+    protected abstract string Describe(string subject);
+
+    /// <param name="subject">What the call is about.</param>
+    /// <param name="entry">The call's number in the journal.</param>
+    /// <param name="window">The time within which the calls count; null for a minute.</param>
+    /// <param name="key">What makes calls the same; null for their subject.</param>
+    protected void Count(string subject, long entry, TimeSpan? window = null, string? key = null)
+    {
+        var calls = Calls.Find(key ?? subject).Increment(Now, entry, window ?? Repeats.Minute);
+        Calls.Set(key ?? subject, calls.ResetIfReached(callsMin));
+        if (calls.Count == callsMin && !(sparesBackoff && calls.PausesGrow))
+        {
+            var message = $"{Name} {Describe(subject)} in {Text(calls.Span)}";
+            Report(subject, message, calls.FirstEntry, entry);
+        }
+    }
+}
+
 /// <summary>A dictionary that keeps only its most recent entries.</summary>
 internal sealed class RecentMap<T>
 {

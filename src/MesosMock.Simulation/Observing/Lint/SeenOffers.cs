@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
-using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
@@ -60,11 +58,9 @@ internal sealed class SeenOffers(WatchedFramework framework)
     public void OnCall(in SeenCall seen)
     {
         var state = StateAfter(seen);
-        foreach (var id in OffersOf(seen.Call))
+        foreach (var id in seen.OfferIds)
         {
-            // The framework may repeat a call that a fault intercepted, whatever it has learnt
-            // since.
-            Close(id, state, seen.Entry, replaces: seen.IsIntercepted);
+            Close(id, state, seen.Entry, seen.IsIntercepted);
         }
     }
 
@@ -75,18 +71,11 @@ internal sealed class SeenOffers(WatchedFramework framework)
     {
         if (!seen.IsAccepted)
         {
-            return SeenOfferState.Unknown;
+            return seen.Reply.IsSuccess ? SeenOfferState.Unknown : SeenOfferState.Refused;
         }
 
         return seen.Accept is null ? SeenOfferState.Declined : SeenOfferState.Accepted;
     }
-
-    private static Repeated<OfferId> OffersOf(Call call) => call.Type switch
-    {
-        CallType.Accept => call.Accept?.OfferIds ?? [],
-        CallType.Decline => call.Decline?.OfferIds ?? [],
-        _ => [],
-    };
 
     private SeenOffer WithCurrentState(in SeenOffer offer)
     {
@@ -126,7 +115,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
         return ref Unsafe.NullRef<SeenOffer>();
     }
 
-    private void Close(OfferId id, SeenOfferState state, long entry, bool replaces = false)
+    private void Close(OfferId id, SeenOfferState state, long entry, bool isIntercepted = false)
     {
         ref var offer = ref Locate(id);
         if (Unsafe.IsNullRef(ref offer))
@@ -134,9 +123,15 @@ internal sealed class SeenOffers(WatchedFramework framework)
             return;
         }
 
-        if (replaces || WithCurrentState(offer).State == SeenOfferState.Open)
+        if (WithCurrentState(offer).State == SeenOfferState.Open)
         {
             offer = offer with { State = state, StateAt = framework.Now, StateEntry = entry };
+        }
+        else if (isIntercepted || offer.State == SeenOfferState.Refused)
+        {
+            // The framework may repeat a call that a fault intercepted, whatever it has learnt
+            // since.
+            offer = offer with { State = SeenOfferState.Unknown };
         }
     }
 
@@ -219,6 +214,9 @@ internal enum SeenOfferState
     Accepted,
     Declined,
     Rescinded,
+
+    /// <summary>The only ACCEPT or DECLINE of the offer has failed, as the framework saw.</summary>
+    Refused,
 
     /// <summary>The offer is void, since the framework's subscription has ended.</summary>
     Void,

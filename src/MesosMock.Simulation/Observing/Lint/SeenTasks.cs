@@ -67,6 +67,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
         if (seen.Kill is { } kill && Find(kill.TaskId) is { } killed)
         {
             killed.IsKillAsked = true;
+            killed.IsLastKillAccepted = seen.IsAccepted;
         }
 
         var mayHaveLaunched = seen.Reply.IsSuccess || seen.IsIntercepted;
@@ -192,6 +193,8 @@ internal sealed class SeenTask(TaskId id)
     public bool IsDisturbed { get; set; }
 
     public bool IsKillAsked { get; set; }
+
+    public bool IsLastKillAccepted { get; set; }
 
     /// <summary>Whether the master refused the task's launch, so that no agent ever had the
     /// task.</summary>

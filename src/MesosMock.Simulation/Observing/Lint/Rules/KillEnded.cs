@@ -1,8 +1,12 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Lint;
 
 internal sealed class KillEnded : FrameworkRule
 {
     private const int KillsMin = 3;
+
+    private static readonly TimeSpan RepeatAfter = Seconds(10);
 
     private readonly RecentMap<(long EndEntry, int Count)> _kills = new();
 
@@ -10,9 +14,11 @@ internal sealed class KillEnded : FrameworkRule
     {
         Id = "KILL-ENDED",
         Severity = Severity.Warning,
-        Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it.",
-        Spares = "KILLs in flight; a lost task that may come back.",
-        Remedy = "Treat every terminal state, and TASK_UNKNOWN, as a successful KILL. An unknown "
+        Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it. "
+            + "One is enough if it repeats a KILL more than 10 s after an acknowledged end.",
+        Spares = "KILLs in flight; a lost task that may come back; one retry of a refused KILL, or "
+            + "after a new subscription.",
+        Remedy = "Stop repeating a KILL at every terminal state, and at TASK_UNKNOWN. An unknown "
             + "or lost task may be reported running later: KILL it again then.",
         Source = "d2iq-archive/marathon#4039",
     };
@@ -43,9 +49,16 @@ internal sealed class KillEnded : FrameworkRule
         var isSameEnd = earlier.EndEntry == task.StateEntry;
         var count = isSameEnd ? earlier.Count + 1 : 1;
         _kills.Set(id, (task.StateEntry, count));
-        if (count >= KillsMin)
+        if (count >= KillsMin || RepeatsSuccessfulKill(task))
         {
             Report(id, $"{id} has ended, and {Name} still kills it", task.StateEntry, seen.Entry);
         }
     }
+
+    // The master keeps an ended task until its last update is acknowledged.
+    private bool RepeatsSuccessfulKill(SeenTask task) =>
+        task is { IsLastKillAccepted: true, State: not (TaskState.Unknown or TaskState.Lost) }
+        && !Framework.Record.Tasks.Contains(task.Id)
+        && task.StateEntry > Framework.LastStream.SubscribedEntry
+        && Framework.Since(task.StateSince) > RepeatAfter;
 }

@@ -1,10 +1,8 @@
 namespace MesosMock.Simulation.Lint;
 
-internal sealed class KillStorm : FrameworkRule
+internal sealed class KillStorm() : RepeatRule(KillsMin)
 {
     private const int KillsMin = 10;
-
-    private readonly RecentMap<Repeats> _kills = new();
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -20,22 +18,11 @@ internal sealed class KillStorm : FrameworkRule
 
     public override void OnCall(in SeenCall seen)
     {
-        if (seen is not { Kill: { } kill, IsAccepted: true })
+        if (seen is { Kill: { } kill, IsAccepted: true })
         {
-            return;
+            Count(SubjectOf(kill.TaskId), seen.Entry);
         }
-
-        var id = SubjectOf(kill.TaskId);
-        var kills = _kills.Find(id).Increment(Now, seen.Entry, Repeats.Minute);
-        if (kills is { Count: KillsMin, PausesGrow: false })
-        {
-            Report(
-                id,
-                $"{Name} sent {KillsMin} KILLs for {id} in {Text(kills.Span)}",
-                kills.FirstEntry,
-                seen.Entry);
-        }
-
-        _kills.Set(id, kills.ResetIfReached(KillsMin));
     }
+
+    protected override string Describe(string subject) => $"sent {KillsMin} KILLs for {subject}";
 }

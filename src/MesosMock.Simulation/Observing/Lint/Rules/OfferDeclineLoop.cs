@@ -34,7 +34,6 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         var call = seen.Call;
         var isDecline = call.Type == CallType.Decline;
         var filters = isDecline ? call.Decline?.Filters : call.Accept?.Filters;
-        var offerIds = isDecline ? call.Decline?.OfferIds : call.Accept?.OfferIds;
         var hasShortFilter = filters?.RefuseSeconds is >= 0 and < RefuseSecondsMin;
         if (!seen.IsAccepted || !hasShortFilter)
         {
@@ -42,7 +41,7 @@ internal sealed class OfferDeclineLoop : FrameworkRule
         }
 
         // A framework with many roles gets one offer of an agent for each role at a time.
-        foreach (var id in offerIds ?? [])
+        foreach (var id in seen.OfferIds)
         {
             if (Framework.Offers.Find(id) is not { State: SeenOfferState.Open } offer)
             {

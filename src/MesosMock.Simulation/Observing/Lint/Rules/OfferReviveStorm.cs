@@ -2,11 +2,9 @@ using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Lint;
 
-internal sealed class OfferReviveStorm : FrameworkRule
+internal sealed class OfferReviveStorm() : RepeatRule(RevivesMin, sparesBackoff: false)
 {
     private const int RevivesMin = 30;
-
-    private Repeats _revives;
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -24,21 +22,13 @@ internal sealed class OfferReviveStorm : FrameworkRule
     {
         if (seen.UsesOffers)
         {
-            _revives = default;
+            Calls.Clear();
         }
         else if (seen is { IsAccepted: true, Call.Type: CallType.Revive })
         {
-            _revives = _revives.Increment(Now, seen.Entry, Repeats.Minute);
-        }
-
-        if (_revives.Count == RevivesMin)
-        {
-            Report(
-                NoSubject,
-                $"{Name} revived {RevivesMin} times in {Text(_revives.Span)}",
-                _revives.FirstEntry,
-                seen.Entry);
-            _revives = default;
+            Count(NoSubject, seen.Entry);
         }
     }
+
+    protected override string Describe(string subject) => $"revived {RevivesMin} times";
 }

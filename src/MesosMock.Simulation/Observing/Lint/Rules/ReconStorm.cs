@@ -1,11 +1,9 @@
 namespace MesosMock.Simulation.Lint;
 
-internal sealed class ReconStorm : FrameworkRule
+internal sealed class ReconStorm() : RepeatRule(CallsMin)
 {
     private const int CallsMin = 10;
     private const string AllTasks = "";
-
-    private readonly RecentMap<Repeats> _calls = new();
 
     public override LintRuleInfo Info => field ??= new()
     {
@@ -22,7 +20,7 @@ internal sealed class ReconStorm : FrameworkRule
 
     /// <summary>Resets the count of RECONCILE calls, since a framework has to reconcile after each
     /// subscription.</summary>
-    public override void OnSubscribed(SeenStream stream) => _calls.Clear();
+    public override void OnSubscribed(SeenStream stream) => Calls.Clear();
 
     public override void OnCall(in SeenCall seen)
     {
@@ -44,23 +42,22 @@ internal sealed class ReconStorm : FrameworkRule
         {
             var id = SubjectOf(task.TaskId);
             var wasLastCallAnswered = Framework.Tasks.Find(task.TaskId) is { } known
-                && known.LastUpdateAt >= _calls.Find(id).Last;
+                && known.LastUpdateAt >= Calls.Find(id).Last;
             CountCall(id, answerArrives && wasLastCallAnswered, seen.Entry);
         }
     }
 
+    protected override string Describe(string subject) =>
+        $"reconciled {(subject == AllTasks ? "all tasks" : subject)} {CallsMin} times";
+
     private void CountCall(string id, bool isAnswered, long entry)
     {
         // An unanswered RECONCILE may be repeated, so the count of repeats restarts.
-        var earlier = isAnswered ? _calls.Find(id) : default;
-        var calls = earlier.Increment(Now, entry, Repeats.Minute);
-        var carriedOver = calls.ResetIfReached(CallsMin);
-        _calls.Set(id, carriedOver);
-        if (calls is { Count: CallsMin, PausesGrow: false })
+        if (!isAnswered)
         {
-            var tasks = id == AllTasks ? "all tasks" : id;
-            var message = $"{Name} reconciled {tasks} {CallsMin} times in {Text(calls.Span)}";
-            Report(id, message, calls.FirstEntry, entry);
+            Calls.Set(id, default);
         }
+
+        Count(id, entry);
     }
 }
