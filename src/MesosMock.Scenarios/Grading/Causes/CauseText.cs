@@ -24,12 +24,16 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
         MistakeKind.WrongStreamId =>
             $"its calls lacked the Mesos-Stream-Id of its newest subscription ({Subject})",
-        MistakeKind.Exited => $"its process exited {DescribeFatalMessage()}",
+        MistakeKind.Exited when First.Last is null => "its process exited before it got a message",
+        MistakeKind.Exited => $"its process exited after {ListWithOr(Suspects)}",
         MistakeKind.NoSubscribe when Fault is "" =>
             "no SUBSCRIBE reached the leading master after its stream had ended",
         MistakeKind.NoSubscribe => "it sent no further SUBSCRIBE after one had failed",
         MistakeKind.KeptSilentStream => "it sent no SUBSCRIBE when the heartbeats stopped",
         MistakeKind.ShortFailoverTimeout => "its failover_timeout ran out before it was back",
+        MistakeKind.KeptRemovedId =>
+            "it neither exited nor took a new id after ERROR had told it of its removal",
+        MistakeKind.KeptRemovedTasks => "it took a new id after its removal, but launched nothing",
         MistakeKind.IgnoredState when cause.Handled is [] =>
             $"it did not replace a task after {States}",
         MistakeKind.IgnoredState =>
@@ -75,19 +79,27 @@ internal sealed class CauseText(Cause cause)
 
     private string MainRemedy => cause.Mistake.Kind switch
     {
-        MistakeKind.BrokeRule or MistakeKind.WrongStreamId =>
-            $"{First.Finding?.Finding.Remedy} {RemedyOfMoment}".TrimEnd(),
+        MistakeKind.BrokeRule when Subject is "ACK-MISSING" && First.IsFlooded => "",
+        MistakeKind.BrokeRule when Subject is "LAUNCH-SAME-ID" && cause.Simplest.HasRestart =>
+            $"{First.Finding?.Finding.Remedy} Store each launch before its ACCEPT.",
+        MistakeKind.BrokeRule or MistakeKind.WrongStreamId => First.Finding?.Finding.Remedy ?? "",
         MistakeKind.Exited => RemedyOfExit,
         MistakeKind.NoSubscribe when cause.Checks.All(one => one.Result.Check.NeedsFollowers) =>
             "Follow the Location of each 307, which has no scheme: //host:port/path. Go back to "
             + "the other masters if that one is down.",
-        MistakeKind.NoSubscribe => MustOf(Fault)
-            ?? "Whenever the stream ends or a call gets 403, subscribe again with backoff until "
+        MistakeKind.NoSubscribe when Fault is not "" => "Give each SUBSCRIBE a time limit, and "
+            + "repeat it with backoff, however it fails.",
+        MistakeKind.NoSubscribe =>
+            "Whenever the stream ends or a call gets 403, subscribe again with backoff until "
             + "that succeeds. Follow a 307, and go back to the other masters if one is down.",
         MistakeKind.KeptSilentStream =>
             "After five missed heartbeats, close the stream and subscribe again with the same id.",
         MistakeKind.ShortFailoverTimeout =>
             "Set failover_timeout in FrameworkInfo to more than any outage, such as a week.",
+        MistakeKind.KeptRemovedId => "Subscribe without an id after ERROR \"Framework has been "
+            + "removed\", or exit with an error.",
+        MistakeKind.KeptRemovedTasks =>
+            "Forget the tasks of a removed id, since they are gone, and launch the work again.",
         MistakeKind.IgnoredState => RemedyOfIgnoredState,
         MistakeKind.IgnoredReason =>
             "Act on the state of every update, whatever its reason, and also if it has no uuid.",
@@ -104,7 +116,8 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.NoSecondRevive => "Repeat REVIVE with backoff while work waits, and launch on "
             + "any offer that fits. Do not send SUPPRESS until all work is launched.",
         MistakeKind.HeldOffers => "DECLINE each offer that you do not use, also one that is too "
-            + "small or comes when no work waits. REVIVE brings no unanswered offer back.",
+            + "small, comes when no work waits, or was in a refused call. REVIVE brings no "
+            + "unanswered offer back.",
         MistakeKind.ExcludedAgents => "Subscribe with offer constraints and capabilities that "
             + "allow other agents, or give the cluster a spare agent that fits.",
         MistakeKind.DeclinedOffers =>
@@ -122,27 +135,22 @@ internal sealed class CauseText(Cause cause)
             + "not know, kill it or its replacement.",
         MistakeKind.NoSecondKill => "Remember each KILL, also across a new subscription, and "
             + "repeat it with backoff until the task's terminal update comes.",
-        MistakeKind.NeedlessLaunch => "Launch work again only when its current task id has "
-            + $"ended. {MustOf(Fault)}".TrimEnd(),
+        MistakeKind.NeedlessLaunch => "Launch work again only when an update says that its current "
+            + "task id has ended. If in doubt, reconcile first.",
         MistakeKind.OtherWork => "Launch a replacement with the work of the task that has ended.",
-        MistakeKind.Hung => "Never block the loop that reads events, and wait for nothing in it "
-            + "that only a later event can bring.",
         MistakeKind.LaunchAtSubscribe => "Keep your tasks across subscriptions and restarts, and "
             + "reconcile them. Launch again only after an update says that a task was lost.",
         MistakeKind.LaunchAtRestart => "Store each launch before its ACCEPT, and each update "
             + "before its ACKNOWLEDGE. After a restart, load that and reconcile before you launch.",
         MistakeKind.KillAtSubscribe => "Keep your list of tasks across subscriptions and restarts, "
             + "so that reconciliation does not make them look unknown.",
-        MistakeKind.NeedlessKill => "Match each update by its task id, and kill only tasks that "
-            + $"you no longer want. {MustOf(Fault)}".TrimEnd(),
-        MistakeKind.Slow => "Shorten the pause before a launch, or give a longer timeout.",
+        MistakeKind.NeedlessKill =>
+            "Match each update by its task id, and kill only tasks that you no longer want.",
+        MistakeKind.Slow => "Launch sooner after the end of a task, or give a longer timeout.",
         _ => RemedyOfSymptom,
     };
 
     private Blame First => cause.Checks[0];
-
-    private bool IsSlowByStatement => cause.Simplest
-        is { WeakReason: WeakReason.Slow, Played.Framework.HasStatedHealth: true };
 
     private string Subject => cause.Mistake.Subject;
 
@@ -150,6 +158,10 @@ internal sealed class CauseText(Cause cause)
 
     private IEnumerable<JournalEntry> Messages =>
         cause.Checks.Select(check => check.Last).OfType<JournalEntry>();
+
+    /// <summary>The kinds of messages that may have caused an exit.</summary>
+    private string[] Suspects =>
+        [.. cause.Checks.SelectMany(check => check.Together).Select(NameOf).Distinct()];
 
     private string States => ListStates(Messages);
 
@@ -164,16 +176,6 @@ internal sealed class CauseText(Cause cause)
         NoOfferCause.LacksGpuResources => "lack of the capability GPU_RESOURCES",
         NoOfferCause.LacksRegionAware => "lack of the capability REGION_AWARE",
         _ => "refuse_seconds",
-    };
-
-    /// <summary>Extra advice for a framework that breaks a lint rule only in this check's
-    /// situation, where the rule's own remedy is not enough.</summary>
-    private string RemedyOfMoment => (Subject, cause.Simplest) switch
-    {
-        (CheckVerdict.NewIdRule, { Check.IsDeep: true }) =>
-            "Store each new id at once, and keep it when a SUBSCRIBE fails.",
-        ("LAUNCH-SAME-ID", { HasRestart: true }) => "Store each launch before its ACCEPT.",
-        _ => "",
     };
 
     private string RemedyOfIgnoredState
@@ -193,41 +195,36 @@ internal sealed class CauseText(Cause cause)
         }
     }
 
-    private string RemedyOfExit
+    private string RemedyOfExit => First.Last?.Kind switch
     {
-        get
-        {
-            var remedy = First.Last?.Kind switch
-            {
-                JournalKind.End => "Subscribe again with backoff, however the stream ends.",
-                JournalKind.Event => "Fix the code that handles this event.",
-                null => "Fix the error in its output.",
-                _ => "Do not exit when a call fails.",
-            };
-            return $"{remedy} {MustOf(cause.Simplest.Fault)}".TrimEnd();
-        }
-    }
+        null => "Fix the error in its output.",
+        _ when First.HasExitedLater => "",
+
+        // The journal shows an event as the master made it, and not how a fault changed it.
+        _ when FaultCatalogue.Find(cause.Simplest.Fault)
+            is ({ Target: FaultTargetKind.Event } or { Id: "wire.fragment" }) and var fault =>
+            First.Together.All(IsSentByFault) ? fault.Must : "",
+        _ when Suspects.Length > 1 => $"Fix the code that handles {ListWithOr(Suspects)}. "
+            + "These came together; its output may show which one it was.",
+        JournalKind.End => "Subscribe again with backoff, however the stream ends.",
+        JournalKind.Event => "Fix the code that handles this event.",
+        _ => "Do not exit when a call fails.",
+    };
 
     private string RemedyOfSymptom => cause.Simplest.Problem?.Kind switch
     {
         ProblemKind.Left => "Send TEARDOWN only when all work is done: it kills all tasks.",
         ProblemKind.NoExit => "Count each finished piece of work once, and exit after the last.",
-        ProblemKind.NewId => "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",
+        ProblemKind.NewId when cause.Simplest.Check.Id is not MistakeFinder.Removal =>
+            "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",
         ProblemKind.CallFlood => "Pause between repeated calls, and let the pauses grow.",
-        ProblemKind.UpdateUnacknowledged => "Acknowledge each update that has a uuid.",
-
-        // The wire does not show why the user's statement is unmet, or was met late.
-        ProblemKind.Unhealthy or ProblemKind.ProbeFailed => "",
-        _ when IsSlowByStatement => "",
-        _ when MustOf(Fault) is { } must => must,
-        _ when cause.Simplest.WeakReason == WeakReason.Slow =>
-            "Shorten the pauses before it tries again, or give a longer timeout.",
-        _ => "Store the framework's id and each launch before you act on them. Reconcile after "
-            + "a failure, and launch exactly the work that is missing.",
+        ProblemKind.UpdateUnacknowledged when !First.IsFlooded =>
+            "Acknowledge each update that has a uuid.",
+        _ => "",
     };
 
-    /// <returns>Null if there is no such fault.</returns>
-    private static string? MustOf(string fault) => FaultCatalogue.Find(fault)?.Must;
+    private bool IsSentByFault(JournalEntry message) => cause.Simplest.Wire.Entries
+        .Any(entry => entry.Kind == JournalKind.Fault && entry.Sequence == message.Cause);
 
     /// <summary>Lists task states with the prefix only on the first, as in "TASK_LOST or
     /// GONE".</summary>
@@ -245,14 +242,11 @@ internal sealed class CauseText(Cause cause)
         return all.Length > 1 ? $"{string.Join(", ", all[..^1])} or {all[^1]}" : string.Concat(all);
     }
 
-    private string DescribeFatalMessage() => First.Last switch
+    private static string NameOf(JournalEntry message) => message switch
     {
-        null => "before it got a message",
-        { Kind: JournalKind.End } => "after its stream had ended",
-        { Kind: JournalKind.Refusal } =>
-            $"after a refused {ListWithOr(Messages.Select(call => call.Type))}",
-        { Kind: JournalKind.Event } when Subject is "UPDATE" => $"after an UPDATE with {States}",
-        { Kind: JournalKind.Event } => $"after the event {Subject}",
-        _ => "after a refused SUBSCRIBE",
+        { Kind: JournalKind.End } => "the end of its stream",
+        { Kind: JournalKind.Refusal } => $"a refused {message.Type}",
+        { Kind: JournalKind.Event } => message.State ?? message.Type,
+        _ => "a refused SUBSCRIBE",
     };
 }

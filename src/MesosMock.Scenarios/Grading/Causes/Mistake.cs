@@ -38,6 +38,8 @@ internal enum MistakeKind
     NoSubscribe,
     KeptSilentStream,
     ShortFailoverTimeout,
+    KeptRemovedId,
+    KeptRemovedTasks,
 
     /// <summary>The framework never replaced tasks that ended in certain states.</summary>
     IgnoredState,
@@ -95,6 +97,11 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
 {
     private const int ActionsShown = 2;
     private const int UpdatesShown = 2;
+    private const int TogetherMax = 12;
+    private const int FloodMin = 1000;
+
+    // A process that crashes at a message has closed its stream within this time.
+    private static readonly TimeSpan CrashTime = TimeSpan.FromSeconds(2);
 
     /// <summary>The lint finding, if the mistake is a broken lint rule; else null.</summary>
     public ProvenFinding? Finding { get; init; }
@@ -106,6 +113,18 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
     /// <summary>The work of <see cref="MistakeKind.OtherWork"/>; null for other mistakes.</summary>
     public (string Launched, string Missing)? Swap { get; init; }
 
+    /// <summary>The messages that came together before an exit; empty for other mistakes.</summary>
+    public IReadOnlyList<JournalEntry> Together { get; init; } = [];
+
+    /// <summary>Whether the framework outlived the last messages before its exit.</summary>
+    public bool HasExitedLater => Together is [.., var last] && Result.Wire.After(last).Any(
+        one => one.StreamChange == StreamChange.ClosedByClient && one.Time - last.Time > CrashTime);
+
+    /// <summary>Whether an acknowledgement may have waited behind a flood of updates.</summary>
+    public bool IsFlooded =>
+        Result.Wire.Entries.Count(entry => entry.Is(EventType.Update))
+            > FloodMin + Result.Wire.Entries.Count(entry => entry.Is(CallType.Acknowledge));
+
     /// <summary>Whether the framework has subscribed in this check, and sent no RECONCILE
     /// since.</summary>
     public bool LacksReconcile =>
@@ -113,7 +132,8 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
             one => one.Is(EventType.Subscribed) || one.Is(CallType.Reconcile))
             is { Kind: JournalKind.Event };
 
-    /// <summary>The few journal entries that lead to <see cref="Last"/>, and end with it.</summary>
+    /// <summary>The few journal entries that lead to <see cref="Last"/>, and end with it or
+    /// with <see cref="Together"/>. Of a long burst, they have one message of each kind.</summary>
     public IReadOnlyList<Evidence> Evidence
     {
         get
@@ -123,7 +143,11 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
                 return GradeText.DecisiveOf(Result);
             }
 
-            var entries = FindContext(last).Append(last).Select(JournalCursor.EvidenceOf);
+            var burst = Together.Count > TogetherMax
+                ? Together.DistinctBy(entry => (entry.Type, entry.State))
+                : Together;
+            var entries =
+                FindContext(last).Append(last).Concat(burst).Select(JournalCursor.EvidenceOf);
             var all = entries.UnionBy(Finding?.Evidence ?? [], entry => entry.Sequence);
             return [.. all.OrderBy(entry => entry.Sequence)];
         }

@@ -11,6 +11,9 @@ namespace MesosMock.Scenarios.Grading;
 /// any check.</param>
 internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
 {
+    /// <summary>The check that removes the framework, whatever its failover timeout.</summary>
+    public const string Removal = "id-removed";
+
     // Events that are this close were sent together.
     private static readonly TimeSpan BurstTime = TimeSpan.FromMilliseconds(100);
 
@@ -48,8 +51,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     {
         var found = result.Verdict == Verdict.Unclear
             ? null
-            : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindByDamage()
-                ?? FindRule(HasDecided) ?? FindRule(ExplainsWeakness);
+            : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindAfterRemoval()
+                ?? FindByDamage() ?? FindRule(HasDecided) ?? FindRule(ExplainsWeakness);
         return found ?? DescribeSymptom();
     }
 
@@ -98,7 +101,8 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             return null;
         }
 
-        var message = FindFatalMessage();
+        var burst = FindLastMessages();
+        var message = FindMostNotable(burst);
         var subject = message is { Kind: JournalKind.Event } ? message?.Type : $"{message?.Kind}";
 
         // Without output, only the fault distinguishes two crashes on the same type of event.
@@ -113,35 +117,40 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
             Fault = needsFault ? result.Fault : "",
             Symptom = symptom,
         };
-        return new(result, mistake, message);
+        return new(result, mistake, message) { Together = burst };
     }
 
-    /// <summary>Finds the message that crashed the framework. It may not be the last one, since the
-    /// master keeps sending until it notices the exit.</summary>
-    private JournalEntry? FindFatalMessage()
+    /// <summary>Finds the messages that may have crashed the framework. The last one may be
+    /// harmless, since the master keeps sending until it notices the exit.</summary>
+    private List<JournalEntry> FindLastMessages()
     {
         if (Entries.Latest(IsInbound) is not { } last)
         {
-            return null;
+            return [];
         }
 
         var attempt =
             Entries.Latest(entry => entry.StreamChange == StreamChange.SubscribeAttempted);
         if (attempt is { } refused && refused.Sequence > last.Sequence)
         {
-            return Wire.After(refused).Earliest(IsFault) ?? refused;
+            return [Wire.After(refused).Earliest(IsFault) ?? refused];
         }
 
         var lastCall = Entries.Latest(entry => entry.Kind == JournalKind.Call);
         var burst = Entries.Where(IsInbound)
             .Where(one => one.Sequence > lastCall?.Sequence || last.Time - one.Time <= BurstTime)
             .ToList();
-        return burst.Latest(entry => entry.Is(EventType.Error) || entry.Kind == JournalKind.Refusal)
+        var withoutHeartbeats = burst.FindAll(entry => !entry.Is(EventType.Heartbeat));
+        return withoutHeartbeats is [] ? [last] : withoutHeartbeats;
+    }
+
+    /// <summary>The message by which exits in several checks are grouped.</summary>
+    private static JournalEntry? FindMostNotable(List<JournalEntry> burst) =>
+        burst.Latest(entry => entry.Is(EventType.Error) || entry.Kind == JournalKind.Refusal)
             ?? burst.Latest(entry => entry.Kind == JournalKind.End)
             ?? burst.Latest(entry => entry.Is(EventType.Update) && TaskEnds.IsEnd(entry))
             ?? burst.Latest(entry => entry.Is(EventType.Update))
-            ?? burst.First(entry => last.Time - entry.Time <= BurstTime);
-    }
+            ?? burst.Earliest(entry => burst[^1].Time - entry.Time <= BurstTime);
 
     /// <summary>Finds the first call refused for a wrong stream ID. The linter's evidence comes
     /// later, since it ignores calls that may have been in flight.</summary>
@@ -173,9 +182,32 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         return new(result, mistake, last) { Finding = first };
     }
 
+    /// <summary>Finds what a framework has left undone after a check removed it.</summary>
+    private Blame? FindAfterRemoval()
+    {
+        if (result is not { Verdict: Verdict.Fail, Check.Id: Removal })
+        {
+            return null;
+        }
+
+        var error = Entries.Latest(entry => entry.Is(EventType.Error));
+        if (error is not { } told)
+        {
+            return HasSubscribedAgain ? null : FindMissingSubscribe();
+        }
+
+        if (Wire.After(told).Latest(entry => entry.Is(EventType.Subscribed)) is not { } subscribed)
+        {
+            return Found(MistakeKind.KeptRemovedId, told);
+        }
+
+        var hasLaunched = Wire.After(subscribed).Any(entry => entry.LaunchedNames.Count > 0);
+        return hasLaunched ? null : Found(MistakeKind.KeptRemovedTasks, subscribed);
+    }
+
     private Blame? FindByDamage() => result switch
     {
-        { Problem.Kind: ProblemKind.Removed } => Found(
+        { Problem.Kind: ProblemKind.Removed, Check.Id: not Removal } => Found(
             MistakeKind.ShortFailoverTimeout,
             Entries.Earliest(entry => entry.Kind is JournalKind.End or JournalKind.Stream)),
         { Problem.Kind: ProblemKind.HealthyTaskKilled, Problem.Tasks: var tasks } =>
@@ -189,7 +221,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         { Damage: Damage.Dead } => FindMissingSubscribe(),
         { Damage: Damage.Twice } or { Rule: "KILL-FORGOTTEN" } => FindCopy(),
         { DecidingClaim: not null } when result.Check == CheckCatalogue.OfferShare => HeldOffers,
-        { Rule: "OFFER-HELD" } => HeldOffers,
+        { Rule: "OFFER-HELD" } => HeldOffers with { Last = FindRule(HasDecided)?.Last },
         { Rule: "LAUNCH-UNCONFIRMED" } => FindUnconfirmedLaunch(),
         { Rule: "RECON-MISSING" } => Found(MistakeKind.NoExplicitReconcile, LastSubscribed),
         { Damage: Damage.Lost } or { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost } =>
