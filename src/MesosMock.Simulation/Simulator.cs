@@ -56,7 +56,8 @@ internal sealed class Simulator
         SettingOverrides = new(this);
         ResourcePressure = new(this);
         Clock = new(options.Speed, IsPaused: false);
-        Targets = new(this);
+        Targets = new(this, seesAwaitedTasks: false);
+        ActionTargets = new(this, seesAwaitedTasks: true);
         OperatorSubscribers = new(this);
         Actions = new(this);
         Faults = new(this);
@@ -206,6 +207,8 @@ internal sealed class Simulator
     public string? JournalRecord { get; private set; }
 
     public TargetFinder Targets { get; }
+
+    public TargetFinder ActionTargets { get; }
 
     public ActionRunner Actions { get; }
 

@@ -221,7 +221,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         var ofFault = Selector.TryParse(target ?? "", out var valid, out _) ? valid : null;
         foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
         {
-            var tasks = run.Cluster.Simulator.Targets.Substitutes(selector).ToList();
+            var tasks = run.Cluster.Simulator.ActionTargets.Substitutes(selector).ToList();
             if (tasks is not [])
             {
                 var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";

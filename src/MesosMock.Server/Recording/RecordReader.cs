@@ -58,8 +58,12 @@ internal sealed class RecordReader(Stream file) : IDisposable
             _lastLineTime = new Instant(header.GetProperty(RecordJson.Start).GetInt64());
             var options = RecordedParts.Read<ClusterOptions>(
                 header.GetProperty(RecordJson.Cluster), typeof(ClusterOptions));
-            var isOlder = behaviour <= RecordJson.OlderBehaviourVersion;
-            return (options with { IsOfOlderRecord = isOlder }, _lastLineTime);
+            options = options with
+            {
+                IsOfOlderRecord = behaviour <= RecordJson.OlderBehaviourVersion,
+                IsOfRecordUpTo6 = behaviour <= 6,
+            };
+            return (options, _lastLineTime);
         });
     }
 

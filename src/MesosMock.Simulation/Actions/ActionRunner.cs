@@ -168,12 +168,13 @@ internal sealed class ActionContext(
 
     private IReadOnlyList<T> SelectTargets<T>(TargetKind kind)
     {
+        var finder = simulator.ActionTargets;
         if (line.Selectors is [var only])
         {
-            return (IReadOnlyList<T>)simulator.Targets.Find(kind, only);
+            return (IReadOnlyList<T>)finder.Find(kind, only);
         }
 
-        var targets = line.Selectors.SelectMany(selector => simulator.Targets.Find(kind, selector));
+        var targets = line.Selectors.SelectMany(selector => finder.Find(kind, selector));
         return [.. targets.Distinct().Cast<T>()];
     }
 
@@ -205,7 +206,7 @@ internal sealed class ActionContext(
         }
 
         var noun = SelectorParser.WordOf(kind);
-        var similar = NearestName.FindAll(written, simulator.Targets.NamesOf(kind));
+        var similar = NearestName.FindAll(written, simulator.ActionTargets.NamesOf(kind));
         return [.. similar.Select(name => $"{noun}:{SelectorWriter.Quote(name)}")];
     }
 }

@@ -41,6 +41,10 @@ public sealed record ClusterOptions
     /// by the ids of all tasks, and its journal has no entries for configured failures.</summary>
     internal bool IsOfOlderRecord { get; init; }
 
+    /// <summary>Whether the cluster replays a record of behaviour version 6 or earlier, whose
+    /// actions found no task on an agent that a new master awaits.</summary>
+    internal bool IsOfRecordUpTo6 { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
     internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);

@@ -79,6 +79,15 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
 
     public bool IsStarved => OfferPause is not null;
 
+    /// <summary>The agents that ran the framework at the last master failover.</summary>
+    public Agent[] AgentsAtFailover { get; set; } = [];
+
+    /// <summary>The tasks that a new master does not list, since it awaits their agents.</summary>
+    public IEnumerable<ClusterTask> AwaitedTasks => AgentsAtFailover
+        .Where(agent => agent.Status == AgentStatus.Awaited)
+        .SelectMany(agent => agent.Tasks)
+        .Where(task => task.Framework == this && task.Stage != TaskStage.TemporarilyLost);
+
     /// <summary>Whether the framework has left by its own TEARDOWN call.</summary>
     public bool HasLeft { get; set; }
 

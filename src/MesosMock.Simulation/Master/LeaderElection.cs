@@ -184,15 +184,17 @@ internal sealed class LeaderElection(Simulator simulator)
     /// since the registry has neither.</summary>
     private void ForgetRecords()
     {
-        var onAgents = simulator.AgentTable.All.Where(agent => agent.IsPresent)
-            .SelectMany(agent => agent.Frameworks)
-            .ToHashSet();
+        var agentsOf = simulator.AgentTable.All.Where(agent => agent.IsPresent)
+            .SelectMany(agent => agent.Frameworks.Distinct(), KeyValuePair.Create)
+            .ToLookup(pair => pair.Value, pair => pair.Key);
         simulator.Maintenance.ForgetFormerMachines();
         simulator.FrameworkTable.ForgetCompleted();
         var table = simulator.FrameworkTable;
         foreach (var framework in table.Known.Concat(table.Unrecovered).ToArray())
         {
-            simulator.Frameworks.ForgetRecord(framework, runsOnAgent: onAgents.Contains(framework));
+            Agent[] agents = [.. agentsOf[framework]];
+            framework.AgentsAtFailover = simulator.Options.IsOfRecordUpTo6 ? [] : agents;
+            simulator.Frameworks.ForgetRecord(framework, runsOnAgent: agents is not []);
         }
     }
 

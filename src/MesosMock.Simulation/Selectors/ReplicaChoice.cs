@@ -16,8 +16,9 @@ internal sealed class ReplicaChoice(Framework framework)
     /// keeps its place while it awaits a replacement.</summary>
     public static List<ClusterTask> ReplicasOf(Framework framework)
     {
-        var listed = framework.Tasks.Concat(framework.UnreachableTasks);
-        var live = listed.Where(task => !task.IsReplaced && !task.State.IsTerminal());
+        var tasks = framework.Tasks.Concat(framework.UnreachableTasks)
+            .Concat(framework.AwaitedTasks);
+        var live = tasks.Where(task => !task.IsReplaced && !task.State.IsTerminal());
         var all = live.Concat(framework.Succession.Unreplaced);
         return [.. all.DistinctBy(task => task.Replica).OrderBy(task => task.Replica)];
     }

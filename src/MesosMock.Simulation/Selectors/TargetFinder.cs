@@ -5,16 +5,16 @@ namespace MesosMock.Simulation.Selectors;
 /// registration, tasks by framework and launch. Targets that are gone are found only by their full
 /// name or their state.
 /// </summary>
-internal sealed class TargetFinder(Simulator simulator)
+/// <param name="simulator">The simulator.</param>
+/// <param name="seesAwaitedTasks">Whether to find <see cref="Framework.AwaitedTasks"/>, too. An
+/// action can hit them on their agents, but a wait sees what the master lists.</param>
+internal sealed class TargetFinder(Simulator simulator, bool seesAwaitedTasks)
 {
     public IReadOnlyList<Agent> Agents(Selector selector)
     {
-        if (selector.Kind is TargetKind.Task or TargetKind.Offer)
+        if (OwnersOf(selector, task => task.Agent, offer => offer.Agent) is { } owners)
         {
-            var owners = selector.Kind == TargetKind.Task
-                ? Tasks(selector).Select(task => task.Agent)
-                : Offers(selector).Select(offer => offer.Agent);
-            return [.. owners.Distinct().OrderBy(agent => agent.Index)];
+            return [.. owners.OrderBy(agent => agent.Index)];
         }
 
         var matching = simulator.AgentTable.All.Where(selector.Matches).ToArray();
@@ -30,8 +30,12 @@ internal sealed class TargetFinder(Simulator simulator)
 
     public IReadOnlyList<ClusterTask> Tasks(Selector selector)
     {
-        var found = simulator.FrameworkTable.Known
+        var table = simulator.FrameworkTable;
+        var unrecovered = table.Unrecovered.OrderBy(one => one.Id.Value, StringComparer.Ordinal);
+        var withAwaitedTasks = seesAwaitedTasks ? table.Known.Concat(unrecovered) : [];
+        var found = table.Known
             .SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks))
+            .Concat(withAwaitedTasks.SelectMany(framework => framework.AwaitedTasks))
             .Where(IsSelected)
             .ToArray();
 
@@ -40,10 +44,8 @@ internal sealed class TargetFinder(Simulator simulator)
         var isNamedTaskMissing = found.Length == 0 && selector.IsExact;
         if (AsksForState(selector) || isNamedTaskMissing)
         {
-            var completed = simulator.FrameworkTable.Known
-                .SelectMany(framework => framework.CompletedTasks)
-                .Where(IsSelected);
-            return [.. found, .. completed];
+            var completed = table.Known.SelectMany(framework => framework.CompletedTasks);
+            return [.. found, .. completed.Where(IsSelected)];
         }
 
         return found;
@@ -82,15 +84,9 @@ internal sealed class TargetFinder(Simulator simulator)
 
     public IReadOnlyList<Framework> Frameworks(Selector selector)
     {
-        if (selector.Kind is TargetKind.Task or TargetKind.Offer)
-        {
-            var owners = selector.Kind == TargetKind.Task
-                ? Tasks(selector).Select(task => task.Framework)
-                : Offers(selector).Select(offer => offer.Framework);
-            return [.. owners.Distinct()];
-        }
-
-        return [.. simulator.FrameworkTable.Known.Where(selector.Matches)];
+        var table = simulator.FrameworkTable;
+        var owners = OwnersOf(selector, task => task.Framework, offer => offer.Framework);
+        return [.. owners?.Where(table.IsKnown) ?? table.Known.Where(selector.Matches)];
     }
 
     /// <summary>The selected targets of a kind; frameworks if there is no kind.</summary>
@@ -114,6 +110,16 @@ internal sealed class TargetFinder(Simulator simulator)
         _ => simulator.FrameworkTable.Known.SelectMany(
             framework => new[] { framework.Info.Name, SelectorMatcher.ShortIdOf(framework) }),
     };
+
+    /// <returns>Null if the selector names neither tasks nor offers.</returns>
+    private IEnumerable<T>? OwnersOf<T>(
+        Selector selector, Func<ClusterTask, T> ofTask, Func<Offer, T> ofOffer) =>
+        selector.Kind switch
+        {
+            TargetKind.Task => Tasks(selector).Select(ofTask).Distinct(),
+            TargetKind.Offer => Offers(selector).Select(ofOffer).Distinct(),
+            _ => null,
+        };
 
     private static bool AsksForState(Selector selector) =>
         selector.Fields.Any(field => field.Field == TargetField.State);

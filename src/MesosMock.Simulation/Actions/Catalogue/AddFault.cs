@@ -63,7 +63,7 @@ internal sealed class AddFault : ClusterAction
             : TargetKind.Task;
         var hasTarget = Selector.TryParse(options.Target ?? "", out var target, out _);
         return hasTarget && target is { IsExact: true } && target.Kind == kind
-            ? ActionFacts.None.WithTargets(simulator.Targets.Find(kind, target), simulator)
+            ? ActionFacts.None.WithTargets(simulator.ActionTargets.Find(kind, target), simulator)
             : ActionFacts.None;
     }
 

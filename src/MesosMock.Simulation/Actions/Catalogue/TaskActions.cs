@@ -75,7 +75,7 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "stop, end, terminate, SIGTERM",
         })
         {
-            Refuse = (task, _) => RefuseIfOver(task) ?? RefuseKill(task),
+            Refuse = (task, _) => RefuseIfOver(task) ?? RefuseIfAwaited(task) ?? RefuseKill(task),
             Forecast = (tasks, _) => ForecastKill(tasks),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
@@ -97,7 +97,7 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "executor data",
         })
         {
-            Refuse = (task, _) => Executors.WhyNoMessage(task),
+            Refuse = (task, _) => RefuseIfAwaited(task) ?? Executors.WhyNoMessage(task),
             Forecast = (tasks, _) => $"sends a message in the name of {Names(tasks)}",
             Describe = (_, _) => "sent a message",
             Act = SendMessage,
@@ -111,7 +111,14 @@ internal sealed class TaskAction(ActionInfo info)
             return $"{over}; another update breaks the protocol, which needs --illegal";
         }
 
-        var reason = context.Simulator.ForcedStates.Refuse(task, context.Arguments.State(State));
+        var state = context.Arguments.State(State);
+        if (TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
+            && RefuseIfAwaited(task) is { } awaited)
+        {
+            return awaited;
+        }
+
+        var reason = context.Simulator.ForcedStates.Refuse(task, state);
         return reason is null ? null : $"task {NameOf(task)}: {reason}";
     }
 
@@ -216,6 +223,12 @@ internal sealed class TaskAction(ActionInfo info)
         var state = task.State.IsTerminal() ? task.State : task.AgentState;
         return $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
     }
+
+    private static string? RefuseIfAwaited(ClusterTask task) =>
+        task is { Place: TaskPlace.Completed, Agent.Status: AgentStatus.Awaited }
+            ? $"this needs the master, and the agent of task {NameOf(task)} has not registered "
+                + "again since the master failover"
+            : null;
 
     /// <summary>The note that a task's new update is delayed until the framework acknowledges the
     /// previous one. Empty without such a delay, or for several tasks.</summary>

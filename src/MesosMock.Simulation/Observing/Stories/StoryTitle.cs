@@ -50,7 +50,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
 
         // A fault rule keeps its selector, which may also match targets that come later.
         var matches = action.Selectors
-            .SelectMany(selector => simulator.Targets.Find(kind, selector))
+            .SelectMany(selector => simulator.ActionTargets.Find(kind, selector))
             .ToList();
         return matches switch
         {
