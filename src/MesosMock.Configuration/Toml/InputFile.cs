@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace MesosMock.Configuration.Toml;
 
 /// <summary>Reads the files that a user names.</summary>
@@ -9,12 +11,25 @@ internal static class InputFile
     private const int BufferBytes = 64 * 1024;
     private const int ComparedNamesMax = 1_000;
 
+    // A pipe is empty after the first read, so its content is kept for the later ones.
+    private static readonly ConcurrentDictionary<string, byte[]> Pipes = new();
+
+    /// <summary>Whether a path names an input that the process has inherited, as a shell's
+    /// <c>&lt;(…)</c> does.</summary>
+    public static bool IsPipe(string path) =>
+        path == "/dev/stdin" || Path.GetDirectoryName(path) is "/dev/fd" or "/proc/self/fd";
+
     /// <summary>Reads a file up to a size.</summary>
     /// <exception cref="IOException">The file is too large, or cannot be read.</exception>
     public static byte[] Read(string path, int bytesMax = BytesMax)
     {
-        using var stream = File.OpenRead(path);
-        return ReadAll(stream, bytesMax);
+        return IsPipe(path) ? Pipes.GetOrAdd(path, ReadFile) : ReadFile(path);
+
+        byte[] ReadFile(string name)
+        {
+            using var stream = File.OpenRead(name);
+            return ReadAll(stream, bytesMax);
+        }
     }
 
     /// <inheritdoc cref="Read"/>

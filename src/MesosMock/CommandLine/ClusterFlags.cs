@@ -36,9 +36,14 @@ internal sealed class ClusterFlags
     }
 
     /// <summary>The command-line arguments that give a rerun the same cluster.</summary>
-    public IEnumerable<string> RerunArguments(ParseResult line)
+    public IEnumerable<string> RerunArguments(ParseResult line, SavedInput saved, string folder)
     {
-        var words = FrameworkOptions.WordsOf(line, [Config, _agents]);
+        var words = FrameworkOptions.WordsOf(line, [_agents]);
+        if (line.GetValue(Config) is { } path)
+        {
+            words = [Config.Name, saved.Keep(path, folder), .. words];
+        }
+
         return line.GetValue(LikeMesos) ? words.Append(LikeMesos.Name) : words;
     }
 }

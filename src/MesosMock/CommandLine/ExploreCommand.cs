@@ -12,7 +12,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
 
     private static readonly TimeSpan SearchTimeDefault = TimeSpan.FromMinutes(10);
 
-    private readonly GradeOptions _options = new(Name, context.ReadInput);
+    private readonly GradeOptions _options = new(Name, context);
 
     private readonly Option<string?> _searchTime = TextOptions.Create(
         "--for", "D", "How long new fault sequences are started. Default 10m.");

@@ -19,7 +19,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         ("fail", Verdict.Fail),
         ("weak", Verdict.Weak));
 
-    private readonly GradeOptions _options = new(Name, context.ReadInput);
+    private readonly GradeOptions _options = new(Name, context);
     private readonly ReportOptions _reports = new();
     private readonly ConsoleOption _console = new("check");
 

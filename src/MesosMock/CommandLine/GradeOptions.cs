@@ -5,8 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The command-line options that say what <c>grade</c> does. The rerun command of a check
 /// repeats them.</summary>
 /// <param name="name">The command, <c>grade</c> or <c>explore</c>.</param>
-/// <param name="readInput">Reads standard input.</param>
-internal sealed class GradeOptions(string name, Func<byte[]> readInput)
+/// <param name="context">Input and output.</param>
+internal sealed class GradeOptions(string name, CommandContext context)
 {
     private const int JobsMax = 256;
 
@@ -51,6 +51,8 @@ internal sealed class GradeOptions(string name, Func<byte[]> readInput)
 
     private readonly Option<string?> _output = TextOptions.Create(
         "--output", "DIR", $"Where the files of the run go. Default {name}-output.");
+
+    private readonly SavedInput _saved = new(context);
 
     public FrameworkOptions Framework { get; } = new();
 
@@ -145,7 +147,7 @@ internal sealed class GradeOptions(string name, Func<byte[]> readInput)
     public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
     {
         var loaded = GradeCluster.Load(
-            line.GetValue(_cluster.Config), line.GetValue(_seed), _cluster.Read(line), readInput);
+            ConfigOf(line), line.GetValue(_seed), _cluster.Read(line), context.ReadInput);
         problems.AddRange(loaded.Problems);
         var design = ReadDesign(line, loaded.Settings?.Cluster.Design ?? new(), problems);
         var keepsRunTimes = GradeCluster.KeepsRunTimes(design, Framework.HasProbe(line));
@@ -186,7 +188,7 @@ internal sealed class GradeOptions(string name, Func<byte[]> readInput)
         }
 
         words.AddRange(FrameworkOptions.WordsOf(line, [.. Settings, _port]));
-        words.AddRange(_cluster.RerunArguments(line));
+        words.AddRange(_cluster.RerunArguments(line, _saved, OutputOf(line)));
         if (line.GetValue(_wait))
         {
             words.Add(_wait.Name);

@@ -29,6 +29,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private readonly FrameworkOptions _frameworkOptions = new();
     private readonly ReportOptions _reports = new();
     private readonly ConsoleOption _console = new("file");
+    private readonly SavedInput _saved = new(context);
 
     /// <param name="context">Input and output.</param>
     /// <param name="framework">The arguments after <c>--</c>; null if that separator is
@@ -107,7 +108,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             Print(context.Output, TextReport.Begin(scenario));
             var result = await PlayAsync(line, scenario, plan, cancellationToken);
             results.Add(result);
-            Print(context.Output, TextReport.End(result, RerunCommandOf(line, scenario)));
+            var again = result.Verdict == Verdict.Pass ? [] : RerunCommandOf(line, scenario);
+            Print(context.Output, TextReport.End(result, again));
             if (cancellationToken.IsCancellationRequested)
             {
                 break;
@@ -285,9 +287,11 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     /// <summary>The command line that reruns one scenario.</summary>
     private string[] RerunCommandOf(ParseResult line, Scenario scenario)
     {
-        List<string> words = [CommandLineProgram.Name, Name, "run", scenario.File];
+        const string Folder = $"{Name}-output";
+        var file = _saved.Keep(scenario.File, Folder);
+        List<string> words = [CommandLineProgram.Name, Name, "run", file];
         words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
-        words.AddRange(_cluster.RerunArguments(line));
+        words.AddRange(_cluster.RerunArguments(line, _saved, Folder));
         foreach (var pair in line.GetValue(_set) ?? [])
         {
             var variable = pair.Split('=')[0];
