@@ -138,6 +138,12 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
 
     ValueTask IFrameworkProcess.KillAsync() => DisposeAsync();
 
+    ValueTask IFrameworkProcess.TerminateAsync()
+    {
+        Process.Kill(isGentle: true);
+        return DisposeAsync();
+    }
+
     private static string? FindExecutable(string name)
     {
         if (OperatingSystem.IsWindows())

@@ -265,7 +265,7 @@ internal sealed class StepList
             case SchedulerActions.Resume or SchedulerActions.Replay:
                 return "no exported step stops the process";
             case SchedulerActions.Restart:
-                step.Line = Step.Restart;
+                step.Line = Step.RestartFor(action.Parsed);
                 return null;
             case SchedulerActions.Kill or SchedulerActions.Pause:
                 step.Line = action.Name == SchedulerActions.Kill ? Step.Restart : Step.Pause;

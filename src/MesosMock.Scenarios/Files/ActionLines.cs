@@ -23,9 +23,9 @@ internal static class ActionLines
         return refusal is null ? parsed : null;
     }
 
-    /// <summary>Whether a line is an action such as <c>scheduler kill</c>.</summary>
+    /// <summary>Whether a line is such as <c>restart</c> or <c>scheduler kill</c>.</summary>
     public static bool ChangesProcess(string line) =>
-        Parse(line)?.Action.Info.Noun == SchedulerActions.Noun;
+        Step.IsStop(line) || Parse(line)?.Action.Info.Noun == SchedulerActions.Noun;
 
     /// <summary>The expression of the breakpoint that a line sets; null for other lines.</summary>
     public static string? FindBreakpoint(string line) =>

@@ -70,6 +70,9 @@ internal sealed record Step(Verb Verb)
     /// <summary>The line of a <c>do</c> that kills the framework and starts it again.</summary>
     public const string Restart = "restart";
 
+    /// <summary>The same with SIGTERM.</summary>
+    public const string GentleRestart = "restart --signal term";
+
     /// <summary>The line of a <c>do</c> that suspends the framework's process.</summary>
     public const string Pause = "pause";
 
@@ -168,4 +171,11 @@ internal sealed record Step(Verb Verb)
         Verb.Sleep => DurationText.Format(After ?? TimeSpan.Zero),
         _ => Expression,
     };
+
+    /// <summary>Whether a line restarts or pauses the framework's process.</summary>
+    public static bool IsStop(string line) => line is Restart or GentleRestart or Pause;
+
+    /// <summary>The line that stands for an action <c>scheduler restart</c>.</summary>
+    public static string RestartFor(ParsedAction action) =>
+        SchedulerActions.RestartOf(action) == SchedulerChange.Restart ? Restart : GentleRestart;
 }

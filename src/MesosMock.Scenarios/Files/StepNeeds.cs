@@ -17,9 +17,8 @@ internal static partial class StepNeeds
             .OfType<WaitExpression>()
             .ToArray();
 
-        var changesProcess = step.Verb == Verb.Crash
-            || step.Lines.Any(line => line is Step.Restart or Step.Pause)
-            || actions.Any(action => action.Noun == SchedulerActions.Noun);
+        var changesProcess =
+            step.Verb == Verb.Crash || step.Lines.Select(Fill).Any(ActionLines.ChangesProcess);
         var onlyChangesCluster = step is { Verb: Verb.Do, Expression: null }
             && !changesProcess
             && !step.Lines.Contains(Step.Work)

@@ -254,12 +254,11 @@ internal sealed class StepReader(
         step = ReadLines(table, step, "do");
 
         var hasDown = table.Find("down") is not null;
-        var stopsProcess = step.Lines.Any(line => line is Step.Restart or Step.Pause);
         if (step.Lines.Contains(Step.Pause) && !hasDown)
         {
             table.Report("do", "pause needs its time, as in down = \"20s\"");
         }
-        else if (hasDown && step.Lines.Count > 0 && !stopsProcess)
+        else if (hasDown && step.Lines.Count > 0 && !step.Lines.Any(Step.IsStop))
         {
             table.Report("down", "down needs restart or pause in a step with do");
         }
@@ -278,7 +277,7 @@ internal sealed class StepReader(
         step = step with { Expression = point, Following = ReadExpression(table, "following") };
         _isDisturbed = true;
         step = ReadLines(table, step, "trigger");
-        if (step.Lines.FirstOrDefault(line => line is Step.Restart or Step.Pause) is { } stop)
+        if (step.Lines.FirstOrDefault(Step.IsStop) is { } stop)
         {
             table.Report("trigger", $"trigger: {stop} needs a step of its own, before the crash");
         }
@@ -300,22 +299,33 @@ internal sealed class StepReader(
         {
             if (ReadText(table, key, item, FindProblem) is { } text)
             {
-                lines.Add(text);
+                var restart = ActionLines.Parse(ActionOfRestart(text) ?? "");
+                lines.Add(restart is null ? text : Step.RestartFor(restart));
             }
         }
 
         _isDisturbed |= lines.Any(line => line != Step.Work);
         return step with { Lines = lines };
 
+        // The step "restart" has the options of the action.
+        static string? ActionOfRestart(string line) =>
+            line.Split(' ')[0] == Step.Restart ? $"{SchedulerActions.Noun} {line}" : null;
+
         string? FindProblem(string line)
         {
-            if (line is Step.Work or Step.Restart or Step.Pause)
+            var restart = ActionOfRestart(line);
+            var isOfStep = restart is not null || line is Step.Work or Step.Pause;
+            if (isOfStep && !values.OfType<TomlString>().Any(value => value.Value == line))
             {
-                var isLiteral = values.OfType<TomlString>().Any(value => value.Value == line);
-                return isLiteral ? null : $"{line} cannot come from a variable";
+                return $"{line} cannot come from a variable";
             }
 
-            if (ActionLineParser.Parse(line, out var parsed) is { } refusal)
+            if (line is Step.Work or Step.Pause)
+            {
+                return null;
+            }
+
+            if (ActionLineParser.Parse(restart ?? line, out var parsed) is { } refusal)
             {
                 return refusal.Message;
             }

@@ -232,27 +232,22 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
     }
 
-    /// <summary>Records that an action line has disturbed the framework. An action on its process
-    /// counts as the step <c>restart</c>.</summary>
-    private void Disturb(string line)
-    {
-        var changesProcess = ActionLines.ChangesProcess(run.Variables.Fill(line));
-        run.Subject.Disturb(changesProcess ? Step.Restart : line);
-    }
+    private void Disturb(string line) =>
+        run.Subject.Disturb(line, ActionLines.ChangesProcess(run.Variables.Fill(line)));
 
     private Task<LineOutcome> StartLine(Step step, string line)
     {
         run.Subject.MarkStart(line);
-        if (line is Step.Restart or Step.Pause)
+        if (Step.IsStop(line))
         {
-            var isRestart = line == Step.Restart;
+            var isRestart = line != Step.Pause;
             run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
             if (step.IsOptional && run.Subject.ExitCode is not null)
             {
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));
             }
 
-            return run.Process.StopAsync(isPause: line == Step.Pause, step.Down);
+            return run.Process.StopAsync(line, step.Down);
         }
 
         // A variable's value may come from the framework, so validating the action line when the

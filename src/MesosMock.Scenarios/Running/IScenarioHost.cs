@@ -28,9 +28,9 @@ internal interface IScenarioHost
     Task<LineOutcome> DoAsync(string line);
 
     /// <summary>Kills or pauses the framework's process before the master's pending reply can reach
-    /// it.</summary>
+    /// it. A gentle stop sends SIGTERM, so the process may still make calls.</summary>
     /// <returns>Why the process cannot be stopped; null on success.</returns>
-    string? Stop(bool isPause);
+    string? Stop(bool isPause, bool isGentle);
 
     /// <summary>Starts the killed process again, or resumes the paused one.</summary>
     Task ContinueAsync();

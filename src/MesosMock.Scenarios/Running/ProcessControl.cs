@@ -23,8 +23,9 @@ internal sealed class ProcessControl(IScenarioHost host)
 
     /// <summary>Stops the process for a time. If that time is zero, the task completes when the
     /// process is back; otherwise it completes at once.</summary>
-    public Task<LineOutcome> StopAsync(bool isPause, TimeSpan down)
+    public Task<LineOutcome> StopAsync(string line, TimeSpan down)
     {
+        var isPause = line == Step.Pause;
         var killsPausedProcess = IsDown && _isPaused && !isPause;
         if (killsPausedProcess)
         {
@@ -34,7 +35,7 @@ internal sealed class ProcessControl(IScenarioHost host)
         if (!IsDown)
         {
             _isPaused = isPause;
-            if (host.Stop(isPause) is { } refusal)
+            if (host.Stop(isPause, isGentle: line == Step.GentleRestart) is { } refusal)
             {
                 return Task.FromResult(LineOutcome.Refused(refusal));
             }

@@ -216,7 +216,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return ActionLines.ChangesProcess(line) ? SettleAfterAsync(done.Task) : done.Task;
     }
 
-    public string? Stop(bool isPause)
+    public string? Stop(bool isPause, bool isGentle)
     {
         if (Process is not { } process)
         {
@@ -227,7 +227,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         // instead.
         if (!isPause || process.View.State == SchedulerState.Starting)
         {
-            process.Kill();
+            process.Kill(isGentle);
             return null;
         }
 

@@ -242,7 +242,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             _judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
         }
 
-        if (line is Step.Work or Step.Restart or Step.Pause)
+        if (line == Step.Work || Step.IsStop(line))
         {
             _recorder.Mark(line, givesWork: line == Step.Work);
         }
@@ -250,9 +250,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     /// <summary>Records that an action line was run, which restarts the quiet period that
     /// <c>steady</c> requires.</summary>
-    public void Disturb(string line)
+    public void Disturb(string line, bool changesProcess)
     {
-        if (line is Step.Restart or Step.Pause)
+        if (changesProcess)
         {
             // The "restart" and "pause" steps are not cluster actions, so the health observer must
             // be told directly.
@@ -263,7 +263,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _judge?.OnAction(givesWork: line == Step.Work);
         _judge?.Poll(_facts);
         _isDisturbed |= line != Step.Work;
-        WasStopped |= line is Step.Restart or Step.Pause;
+        WasStopped |= changesProcess;
     }
 
     /// <summary>Learns the steady state again after new work was submitted, since the framework may

@@ -26,6 +26,10 @@ internal interface IFrameworkProcess : IAsyncDisposable
 
     /// <summary>Kills the process and its descendants without warning, like a crash.</summary>
     ValueTask KillAsync();
+
+    /// <summary>Asks the process and its descendants to exit, and kills them if they do not.
+    /// </summary>
+    ValueTask TerminateAsync() => DisposeAsync();
 }
 
 /// <summary>How a <see cref="ChildProcess"/> is started and observed.</summary>

@@ -34,6 +34,9 @@ internal sealed class SchedulerProcess(
     private TimeSpan _startAt;
     private TimeSpan _startedAt;
 
+    // Whether the present process is to get SIGTERM. Later changes leave it its grace period.
+    private volatile bool _isTerminating;
+
     // The number of the output line that reports the latest start.
     private long _startLine;
 
@@ -127,7 +130,9 @@ internal sealed class SchedulerProcess(
 
             // Suspend a process that is to be killed, so that it does nothing until the supervision
             // loop kills it.
-            var hasSignals = _child?.TrySuspend(isSuspended: change != SchedulerChange.Resume);
+            _isTerminating |= change == SchedulerChange.GentleRestart && !MustEnd;
+            var mayRun = change == SchedulerChange.Resume || _isTerminating;
+            var hasSignals = _child?.TrySuspend(isSuspended: !mayRun);
             if (change == SchedulerChange.Pause && hasSignals == false)
             {
                 return "pause needs a framework in a process of its own, and a system with signals";
@@ -158,11 +163,11 @@ internal sealed class SchedulerProcess(
 
     /// <summary>Kills the process. A process that has already exited then counts as killed,
     /// too.</summary>
-    public void Kill()
+    public void Kill(bool isGentle = false)
     {
         lock (_lock)
         {
-            Change(SchedulerChange.Restart);
+            Change(isGentle ? SchedulerChange.GentleRestart : SchedulerChange.Restart);
             Change(SchedulerChange.Kill);
         }
     }
@@ -230,7 +235,7 @@ internal sealed class SchedulerProcess(
 
     private static SchedulerState StateAfter(SchedulerChange change) => change switch
     {
-        SchedulerChange.Restart => SchedulerState.Starting,
+        SchedulerChange.Restart or SchedulerChange.GentleRestart => SchedulerState.Starting,
         SchedulerChange.Kill => SchedulerState.Killed,
         SchedulerChange.Pause => SchedulerState.Paused,
         _ => SchedulerState.Running,
@@ -238,7 +243,7 @@ internal sealed class SchedulerProcess(
 
     private string? FindRefusal(SchedulerChange change) => (change, _view.State) switch
     {
-        (SchedulerChange.Restart, _) => null,
+        (SchedulerChange.Restart or SchedulerChange.GentleRestart, _) => null,
         (_, SchedulerState.Killed or SchedulerState.Exited) => "the process does not run",
         (SchedulerChange.Resume, not SchedulerState.Paused) => "the process is not paused",
         (SchedulerChange.Pause, SchedulerState.Paused) => "the process is paused already",
@@ -306,14 +311,15 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <summary>Kills the process and its children, and reads the rest of the output.</summary>
+    /// <summary>Ends the process and its children, and reads the rest of the output.</summary>
     private async Task EndChildAsync()
     {
         if (TakeChild() is { } child)
         {
             var code = FindFinalExitCode(child);
-            await child.KillAsync();
-            _output.Note(code is null ? "killed" : $"exited with code {code}");
+            var how = _isTerminating ? "terminated" : "killed";
+            await (_isTerminating ? child.TerminateAsync() : child.KillAsync());
+            _output.Note(code is null ? how : $"exited with code {code}");
         }
     }
 
@@ -336,6 +342,7 @@ internal sealed class SchedulerProcess(
 
             _view = _view with { State = SchedulerState.Running };
             _lastExitCode = null;
+            _isTerminating = false;
             _startedAt = Now;
         }
 
@@ -346,7 +353,7 @@ internal sealed class SchedulerProcess(
         lock (_lock)
         {
             _child = child;
-            if (_view.State != SchedulerState.Running)
+            if (_view.State != SchedulerState.Running && !_isTerminating)
             {
                 child.TrySuspend(isSuspended: true);
             }

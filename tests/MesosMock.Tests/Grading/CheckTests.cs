@@ -102,7 +102,7 @@ public sealed class CheckTests
                 Bug.ExitsSoonAfterItsStream, Bug.MovesToEmptyVolume, Bug.LeaksReservations,
                 Bug.KillsTasksWhenSubscribed, Bug.DropsIdAtSilence, Bug.ExitsAfterItsReturn,
                 Bug.CrashesAtUnknown, Bug.LeavesAfterReplacing, Bug.CrashesAtExecutorFailure,
-                Bug.DropsFailedWork, Bug.ReplacesWithOtherApp,
+                Bug.TearsDownAtSigterm, Bug.DropsFailedWork, Bug.ReplacesWithOtherApp,
             ],
             Enum.GetValues<Bug>().Except(OfServices.Keys)
                 .Where(bug => bug < DeepBugTests.First));

@@ -84,6 +84,16 @@ internal abstract class FlawedClient(
         }
     }
 
+    /// <summary>Handles SIGTERM, after which the process ends.</summary>
+    public void Terminate()
+    {
+        if (Has(Bug.TearsDownAtSigterm) && Send(CallType.Teardown))
+        {
+            store.Id = null;
+            store.Saved = new([], 0, 0);
+        }
+    }
+
     public void Receive(Event message, bool isUnknown, bool isSplit)
     {
         if (IsHung || Misses(message.Type))

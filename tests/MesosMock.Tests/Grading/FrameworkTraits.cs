@@ -221,6 +221,7 @@ public enum Bug
     CrashesAtUnknown,
     LeavesAfterReplacing,
     CrashesAtExecutorFailure,
+    TearsDownAtSigterm,
 
     // These bugs show only with tasks that come and go, or with several instances of one task.
     DropsFailedWork,

@@ -33,6 +33,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private TimeSpan? _firstActionAt;
     private TimeSpan? _restartAt;
     private bool _isKilled;
+    private bool _isTerminating;
     private bool _isPaused;
     private bool _hasStalled;
 
@@ -130,8 +131,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
     }
 
-    public string? Stop(bool isPause)
+    public string? Stop(bool isPause, bool isGentle = false)
     {
+        _isTerminating |= isGentle && !_isKilled && ExitCode is null;
         _restartAt = null;
         _isKilled |= !isPause;
         _isPaused = !_isKilled;
@@ -147,7 +149,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     {
         if (_isKilled)
         {
-            Close();
+            EndProcess();
             StartFramework();
         }
 
@@ -220,6 +222,22 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
     }
 
+    private void EndProcess()
+    {
+        if (_isTerminating)
+        {
+            _isTerminating = false;
+
+            // The scenario interpreter may be the caller, so it must not see these calls yet.
+            var interpreter = _interpreter;
+            _interpreter = null;
+            _framework?.Terminate();
+            _interpreter = interpreter;
+        }
+
+        Close();
+    }
+
     private void RunFramework()
     {
         try
@@ -269,7 +287,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
         if (_isKilled)
         {
-            Close();
+            EndProcess();
         }
         else if (!_isPaused && !IsStarved && !IsInDebugger)
         {

@@ -50,7 +50,7 @@ internal sealed class TestHost : IScenarioHost
             : new LineOutcome(null, reply.Body));
     }
 
-    public string? Stop(bool isPause)
+    public string? Stop(bool isPause, bool isGentle)
     {
         IsStopped = true;
         var verb = isPause ? "pause" : "kill";

@@ -45,6 +45,8 @@ public sealed class StoryExportTests
 
     [Theory]
     [InlineData("scheduler restart@10", "restart", 0)]
+    [InlineData("scheduler restart --signal kill@10", "restart", 0)]
+    [InlineData("scheduler restart --signal term@10", "restart --signal term", 0)]
     [InlineData("scheduler kill@10;scheduler restart@10", "restart", 10)]
     [InlineData("scheduler pause@12;undo@10", "pause", 12)]
     [InlineData("scheduler pause@100", "pause", 30)]

@@ -213,7 +213,7 @@ internal sealed class CauseText(Cause cause)
 
     private string RemedyOfSymptom => cause.Simplest.Problem?.Kind switch
     {
-        ProblemKind.Left => "Send TEARDOWN only when all work is done: it kills all tasks.",
+        ProblemKind.Left => "Send TEARDOWN only when all work is done, and not at SIGTERM.",
         ProblemKind.NoExit => "Count each finished piece of work once, and exit after the last.",
         ProblemKind.NewId when cause.Simplest.Check.Id is not MistakeFinder.Removal =>
             "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",

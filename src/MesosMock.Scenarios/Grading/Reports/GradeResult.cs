@@ -214,7 +214,8 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
     public string Fault => Check.Steps.Any(step => step.IsCrash) ? "" : Wire.LastFault;
 
     /// <summary>Whether the check restarted the framework's process.</summary>
-    public bool HasRestart => Timeline.Marks.Any(mark => mark.Text == Step.Restart);
+    public bool HasRestart =>
+        Timeline.Marks.Any(mark => mark.Text is Step.Restart or Step.GentleRestart);
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 

@@ -18,6 +18,7 @@ internal static class SchedulerActions
         "scheduler replay needs a fresh cluster, which only mesosmock -- COMMAND can start";
 
     private const string Story = "seq";
+    private const string Signal = "signal";
 
     public static readonly PlainAction[] All =
     [
@@ -27,12 +28,19 @@ internal static class SchedulerActions
             "Kills the framework's process, and starts its command again.")
         {
             Role = ActionRole.Failure,
+            Parameters =
+            [
+                new(Signal, ParameterType.Word, "kill (the default), or term with 10 s to exit")
+                {
+                    Range = "kill|term",
+                },
+            ],
             Key = 'r',
-            Keywords = "scheduler crash, scheduler failover, redeploy",
+            Keywords = "scheduler crash, scheduler failover, redeploy, SIGTERM",
             Needs = RunFeature.FrameworkProcess,
         })
         {
-            Act = context => Change(SchedulerChange.Restart, "restarted", undo: null, context),
+            Act = context => Change(RestartOf(context.Line), "restarted", undo: null, context),
         },
         new(new ActionInfo(
             Kill, "kill framework", "Kills the framework's process and its children.")
@@ -90,6 +98,12 @@ internal static class SchedulerActions
         },
     ];
 
+    /// <summary>The kind of restart that a line of <see cref="Restart"/> asks for.</summary>
+    public static SchedulerChange RestartOf(ParsedAction line) =>
+        string.Equals(line.Arguments.Text(Signal), "term", StringComparison.OrdinalIgnoreCase)
+            ? SchedulerChange.GentleRestart
+            : SchedulerChange.Restart;
+
     private static ActionOutcome Change(
         SchedulerChange change, string participle, string? undo, ActionContext context)
     {
@@ -122,4 +136,7 @@ internal enum SchedulerChange
     Kill,
     Pause,
     Resume,
+
+    /// <summary>A restart by SIGTERM, with SIGKILL after the grace period.</summary>
+    GentleRestart,
 }

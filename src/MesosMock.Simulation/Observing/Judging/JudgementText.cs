@@ -78,7 +78,8 @@ internal static class JudgementText
             ProblemKind.ProcessEnded when problem.Tasks is not [] =>
                 $"the process has exited with code {problem.Found}, and work is undone: {tasks}",
             ProblemKind.ProcessEnded => $"the process has exited with code {problem.Found}",
-            ProblemKind.Left when problem.Tasks is [] => $"{name} has left by a TEARDOWN",
+            ProblemKind.Left when problem.Tasks is [] =>
+                $"{name} has left by a TEARDOWN, which kills all its tasks",
             ProblemKind.Left => $"{name} has left by a TEARDOWN with work undone: {tasks}",
             ProblemKind.Removed => $"the master has removed {name} and killed its tasks; its "
                 + $"failover_timeout is {problem.Found:0.###} s",

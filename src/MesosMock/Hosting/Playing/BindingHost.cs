@@ -103,8 +103,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             || ofLastProcess.Any(step => step is { AwaitsExit: true, Verb: not Verb.Never });
     }
 
-    private static bool ReplacesProcess(Step step) => step.Lines.Any(line =>
-        line == Step.Restart || ActionLines.Parse(line)?.Action.Info.Noun == SchedulerActions.Noun);
+    private static bool ReplacesProcess(Step step) =>
+        step.Lines.Any(line => line != Step.Pause && ActionLines.ChangesProcess(line));
 
     private static IEnumerable<string> Explain(CheckResult result)
     {
