@@ -72,11 +72,7 @@ internal sealed class AgentFactory
             Processes = address.Listener is null ? null : _simulator.AgentProcesses,
             RegisteredAt = _simulator.Now,
             IsRemote = IsRemote(_simulator, _domain),
-            HasHttpCommandExecutor = _group.HasHttpCommandExecutor,
-            ExecutorRegistrationTimeout = _group.ExecutorRegistrationTimeout,
-            ExecutorReregistrationTimeout = _group.ExecutorReregistrationTimeout,
-            ExecutorShutdownGracePeriod = _group.ExecutorShutdownGracePeriod,
-            RecoveryTimeout = _group.RecoveryTimeout,
+            Flags = _group,
         };
     }
 
@@ -99,11 +95,7 @@ internal sealed class AgentFactory
             RegisteredAt = simulator.Now,
             IsRemote = IsRemote(simulator, info.Domain),
             StandIn = former.StandIn,
-            HasHttpCommandExecutor = former.HasHttpCommandExecutor,
-            ExecutorRegistrationTimeout = former.ExecutorRegistrationTimeout,
-            ExecutorReregistrationTimeout = former.ExecutorReregistrationTimeout,
-            ExecutorShutdownGracePeriod = former.ExecutorShutdownGracePeriod,
-            RecoveryTimeout = former.RecoveryTimeout,
+            Flags = former.Flags,
         };
     }
 

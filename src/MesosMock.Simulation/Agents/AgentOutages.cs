@@ -70,7 +70,7 @@ internal sealed class AgentOutages(Simulator simulator)
     public bool AreBackInTime(IEnumerable<Agent> agents, TimeSpan down) =>
         down < PingTimeOfRestart(draw: 0)
         && down < simulator.Options.AgentReregisterTimeout
-        && agents.All(agent => down < agent.RecoveryTimeout);
+        && agents.All(agent => down < agent.Flags.RecoveryTimeout);
 
     /// <summary>Ends the tasks that have not outlived the agent's process or its host, however the
     /// agent comes back.</summary>
@@ -192,8 +192,8 @@ internal sealed class AgentOutages(Simulator simulator)
         agent.Outage = outage with
         {
             Detection = KeepFirst(earlier?.Detection, outage.Detection),
-            RecoveryEnd =
-                earlier?.RecoveryEnd ?? Schedule(new RecoveryTimer(agent), agent.RecoveryTimeout),
+            RecoveryEnd = earlier?.RecoveryEnd
+                ?? Schedule(new RecoveryTimer(agent), agent.Flags.RecoveryTimeout),
         };
         foreach (var task in agent.Tasks)
         {

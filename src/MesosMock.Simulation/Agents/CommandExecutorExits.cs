@@ -54,7 +54,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     /// <summary>Whether a task's command executor uses the HTTP API. The Docker executor ignores
     /// --http_command_executor.</summary>
     private static bool SpeaksHttp(ClusterTask task) =>
-        task.Agent.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
+        task.Agent.Flags.HasHttpCommandExecutor && !Containers.IsDockerTask(task);
 
     private static ExecutorKey KeyOf(ClusterTask task) =>
         new(task.Agent, task.Framework, task.Id);

@@ -15,7 +15,8 @@ internal sealed class Executors(Simulator simulator)
     /// <summary>How long an executor may take to shut down; null stands for a command executor.
     /// </summary>
     public static TimeSpan ShutdownGraceOf(Executor? executor, Agent agent) =>
-        executor?.Info.ShutdownGracePeriod?.ToTimeSpan() ?? agent.ExecutorShutdownGracePeriod;
+        executor?.Info.ShutdownGracePeriod?.ToTimeSpan()
+        ?? agent.Flags.ExecutorShutdownGracePeriod;
 
     public static void Add(Executor executor)
     {
@@ -388,7 +389,7 @@ internal sealed class Executors(Simulator simulator)
 
         var registerAfter = Sample("executor_register", plan.RegisterAfter) ?? TimeSpan.Zero;
         executor.RegistersAt += registerAfter;
-        var timeout = executor.Agent.ExecutorRegistrationTimeout;
+        var timeout = executor.Agent.Flags.ExecutorRegistrationTimeout;
         var possibleEnds = new List<(TimeSpan After, PlannedExit Exit)>();
         if (registerAfter > timeout)
         {

@@ -138,11 +138,7 @@ internal sealed class StandInAgents(Simulator simulator)
         }
 
         former.StandIn = StandInState.Running;
-        former.HasHttpCommandExecutor = group.HasHttpCommandExecutor;
-        former.ExecutorRegistrationTimeout = group.ExecutorRegistrationTimeout;
-        former.ExecutorReregistrationTimeout = group.ExecutorReregistrationTimeout;
-        former.ExecutorShutdownGracePeriod = group.ExecutorShutdownGracePeriod;
-        former.RecoveryTimeout = group.RecoveryTimeout;
+        former.Flags = group;
         if (recovery.KeepsId)
         {
             simulator.AgentOutages.Reconfigure(former, start, down: TimeSpan.Zero);

@@ -48,7 +48,7 @@ internal static class KillGrace
             return Default;
         }
 
-        var allowed = task.Agent.ExecutorShutdownGracePeriod - CommandExecutor.ShutdownBuffer;
+        var allowed = task.Agent.Flags.ExecutorShutdownGracePeriod - CommandExecutor.ShutdownBuffer;
         return task.Info.KillPolicy?.GracePeriod is { } own
             ? AtLeastZero(own)
             : Durations.Max(allowed, TimeSpan.Zero);
@@ -62,7 +62,7 @@ internal static class KillGrace
     public static TimeSpan Of(ClusterTask task, KillPolicy? policy)
     {
         var usesDriver = task.Executor is null
-            && !task.Agent.HasHttpCommandExecutor
+            && !task.Agent.Flags.HasHttpCommandExecutor
             && !Containers.IsDockerTask(task);
         if (usesDriver)
         {
@@ -87,7 +87,8 @@ internal static class KillGrace
 
         // The Docker executor uses its own shutdown grace period (src/docker/executor.cpp,
         // killTask).
-        return Containers.IsDockerTask(task) ? task.Agent.ExecutorShutdownGracePeriod : Default;
+        var flags = task.Agent.Flags;
+        return Containers.IsDockerTask(task) ? flags.ExecutorShutdownGracePeriod : Default;
     }
 
     private static TimeSpan AtLeastZero(DurationInfo grace) =>

@@ -344,7 +344,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         // The executor's registration timeout includes the image pull (src/slave/slave.cpp,
         // Slave::registerExecutorTimeout).
-        var timeout = task.Agent.ExecutorRegistrationTimeout;
+        var timeout = task.Agent.Flags.ExecutorRegistrationTimeout;
         task.RegistersTooLate = pull > timeout;
         SetTimer(task, task.StageTimer, task.RegistersTooLate ? timeout : pull);
     }

@@ -193,11 +193,11 @@ internal sealed class TaskReasons(Simulator simulator)
             TaskStatusReason.ExecutorRegistrationTimeout => Destroyed(
                 task,
                 "Executor did not register within "
-                    + MasterFlags.Print(task.Agent.ExecutorRegistrationTimeout)),
+                    + MasterFlags.Print(task.Agent.Flags.ExecutorRegistrationTimeout)),
             TaskStatusReason.ExecutorReregistrationTimeout => Destroyed(
                 task,
                 "Executor did not reregister within "
-                    + MasterFlags.Print(task.Agent.ExecutorReregistrationTimeout)),
+                    + MasterFlags.Print(task.Agent.Flags.ExecutorReregistrationTimeout)),
             TaskStatusReason.IoSwitchboardExited => "'IOSwitchboard' exited with status 1",
             TaskStatusReason.ExecutorTerminated or TaskStatusReason.CommandExecutorFailed
                 or TaskStatusReason.ExecutorUnregistered => Terminated(task),

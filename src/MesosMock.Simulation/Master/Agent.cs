@@ -107,20 +107,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>Whether the agent is in another region than the master.</summary>
     public bool IsRemote { get; set; }
 
-    /// <summary>The agent's flag <c>--http_command_executor</c>.</summary>
-    public bool HasHttpCommandExecutor { get; set; }
-
-    /// <summary>The agent's flag <c>--executor_registration_timeout</c>.</summary>
-    public required TimeSpan ExecutorRegistrationTimeout { get; set; }
-
-    /// <summary>The agent's flag <c>--executor_reregistration_timeout</c>.</summary>
-    public required TimeSpan ExecutorReregistrationTimeout { get; set; }
-
-    /// <summary>The agent's flag <c>--executor_shutdown_grace_period</c>.</summary>
-    public required TimeSpan ExecutorShutdownGracePeriod { get; set; }
-
-    /// <summary>The agent's flag <c>--recovery_timeout</c>.</summary>
-    public required TimeSpan RecoveryTimeout { get; set; }
+    /// <summary>The options that the agent was last started with. Read only the flags about its
+    /// executors and their recovery here; <see cref="Info"/> has what it registered.</summary>
+    public required AgentGroupOptions Flags { get; set; }
 
     public Instant RegisteredAt
     {

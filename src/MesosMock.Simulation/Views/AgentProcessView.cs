@@ -17,11 +17,7 @@ public sealed class AgentProcessView
     {
         Agent = agent.View;
         Listener = agent.Listener;
-        HasHttpCommandExecutor = agent.HasHttpCommandExecutor;
-        ExecutorRegistrationTimeout = agent.ExecutorRegistrationTimeout;
-        ExecutorReregistrationTimeout = agent.ExecutorReregistrationTimeout;
-        ExecutorShutdownGracePeriod = agent.ExecutorShutdownGracePeriod;
-        RecoveryTimeout = agent.RecoveryTimeout;
+        Flags = agent.Flags;
         Now = simulator.Now;
         Options = simulator.Options;
         LoggingLevel = simulator.LoggingLevel.Current;
@@ -49,15 +45,7 @@ public sealed class AgentProcessView
     /// <summary>Where the agent's process listens; null if it has no listener.</summary>
     public AgentEndPoint? Listener { get; }
 
-    internal bool HasHttpCommandExecutor { get; }
-
-    internal TimeSpan ExecutorRegistrationTimeout { get; }
-
-    internal TimeSpan ExecutorReregistrationTimeout { get; }
-
-    internal TimeSpan ExecutorShutdownGracePeriod { get; }
-
-    internal TimeSpan RecoveryTimeout { get; }
+    internal AgentGroupOptions Flags { get; }
 
     /// <summary>The simulated time of the snapshot.</summary>
     public Instant Now { get; }

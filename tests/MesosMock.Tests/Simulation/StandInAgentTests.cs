@@ -96,8 +96,8 @@ public sealed class StandInAgentTests
 
         Start(Address, flags.Settings.Group, Agents[0].Id.Value);
 
-        Assert.Equal(TimeSpan.FromHours(24), Assert.Single(Agents).RecoveryTimeout);
-        Assert.Equal(TimeSpan.FromMinutes(1), Agents[0].ExecutorShutdownGracePeriod);
+        Assert.Equal(TimeSpan.FromHours(24), Assert.Single(Agents).Flags.RecoveryTimeout);
+        Assert.Equal(TimeSpan.FromMinutes(1), Agents[0].Flags.ExecutorShutdownGracePeriod);
     }
 
     [Fact]

@@ -94,18 +94,18 @@ internal static class AgentFlags
         var listener = process.Listener ?? new AgentEndPoint(agent.Ip, agent.Port);
         flags.Add(
             "executor_registration_timeout",
-            MasterFlags.Print(process.ExecutorRegistrationTimeout));
+            MasterFlags.Print(process.Flags.ExecutorRegistrationTimeout));
         flags["executor_reregistration_timeout"] =
-            MasterFlags.Print(process.ExecutorReregistrationTimeout);
+            MasterFlags.Print(process.Flags.ExecutorReregistrationTimeout);
         flags["executor_shutdown_grace_period"] =
-            MasterFlags.Print(process.ExecutorShutdownGracePeriod);
-        flags["recovery_timeout"] = MasterFlags.Print(process.RecoveryTimeout);
+            MasterFlags.Print(process.Flags.ExecutorShutdownGracePeriod);
+        flags["recovery_timeout"] = MasterFlags.Print(process.Flags.RecoveryTimeout);
         flags["work_dir"] = process.Options.WorkDirectory ?? SandboxPaths.WorkDirectory;
         var authenticates = options.Authentication.AuthenticatesAtAgents ? "true" : "false";
         flags.Add("authenticate_http_readonly", authenticates);
         flags.Add("authenticate_http_readwrite", authenticates);
         flags.Add("hostname", agent.Hostname);
-        flags.Add("http_command_executor", process.HasHttpCommandExecutor ? "true" : "false");
+        flags.Add("http_command_executor", process.Flags.HasHttpCommandExecutor ? "true" : "false");
         flags.Add("ip", listener.Ip);
         flags.Add("port", Print(listener.Port));
         flags.Add("master", $"{master.Ip}:{Print(master.Port)}");

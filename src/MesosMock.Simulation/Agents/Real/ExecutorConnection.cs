@@ -74,7 +74,7 @@ internal sealed class ExecutorConnection(
 
     /// <summary>Starts the executor's registration timeout, which includes the time to fetch its
     /// URIs.</summary>
-    public void OnLaunched() => AwaitRegistration(Agent.ExecutorRegistrationTimeout);
+    public void OnLaunched() => AwaitRegistration(Agent.Flags.ExecutorRegistrationTimeout);
 
     /// <summary>Whether the agent has sent a task to the executor.</summary>
     public bool HasSent(ClusterTask task) => _tasks.Find(task.Id) is { IsSent: true };
@@ -111,7 +111,7 @@ internal sealed class ExecutorConnection(
 
         if (_isRecovering && _timeout is not { IsWaiting: true })
         {
-            AwaitRegistration(Agent.ExecutorReregistrationTimeout);
+            AwaitRegistration(Agent.Flags.ExecutorReregistrationTimeout);
         }
 
         List<GivenTask>? ended = null;

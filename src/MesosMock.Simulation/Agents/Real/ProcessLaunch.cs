@@ -34,7 +34,7 @@ internal sealed class ProcessLaunch
     /// The command executor, and so its container, outlives the command by a second. Over HTTP it
     /// only waits for the agent's acknowledgement (src/launcher/executor.cpp, reaped).
     /// </summary>
-    public TimeSpan Linger => _task.Executor is null && !_task.Agent.HasHttpCommandExecutor
+    public TimeSpan Linger => _task.Executor is null && !_task.Agent.Flags.HasHttpCommandExecutor
         ? TimeSpan.FromSeconds(1)
         : TimeSpan.Zero;
 
@@ -153,15 +153,16 @@ internal sealed class ProcessLaunch
             "MESOS_EXECUTOR_SHUTDOWN_GRACE_PERIOD",
             MasterFlags.Print(Executors.ShutdownGraceOf(_task.Executor, agent)));
         yield return ("MESOS_FRAMEWORK_ID", _task.Framework.Id.Value);
-        yield return ("MESOS_HTTP_COMMAND_EXECUTOR", agent.HasHttpCommandExecutor ? "1" : "0");
+        yield return (
+            "MESOS_HTTP_COMMAND_EXECUTOR", agent.Flags.HasHttpCommandExecutor ? "1" : "0");
         yield return (WireNames.AgentIdVariable, agent.Id.Value);
         yield return (WireNames.AgentProcessVariable, $"{WireNames.AgentProcess}@{endPoint}");
         if (checkpoints)
         {
-            yield return ("MESOS_RECOVERY_TIMEOUT", MasterFlags.Print(agent.RecoveryTimeout));
+            yield return ("MESOS_RECOVERY_TIMEOUT", MasterFlags.Print(agent.Flags.RecoveryTimeout));
             yield return (
                 "MESOS_SUBSCRIPTION_BACKOFF_MAX",
-                MasterFlags.Print(agent.ExecutorReregistrationTimeout));
+                MasterFlags.Print(agent.Flags.ExecutorReregistrationTimeout));
         }
 
         if (_simulator.Options.HasTls)

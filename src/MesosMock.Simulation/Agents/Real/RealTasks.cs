@@ -108,7 +108,8 @@ internal sealed class RealTasks(Simulator simulator)
         if (process.IsCommand)
         {
             process.StartTimeout = new StartTimeout(task);
-            Host.SetRealTimer(process.StartTimeout, process.Agent.ExecutorRegistrationTimeout);
+            var timeout = process.Agent.Flags.ExecutorRegistrationTimeout;
+            Host.SetRealTimer(process.StartTimeout, timeout);
         }
 
         if (task is { Executor.IsDefault: true, Stage: TaskStage.Staging })
