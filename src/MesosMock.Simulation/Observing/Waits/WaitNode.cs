@@ -163,57 +163,37 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
     }
 }
 
-internal enum ComparisonOperator
-{
-    Equal,
-    NotEqual,
-    AtLeast,
-    AtMost,
-    Greater,
-    Less,
-}
-
 /// <summary>An operator and a number that a count is compared with.</summary>
-/// <param name="Sign">The operator as the user wrote it, for messages.</param>
-/// <param name="Operator">What the sign means.</param>
+/// <param name="Sign">The operator as the user wrote it.</param>
 /// <param name="Number">The number.</param>
-internal readonly record struct Comparison(string Sign, ComparisonOperator Operator, int Number)
+internal readonly record struct Comparison(string Sign, int Number)
 {
     /// <summary>All comparison operators, those with longer symbols first.</summary>
-    public static readonly (string Sign, ComparisonOperator Operator)[] Operators =
-    [
-        ("==", ComparisonOperator.Equal),
-        ("!=", ComparisonOperator.NotEqual),
-        (">=", ComparisonOperator.AtLeast),
-        ("<=", ComparisonOperator.AtMost),
-        (">", ComparisonOperator.Greater),
-        ("<", ComparisonOperator.Less),
-        ("=", ComparisonOperator.Equal),
-    ];
+    public static readonly string[] Signs = ["==", "!=", ">=", "<=", ">", "<", "="];
 
-    public static Comparison AtLeastOnce => new(">=", ComparisonOperator.AtLeast, 1);
+    public static Comparison AtLeastOnce => new(">=", 1);
 
-    public bool Holds(int count) => Operator switch
+    public bool Holds(int count) => Sign switch
     {
-        ComparisonOperator.NotEqual => count != Number,
-        ComparisonOperator.AtLeast => count >= Number,
-        ComparisonOperator.AtMost => count <= Number,
-        ComparisonOperator.Greater => count > Number,
-        ComparisonOperator.Less => count < Number,
+        "!=" => count != Number,
+        ">=" => count >= Number,
+        "<=" => count <= Number,
+        ">" => count > Number,
+        "<" => count < Number,
         _ => count == Number,
     };
 
     /// <summary>Compares a count of which only a lower limit is known.</summary>
-    public Truth EvaluateAtLeast(int least) => Operator switch
+    public Truth EvaluateAtLeast(int least)
     {
-        ComparisonOperator.AtLeast when least >= Number => Truth.True,
-        ComparisonOperator.Greater when least > Number => Truth.True,
-        ComparisonOperator.NotEqual when least > Number => Truth.True,
-        ComparisonOperator.Less when least >= Number => Truth.False,
-        ComparisonOperator.AtMost when least > Number => Truth.False,
-        ComparisonOperator.Equal when least > Number => Truth.False,
-        _ => Truth.Unknown,
-    };
+        var isDecided = least > Number || (least == Number && Sign is ">=" or "<");
+        if (!isDecided)
+        {
+            return Truth.Unknown;
+        }
+
+        return Holds(least) ? Truth.True : Truth.False;
+    }
 
     public override string ToString() => $"{Sign} {Number}";
 }

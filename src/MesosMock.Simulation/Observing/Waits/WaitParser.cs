@@ -354,13 +354,11 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         comparison = null;
         SkipSpace();
-        var index = Array.FindIndex(Comparison.Operators, known => IsNext(known.Sign));
-        if (index < 0)
+        if (Array.Find(Comparison.Signs, IsNext) is not { } sign)
         {
             return true;
         }
 
-        var (sign, meaning) = Comparison.Operators[index];
         _position += sign.Length;
         SkipSpace();
         var digits = ReadWhile(char.IsAsciiDigit);
@@ -370,7 +368,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             return false;
         }
 
-        comparison = new Comparison(sign, meaning, number);
+        comparison = new Comparison(sign, number);
         return true;
     }
 
