@@ -34,10 +34,9 @@ internal static class LaunchOperation
         TaskErrors.NoteInvalid([task], invalid, simulator);
         var refusal = invalid?.Message
             ?? FaultInjector.Refuse(simulator.Faults.Launches, framework, task);
-        if (refusal is null && EmulatedErrors.Draw(task, framework, simulator))
+        if (refusal is null && EmulatedErrors.Draw(task, grant, simulator))
         {
-            refusal = "Emulated task error";
-            simulator.FailureSources.BeforeRefusal(task, grant);
+            refusal = TaskStatusFactory.EmulatedError;
         }
 
         if (refusal is not null)
@@ -47,13 +46,9 @@ internal static class LaunchOperation
             return;
         }
 
-        if (simulator.Faults.Launches is { } faults)
+        if (TaskLauncher.IsDropped(task, grant, simulator))
         {
-            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator);
-            if (FaultInjector.DropsLaunch(faults, record))
-            {
-                return;
-            }
+            return;
         }
 
         var executor = task.Executor is { } info
@@ -117,54 +112,34 @@ internal static class LaunchGroupOperation
         }
 
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
-        var refusal = invalid?.Message
-            ?? RefuseByFault(group, grant.Framework, simulator)
-            ?? DrawEmulatedError(group, grant, simulator);
+        var tasks = group.TaskGroup.Tasks;
+        var refusal =
+            invalid?.Message ?? RefuseAny(tasks, RefuseByFault) ?? RefuseAny(tasks, DrawError);
         if (refusal is null)
         {
             Launch(group, grant, simulator);
         }
         else
         {
-            TaskErrors.SendAll(
-                group.TaskGroup.Tasks, TaskStatusReason.TaskGroupInvalid, refusal, grant,
-                simulator);
-        }
-    }
-
-    private static string? RefuseByFault(
-        OfferOperationLaunchGroup launch, Framework framework, Simulator simulator)
-    {
-        foreach (var task in launch.TaskGroup.Tasks)
-        {
-            if (FaultInjector.Refuse(simulator.Faults.Launches, framework, task) is { } reason)
-            {
-                return $"Task '{task.TaskId.Value}' is invalid: {reason}";
-            }
+            TaskErrors.SendAll(tasks, TaskStatusReason.TaskGroupInvalid, refusal, grant, simulator);
         }
 
-        return null;
+        string? RefuseByFault(TaskInfo task) =>
+            FaultInjector.Refuse(simulator.Faults.Launches, grant.Framework, task);
+
+        string? DrawError(TaskInfo task) =>
+            EmulatedErrors.Draw(task, grant, simulator) ? TaskStatusFactory.EmulatedError : null;
     }
 
-    private static string? DrawEmulatedError(
-        OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
-    {
-        foreach (var task in launch.TaskGroup.Tasks)
-        {
-            if (EmulatedErrors.Draw(task, grant.Framework, simulator))
-            {
-                simulator.FailureSources.BeforeRefusal(task, grant);
-                return $"Task '{task.TaskId.Value}' is invalid: Emulated task error";
-            }
-        }
-
-        return null;
-    }
+    private static string? RefuseAny(Repeated<TaskInfo> tasks, Func<TaskInfo, string?> refuse) =>
+        Errors.First(tasks, task =>
+            refuse(task) is { } why ? $"Task '{task.TaskId.Value}' is invalid: {why}" : null);
 
     private static void Launch(
         OfferOperationLaunchGroup launch, OfferedResources grant, Simulator simulator)
     {
-        if (simulator.Faults.Launches is { } faults && IsDropped(launch, faults, grant, simulator))
+        // A group goes to the agent in one message, so if one task is lost, all are.
+        if (launch.TaskGroup.Tasks.Any(task => TaskLauncher.IsDropped(task, grant, simulator)))
         {
             return;
         }
@@ -187,38 +162,11 @@ internal static class LaunchGroupOperation
         }
     }
 
-    /// <summary>Whether a task group's launch is dropped. It goes to the agent in one message, so
-    /// if one task is lost, all are.</summary>
-    private static bool IsDropped(
-        OfferOperationLaunchGroup launch,
-        ILaunchFault[] faults,
-        OfferedResources grant,
-        Simulator simulator)
-    {
-        foreach (var task in launch.TaskGroup.Tasks)
-        {
-            var record = TaskLauncher.RecordOf(task, executor: null, grant, simulator);
-            if (FaultInjector.DropsLaunch(faults, record))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
     /// <summary>A task without its own executor gets the group's.</summary>
     private static OfferOperationLaunchGroup WithDefaults(OfferOperationLaunchGroup launch)
     {
-        var tasks = launch.TaskGroup.Tasks.AsSpan().ToArray();
-        foreach (ref var task in tasks.AsSpan())
-        {
-            if (task.Executor is null)
-            {
-                task = task with { Executor = launch.Executor };
-            }
-        }
-
+        var tasks = launch.TaskGroup.Tasks.Select(
+            task => task.Executor is null ? task with { Executor = launch.Executor } : task);
         return launch with { TaskGroup = launch.TaskGroup with { Tasks = [.. tasks] } };
     }
 }
@@ -282,6 +230,11 @@ internal static class TaskLauncher
         simulator.Tasks.Add(task);
         return task;
     }
+
+    /// <summary>Whether a fault loses the launch on its way to the agent.</summary>
+    public static bool IsDropped(TaskInfo info, OfferedResources grant, Simulator simulator) =>
+        simulator.Faults.Launches is { } faults
+        && FaultInjector.DropsLaunch(faults, RecordOf(info, executor: null, grant, simulator));
 
     /// <summary>Creates the record of a task without adding it to any list.</summary>
     public static ClusterTask RecordOf(
@@ -406,7 +359,7 @@ internal static class TaskErrors
 internal static class EmulatedErrors
 {
     /// <summary>Counts a launch attempt, and decides at random whether it is refused.</summary>
-    public static bool Draw(TaskInfo task, Framework framework, Simulator simulator)
+    public static bool Draw(TaskInfo task, OfferedResources grant, Simulator simulator)
     {
         var ratio = simulator.Ratios.RatioTaskError;
         if (ratio <= 0)
@@ -416,9 +369,15 @@ internal static class EmulatedErrors
 
         // Tasks are numbered only when they are launched. Refused launches are counted separately,
         // or every retry would get the same random draw.
-        var subject = simulator.TaskIdentities.SubjectOfLaunch(framework, task);
+        var subject = simulator.TaskIdentities.SubjectOfLaunch(grant.Framework, task);
         var attempt = simulator.LaunchErrorCounts.Next(subject);
-        return simulator.Random.Uniform("error", subject, attempt) < ratio;
+        var isRefused = simulator.Random.Uniform("error", subject, attempt) < ratio;
+        if (isRefused)
+        {
+            simulator.FailureSources.BeforeRefusal(task, grant);
+        }
+
+        return isRefused;
     }
 }
 
