@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Views;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class MasterFlags
 {
-    private static readonly (string Name, string Value)[] Defaults =
+    private static readonly (string Name, string? Value)[] Defaults =
     [
         ("agent_ping_timeout", Print(MasterConstants.PingTimeout)),
         ("allocator", "hierarchical"),
@@ -55,12 +55,7 @@ public static class MasterFlags
     {
         ArgumentNullException.ThrowIfNull(options);
         var flags = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in Defaults)
-        {
-            flags.Add(name, value);
-        }
-
-        foreach (var (name, value) in Configured(options))
+        foreach (var (name, value) in Configured(options).Concat(Defaults))
         {
             if (value is not null)
             {

@@ -45,15 +45,8 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
     /// first denial.</summary>
     public bool MayAll(AclAction action, IEnumerable<string> values)
     {
-        foreach (var value in values)
-        {
-            if (!May(action, value))
-            {
-                return false;
-            }
-        }
-
-        return true;
+        var caller = this; // a lambda cannot capture a struct's own instance
+        return values.All(value => caller.May(action, value));
     }
 
     // The methods below return a denial message from src/master/authorization.cpp, or null if

@@ -71,8 +71,8 @@ internal static class MetricNames
 
     // The characters that need no percent-encoding: all but reserved and unsafe ones (libprocess
     // src/http.cpp, http::encode).
-    private static readonly SearchValues<char> Plain =
-        SearchValues.Create([.. AsciiFromSpace().Except(ReservedOrUnsafe)]);
+    private static readonly SearchValues<char> Plain = SearchValues.Create(
+        [.. Enumerable.Sequence(' ', '\u007f', (char)1).Except(ReservedOrUnsafe)]);
 
     public static string OfMaster(string name) => Master + name;
 
@@ -127,14 +127,6 @@ internal static class MetricNames
         }
 
         return encoded.ToString();
-    }
-
-    private static IEnumerable<char> AsciiFromSpace()
-    {
-        for (var character = ' '; char.IsAscii(character); character++)
-        {
-            yield return character;
-        }
     }
 
     private static string OldName(string name) =>

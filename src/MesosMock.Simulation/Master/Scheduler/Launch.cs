@@ -471,16 +471,6 @@ internal static class ResourceOperation
         }
     }
 
-    private static bool HoldsAny(ResourceSet resources, ResourceSet volumes)
-    {
-        foreach (var volume in volumes.Items)
-        {
-            if (resources.Contains(ResourceSet.Of(volume)))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool HoldsAny(ResourceSet resources, ResourceSet volumes) =>
+        volumes.Items.ToArray().Any(volume => resources.Contains(ResourceSet.Of(volume)));
 }

@@ -197,19 +197,10 @@ internal static class TaskLimitsValidation
             ?? ValidateMem(Limit(task, ResourceKey.MemName), resources);
     }
 
-    private static double? Limit(TaskInfo task, string name)
-    {
-        double? limit = null;
-        foreach (var entry in task.Limits)
-        {
-            if (entry.Key == name)
-            {
-                limit = entry.Value.Value;
-            }
-        }
-
-        return limit;
-    }
+    private static double? Limit(TaskInfo task, string name) => task.Limits
+        .Where(entry => entry.Key == name)
+        .Select(entry => (double?)entry.Value.Value)
+        .LastOrDefault();
 
     private static string? ValidateCpus(double? limit, ResourceSet resources)
     {
