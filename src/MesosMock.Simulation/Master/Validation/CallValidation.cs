@@ -125,8 +125,8 @@ public static class CallValidation
     // stout uuid.hpp, UUID::fromBytes: the version is the upper half of the seventh byte.
     private static int VersionOf(Bytes uuid) => uuid.Span[6] >> 4;
 
-    private static string? Require(object? body, string field) =>
+    internal static string? Require(object? body, string field) =>
         body is null ? Missing(field) : null;
 
-    private static string Missing(string field) => $"Expecting '{field}' to be present";
+    internal static string Missing(string field) => $"Expecting '{field}' to be present";
 }

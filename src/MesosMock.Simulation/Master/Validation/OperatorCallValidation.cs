@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Master;
+using static MesosMock.Simulation.Validation.CallValidation;
 
 namespace MesosMock.Simulation.Validation;
 
@@ -63,9 +64,4 @@ public static class OperatorCallValidation
         // The other calls need no body.
         _ => null,
     };
-
-    private static string? Require(object? body, string field) =>
-        body is null ? Missing(field) : null;
-
-    private static string Missing(string field) => $"Expecting '{field}' to be present";
 }

@@ -28,14 +28,9 @@ internal static class ReserveValidation
         var resourceError = Errors.First(resources, resource => ValidateDynamic(resource)
             ?? ValidatePrincipal(resource, context.Principal)
             ?? ValidateRole(resource, context.Framework));
-        if (resourceError is not null)
+        if (resourceError is not null || context.Framework is null)
         {
             return resourceError;
-        }
-
-        if (context.Framework is null)
-        {
-            return null;
         }
 
         var roleError = ResourceRules.ValidateSingleRole(resources);

@@ -24,14 +24,9 @@ internal static class VolumeValidation
         var resourceError = Errors.First(volumes, volume =>
             ValidateShared(volume, context.Framework)
             ?? ValidatePrincipal(volume, context.Principal));
-        if (resourceError is not null)
+        if (resourceError is not null || context.Framework is null)
         {
             return resourceError;
-        }
-
-        if (context.Framework is null)
-        {
-            return null;
         }
 
         var roleError = ResourceRules.ValidateSingleRole(volumes);
