@@ -49,12 +49,28 @@ internal sealed record ExecutorScript
             return null;
         }
 
+        if (table == "labels")
+        {
+            return WithLabel(name, value);
+        }
+
+        if (StateOf(name) is not { } state)
+        {
+            return null;
+        }
+
         return table switch
         {
-            "message" => WithMessage(name, value),
-            "send_message" => WithFrameworkMessage(name, value),
-            "data" => WithData(name, value),
-            "labels" => WithLabel(name, value),
+            "message" => this with { Messages = Messages.SetItem(state, value) },
+            "send_message" => this with
+            {
+                FrameworkMessages =
+                    FrameworkMessages.SetItem(state, new Bytes(Encoding.UTF8.GetBytes(value))),
+            },
+            "data" when CheckData(value) is null => this with
+            {
+                Data = Data.SetItem(state, new Bytes(Convert.FromBase64String(value))),
+            },
             _ => null,
         };
     }
@@ -88,38 +104,6 @@ internal sealed record ExecutorScript
         }
 
         return script;
-    }
-
-    private ExecutorScript? WithMessage(string stateName, string message)
-    {
-        if (StateOf(stateName) is not { } state)
-        {
-            return null;
-        }
-
-        return this with { Messages = Messages.SetItem(state, message) };
-    }
-
-    private ExecutorScript? WithFrameworkMessage(string stateName, string text)
-    {
-        if (StateOf(stateName) is not { } state)
-        {
-            return null;
-        }
-
-        var bytes = new Bytes(Encoding.UTF8.GetBytes(text));
-        return this with { FrameworkMessages = FrameworkMessages.SetItem(state, bytes) };
-    }
-
-    private ExecutorScript? WithData(string stateName, string base64)
-    {
-        if (StateOf(stateName) is not { } state || CheckData(base64) is not null)
-        {
-            return null;
-        }
-
-        var bytes = new Bytes(Convert.FromBase64String(base64));
-        return this with { Data = Data.SetItem(state, bytes) };
     }
 
     private ExecutorScript WithLabel(string key, string value)
