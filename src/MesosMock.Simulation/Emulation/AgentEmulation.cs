@@ -90,17 +90,7 @@ internal sealed class AgentEmulation : Timer
             (Failure.NewId, ratios.RatioAgentNewId),
             (Failure.Gone, ratios.RatioAgentGone),
         ];
-        foreach (var (failure, share) in shares)
-        {
-            if (draw < share)
-            {
-                return failure;
-            }
-
-            draw -= share;
-        }
-
-        return Failure.None;
+        return TaskOutcomes.ChooseAmong(draw, shares, otherwise: Failure.None);
     }
 
     private enum Failure

@@ -59,8 +59,9 @@ internal sealed record TaskPlan
 
     /// <summary>Maps a uniform random draw to the task's terminal state; null if the global ratios
     /// decide.</summary>
-    public TaskState? Choose(double draw) =>
-        Ends is { } ends ? TaskOutcomes.ChooseAmong(draw, ends.AsSpan()) : null;
+    public TaskState? Choose(double draw) => Ends is { } ends
+        ? TaskOutcomes.ChooseAmong(draw, ends.AsSpan(), otherwise: TaskState.Finished)
+        : null;
 
     /// <summary>The status reason that the task's plan sets for a state; null for the default
     /// reason.</summary>
@@ -263,24 +264,24 @@ internal static class TaskOutcomes
             (TaskState.Unreachable, ratios.RatioTaskUnreachable),
             (TaskState.Lost, ratios.RatioTaskLost),
         ];
-        return ChooseAmong(scaledDraw, shares);
+        return ChooseAmong(scaledDraw, shares, otherwise: TaskState.Finished);
     }
 
     /// <summary>Chooses a terminal state from mutually exclusive probabilities; the remainder is
     /// TASK_FINISHED.</summary>
-    public static TaskState ChooseAmong(
-        double draw, ReadOnlySpan<(TaskState State, double Share)> shares)
+    public static T ChooseAmong<T>(
+        double draw, ReadOnlySpan<(T Outcome, double Share)> shares, T otherwise)
     {
-        foreach (var (state, share) in shares)
+        foreach (var (outcome, share) in shares)
         {
             if (draw < share)
             {
-                return state;
+                return outcome;
             }
 
             draw -= share;
         }
 
-        return TaskState.Finished;
+        return otherwise;
     }
 }
