@@ -10,7 +10,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
 
     // The permanent ratios that also apply to services, by name, with their intervals.
-    private readonly Dictionary<string, TimeSpan> _lastingIntervals = [];
+    private readonly Dictionary<string, TimeSpan?> _lastingIntervals = [];
     private readonly List<ServiceDraws> _serviceDraws = [];
     private readonly HashSet<string> _everSet = [];
 
@@ -52,7 +52,7 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// <summary>The interval at which a ratio's permanent value ends long-running tasks; null if it
     /// ends none.</summary>
     public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
-        _lastingIntervals.TryGetValue(key.Name, out var interval) ? interval : null;
+        _lastingIntervals.GetValueOrDefault(key.Name);
 
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
@@ -74,7 +74,7 @@ internal sealed class SettingOverrides(Simulator simulator)
             {
                 Lasting = key.Write(Lasting, value);
                 _everSet.Add(key.Name);
-                SetLastingInterval(key, interval);
+                _lastingIntervals[key.Name] = interval;
             }
         }
 
@@ -101,7 +101,7 @@ internal sealed class SettingOverrides(Simulator simulator)
             else if (isNewToCluster)
             {
                 EndTemporary(key);
-                SetLastingInterval(key, interval: null);
+                _lastingIntervals.Remove(key.Name);
             }
         }
 
@@ -146,15 +146,6 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         Set(changes, span: null);
         return changes.Count;
-    }
-
-    private void SetLastingInterval(EmulationSetting key, TimeSpan? interval)
-    {
-        _lastingIntervals.Remove(key.Name);
-        if (interval is { } every)
-        {
-            _lastingIntervals.Add(key.Name, every);
-        }
     }
 
     private void EndTemporary(EmulationSetting key)
