@@ -40,7 +40,7 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
             .Select(resource => Simplify(resource, keepsDynamic))
             .OfType<Resource>();
         var total = ResourceSet.FromWire([.. supported]);
-        var checkpointed = CheckpointedResources.Of(total);
+        var checkpointed = total.Checkpointed;
 
         // The configuration has the plain resources from which reservations and volumes were made.
         var sources = CheckpointedResources.SourceOf(checkpointed);

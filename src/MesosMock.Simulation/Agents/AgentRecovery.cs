@@ -80,7 +80,7 @@ internal sealed record AgentRecovery(AgentInfo Info, ResourceSet Total)
     {
         var info = start.Apply(agent.Info);
         var resources = ResourceSet.FromWire(info.Resources);
-        var kept = CheckpointedResources.Of(agent.Total);
+        var kept = agent.Total.Checkpointed;
         var (total, error) =
             CheckpointedResources.Apply(resources, kept, allocator.Owned);
         var recovery = new AgentRecovery(info, total.Add(agent.Total.Revocable));

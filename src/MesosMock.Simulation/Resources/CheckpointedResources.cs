@@ -8,21 +8,6 @@ namespace MesosMock.Simulation.Resources;
 /// </summary>
 internal static class CheckpointedResources
 {
-    /// <summary>The part of an agent's resources that it checkpoints.</summary>
-    public static ResourceSet Of(ResourceSet total)
-    {
-        var kept = new List<ResourceItem>();
-        foreach (ref readonly var item in total.Items)
-        {
-            if (item.Key.IsDynamicallyReserved || item.Key.IsPersistentVolume)
-            {
-                kept.Add(item);
-            }
-        }
-
-        return ResourceSet.Of(kept);
-    }
-
     /// <summary>Replaces plain resources with the reservations and volumes made of them.</summary>
     /// <param name="resources">The resources with which the agent was started.</param>
     /// <param name="kept">The checkpointed resources that the agent finds on its disk.</param>

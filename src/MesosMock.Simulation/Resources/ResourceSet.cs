@@ -52,6 +52,10 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
 
     public ResourceSet NonShared => Where(static (key, _) => !key.Details.IsShared);
 
+    /// <summary>The part of an agent's resources that it checkpoints.</summary>
+    public ResourceSet Checkpointed =>
+        Where(static (key, _) => key.IsDynamicallyReserved || key.IsPersistentVolume);
+
     /// <summary>The resources with at most one reservation, which the pre-refinement format can
     /// express.</summary>
     public ResourceSet Unrefined => Where(static (key, _) => key.Reservations.Count < 2);
