@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
@@ -339,9 +338,9 @@ internal static class ResourceIdentity
         foreach (var reservation in reservations)
         {
             text.Append('R').Append((int)(reservation.Type ?? 0));
-            Append(text, reservation.Role);
-            Append(text, reservation.Principal);
-            AppendLabels(text, reservation.Labels);
+            text.Append(Part(reservation.Role));
+            text.Append(Part(reservation.Principal));
+            text.Append(Part(reservation.Labels));
         }
 
         AppendDisk(text, details.Disk);
@@ -356,19 +355,13 @@ internal static class ResourceIdentity
         }
 
         text.Append('P');
-        Append(text, details.ProviderId?.Value);
+        text.Append(Part(details.ProviderId?.Value));
         return text.ToString();
     }
 
     /// <summary>True if labels are the same in any order; missing ones equal empty ones.</summary>
-    public static bool SameLabels(Labels? left, Labels? right)
-    {
-        var leftText = new StringBuilder();
-        var rightText = new StringBuilder();
-        AppendLabels(leftText, left ?? new Labels());
-        AppendLabels(rightText, right ?? new Labels());
-        return leftText.Equals(rightText);
-    }
+    public static bool SameLabels(Labels? left, Labels? right) =>
+        Part(left ?? new Labels()) == Part(right ?? new Labels());
 
     private static void AppendDisk(StringBuilder text, ResourceDiskInfo? disk)
     {
@@ -378,7 +371,7 @@ internal static class ResourceIdentity
         }
 
         text.Append('D');
-        Append(text, disk.Persistence?.Id);
+        text.Append(Part(disk.Persistence?.Id));
         if (disk.Source is not { } source)
         {
             return;
@@ -389,44 +382,22 @@ internal static class ResourceIdentity
         // The letter distinguishes a disk source with no path or mount field from one whose field
         // has no root.
         text.Append(source.Path is null ? 'a' : 'b');
-        Append(text, source.Path?.Root);
+        text.Append(Part(source.Path?.Root));
         text.Append(source.Mount is null ? 'a' : 'b');
-        Append(text, source.Mount?.Root);
-        Append(text, source.Vendor);
-        Append(text, source.Id);
-        Append(text, source.Profile);
-        AppendLabels(text, source.Metadata);
+        text.Append(Part(source.Mount?.Root));
+        text.Append(Part(source.Vendor));
+        text.Append(Part(source.Id));
+        text.Append(Part(source.Profile));
+        text.Append(Part(source.Metadata));
     }
 
     // The order of labels means nothing (src/common/type_utils.cpp, operator== of Labels).
-    private static void AppendLabels(StringBuilder text, Labels? labels)
-    {
-        if (labels is null)
-        {
-            text.Append('-');
-            return;
-        }
+    private static string Part(Labels? labels) => labels is null
+        ? "-"
+        : Part(string.Concat(labels.Items.Select(Part).Order(StringComparer.Ordinal)));
 
-        var parts = labels.Items.Select(Part).Order(StringComparer.Ordinal);
-        Append(text, string.Concat(parts));
-    }
+    private static string Part(Label label) => Part(label.Key) + Part(label.Value);
 
-    private static string Part(Label label)
-    {
-        var text = new StringBuilder();
-        Append(text, label.Key);
-        Append(text, label.Value);
-        return text.ToString();
-    }
-
-    private static void Append(StringBuilder text, string? part)
-    {
-        if (part is null)
-        {
-            text.Append('-');
-            return;
-        }
-
-        text.Append(part.Length.ToString(CultureInfo.InvariantCulture)).Append(':').Append(part);
-    }
+    /// <summary>A text after its length, so that no two lists of texts look alike.</summary>
+    private static string Part(string? text) => text is null ? "-" : $"{text.Length}:{text}";
 }

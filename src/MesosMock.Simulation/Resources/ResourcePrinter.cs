@@ -110,18 +110,9 @@ internal static class ResourcePrinter
     private static string PrintReservation(ResourceReservationInfo reservation)
     {
         var type = (reservation.Type ?? 0).ToString().ToUpperInvariant();
-        var text = new StringBuilder($"({type},{reservation.Role}");
-        if (reservation.Principal is not null)
-        {
-            text.Append($",{reservation.Principal}");
-        }
-
-        if (reservation.Labels is not null)
-        {
-            text.Append($",{Print(reservation.Labels)}");
-        }
-
-        return text.Append(')').ToString();
+        var principal = reservation.Principal is null ? "" : $",{reservation.Principal}";
+        var labels = reservation.Labels is null ? "" : $",{Print(reservation.Labels)}";
+        return $"({type},{reservation.Role}{principal}{labels})";
     }
 
     private static string PrintLabel(Label label) =>
