@@ -99,9 +99,11 @@ internal sealed class RangeSet : IEquatable<RangeSet>
         var merged = new List<ulong>(mine.bounds.Length + others.bounds.Length);
         var left = 0;
         var right = 0;
-        while (left < mine.RangeCount && right < others.RangeCount)
+        while (left < mine.RangeCount || right < others.RangeCount)
         {
-            if (mine.BeginOf(left) <= others.BeginOf(right))
+            var isMineNext = right == others.RangeCount
+                || (left < mine.RangeCount && mine.BeginOf(left) <= others.BeginOf(right));
+            if (isMineNext)
             {
                 Append(merged, mine.BeginOf(left), mine.EndOf(left));
                 left++;
@@ -111,16 +113,6 @@ internal sealed class RangeSet : IEquatable<RangeSet>
                 Append(merged, others.BeginOf(right), others.EndOf(right));
                 right++;
             }
-        }
-
-        for (var i = left; i < mine.RangeCount; i++)
-        {
-            Append(merged, mine.BeginOf(i), mine.EndOf(i));
-        }
-
-        for (var i = right; i < others.RangeCount; i++)
-        {
-            Append(merged, others.BeginOf(i), others.EndOf(i));
         }
 
         return Wrap(merged);
