@@ -124,26 +124,14 @@ internal static class AgentCompatibility
     /// old and the new AgentInfo.</summary>
     public static string? CheckEqual(AgentInfo previous, AgentInfo current)
     {
-        var changed = new List<string>();
-        if (previous.Hostname != current.Hostname)
-        {
-            changed.Add("hostname");
-        }
-
-        if (!SetOf(previous).Equals(SetOf(current)))
-        {
-            changed.Add("resources");
-        }
-
-        if (!HaveSameAttributes(previous, current))
-        {
-            changed.Add("attributes");
-        }
-
-        if (previous.Domain != current.Domain)
-        {
-            changed.Add("domain");
-        }
+        (string Name, bool IsSame)[] parts =
+        [
+            ("hostname", previous.Hostname == current.Hostname),
+            ("resources", SetOf(previous).Equals(SetOf(current))),
+            ("attributes", HaveSameAttributes(previous, current)),
+            ("domain", previous.Domain == current.Domain),
+        ];
+        var changed = parts.Where(part => !part.IsSame).Select(part => part.Name).ToList();
 
         return changed.Count == 0
             ? null
@@ -174,9 +162,7 @@ internal static class AgentCompatibility
             }
         }
 
-        return previous.Attributes
-            .Select(attribute => CheckAttribute(attribute, current.Attributes))
-            .FirstOrDefault(error => error is not null);
+        return Errors.First(previous.Attributes, one => CheckAttribute(one, current.Attributes));
     }
 
     /// <summary>Whether two AgentInfos have the same attributes, in any order.</summary>
@@ -198,19 +184,9 @@ internal static class AgentCompatibility
         return isSame ? null : $"{NotPermitted}Value of attribute '{previous.Name}' changed";
     }
 
-    private static bool Covers(ValueRanges? wide, ValueRanges? narrow)
-    {
-        var outerRanges = wide?.Range ?? [];
-        foreach (var inner in narrow?.Range ?? [])
-        {
-            if (!outerRanges.Any(outer => outer.Begin <= inner.Begin && outer.End >= inner.End))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    private static bool Covers(ValueRanges? wide, ValueRanges? narrow) =>
+        (narrow?.Range ?? []).All(inner =>
+            (wide?.Range ?? []).Any(outer => outer.Begin <= inner.Begin && outer.End >= inner.End));
 
     private static ResourceSet SetOf(AgentInfo info) => ResourceSet.FromWire(info.Resources);
 }
