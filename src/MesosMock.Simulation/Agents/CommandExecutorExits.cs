@@ -26,7 +26,7 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     /// <summary>The executor has reported the end of its task.</summary>
     public void OnTaskEnded(ClusterTask task)
     {
-        if (IsDown(task.Agent))
+        if (task.Agent.IsStoppedByOutage)
         {
             var delay = SpeaksHttp(task) ? WaitOverHttp : ExitDelay;
             var exit = new ExitWithResult(task, task.Agent.ReregisteredAt);
@@ -47,9 +47,6 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         RemoveExited();
         return _lingering.Contains(KeyOf(task));
     }
-
-    private static bool IsDown(Agent agent) =>
-        agent.Outage is { Kind: not AgentOutageKind.Partitioned };
 
     /// <summary>Whether a task's command executor uses the HTTP API. The Docker executor ignores
     /// --http_command_executor.</summary>
@@ -76,7 +73,8 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     {
         public override void Fire(Simulator simulator)
         {
-            var hasStayedDown = IsDown(task.Agent) && task.Agent.ReregisteredAt == registeredAt;
+            var agent = task.Agent;
+            var hasStayedDown = agent.IsStoppedByOutage && agent.ReregisteredAt == registeredAt;
             if (hasStayedDown && task is { Updates: { } updates, LastReport: { } end })
             {
                 simulator.Note(task.Agent, AgentChange.LostEndOfTask(task.Id.Value));

@@ -58,11 +58,8 @@ internal static class ContainerLimits
     /// (src/slave/containerizer/mesos/isolators/posix/disk.cpp, _collect).</summary>
     private static (string Message, Repeated<Resource> Resources) Disk(ClusterTask task)
     {
-        var quota = ResourceSet.Empty;
-        foreach (var resources in ResourcesOf(task))
-        {
-            quota = quota.Add(resources.Subtract(resources.PersistentVolumes).Named("disk"));
-        }
+        var quota = ResourceSet.Sum(ResourcesOf(task).Select(
+            resources => resources.Subtract(resources.PersistentVolumes).Named("disk")));
 
         var bytes = (quota.Scalar("disk") ?? 0) * Megabyte / FixedPoint.One;
         return (

@@ -108,7 +108,7 @@ internal sealed class TaskChecks(Simulator simulator)
             CheckInfoType.Tcp => new()
             {
                 Type = CheckInfoType.Tcp,
-                Tcp = new() { Succeeded = HasConnected(result) },
+                Tcp = new() { Succeeded = result is null ? null : result == 0 },
             },
             _ => null,
         };
@@ -127,11 +127,7 @@ internal sealed class TaskChecks(Simulator simulator)
         return TimeSpan.FromSeconds(Math.Clamp(seconds, 0, secondsMax));
     }
 
-    public static TimeSpan IntervalOf(double seconds)
-    {
-        var interval = Span(seconds);
-        return interval > IntervalMin ? interval : IntervalMin;
-    }
+    public static TimeSpan IntervalOf(double seconds) => Durations.Max(Span(seconds), IntervalMin);
 
     /// <summary>Whether a task is unhealthy: the result of its next health check, or the health
     /// last reported if it has no health check.</summary>
@@ -179,13 +175,6 @@ internal sealed class TaskChecks(Simulator simulator)
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
     }
-
-    private static bool? HasConnected(int? tcpResult) => tcpResult switch
-    {
-        null => null,
-        0 => true,
-        _ => false,
-    };
 
     private static bool MayFireAgain(Timer timer)
     {

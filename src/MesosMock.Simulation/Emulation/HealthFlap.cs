@@ -16,12 +16,7 @@ internal sealed class HealthFlap(ClusterTask task) : Timer
     {
         var span = period.Sample(simulator.Random.Uniform("health_flap", task.Subject, _turns));
         _turns++;
-        if (span < PeriodMin)
-        {
-            span = PeriodMin;
-        }
-
-        simulator.Timers.Set(this, simulator.Now + span);
+        simulator.Timers.Set(this, simulator.Now + Durations.Max(span, PeriodMin));
     }
 
     public override void Fire(Simulator simulator)

@@ -373,7 +373,7 @@ internal sealed class TaskTable(Simulator simulator)
         }
 
         var statusesAtMaster = task.Statuses;
-        if (statusesAtMaster.Any(IsFromMaster))
+        if (statusesAtMaster.Any(TaskStatusFactory.IsFromMaster))
         {
             task.Earlier = [.. task.View.History.TakeLast(StatusesMax)];
         }
@@ -382,7 +382,7 @@ internal sealed class TaskTable(Simulator simulator)
         var times = new List<double>();
         for (var i = 0; i < statusesAtMaster.Count; i++)
         {
-            if (!IsFromMaster(statusesAtMaster[i]))
+            if (!TaskStatusFactory.IsFromMaster(statusesAtMaster[i]))
             {
                 var firstTime = task.FirstTimes?[i] ?? statusesAtMaster[i].Timestamp;
                 Keep(statusesAtMaster[i], firstTime ?? 0);
@@ -414,8 +414,6 @@ internal sealed class TaskTable(Simulator simulator)
             }
         }
     }
-
-    private static bool IsFromMaster(TaskStatusInfo status) => status.Uuid is null;
 
     private static bool IsOver(TaskState state) =>
         state.IsTerminal() || state == TaskState.Unreachable;

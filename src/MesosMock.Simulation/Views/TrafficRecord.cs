@@ -1,6 +1,5 @@
 using System.Buffers;
 using MesosMock.Protocol;
-using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
 using MasterCall = MesosMock.Protocol.V1.Master.Call;
 using MasterEvent = MesosMock.Protocol.V1.Master.Event;
@@ -129,7 +128,8 @@ public abstract class TrafficMessage
         /// <inheritdoc/>
         public override IEnumerable<string> TaskIds => call switch
         {
-            { Accept: { } accept } => accept.Operations.SelectMany(LaunchedBy),
+            { Accept: { } accept } =>
+                TaskNames.LaunchedBy(accept).Select(task => task.TaskId.Value),
             { Reconcile: { } reconcile } => reconcile.Tasks.Select(task => task.TaskId.Value),
             _ => base.TaskIds,
         };
@@ -140,12 +140,6 @@ public abstract class TrafficMessage
 
         /// <inheritdoc/>
         public override byte[] Encode(WireFormat format) => ToBytes(call, format);
-
-        private static IEnumerable<string> LaunchedBy(OfferOperation operation)
-        {
-            var tasks = operation.Launch?.TaskInfos ?? operation.LaunchGroup?.TaskGroup.Tasks;
-            return tasks?.Select(task => task.TaskId.Value) ?? [];
-        }
     }
 
     /// <summary>An event for a scheduler.</summary>
