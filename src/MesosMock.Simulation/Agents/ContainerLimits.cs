@@ -1,4 +1,3 @@
-using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -155,19 +154,9 @@ internal static class ContainerLimits
             ("pgmajfault", 0), ("inactive_anon", 0), ("active_anon", bytes), ("inactive_file", 0),
             ("active_file", 0), ("unevictable", 0),
         ];
-        var text = new StringBuilder();
-        foreach (var (name, value) in figures)
-        {
-            text.Append($"{name} {value}\n");
-        }
-
-        text.Append($"hierarchical_memory_limit {bytes}\n");
-        foreach (var (name, value) in figures)
-        {
-            text.Append($"total_{name} {value}\n");
-        }
-
-        return text.ToString();
+        var own = string.Concat(figures.Select(one => $"{one.Name} {one.Value}\n"));
+        var totals = string.Concat(figures.Select(one => $"total_{one.Name} {one.Value}\n"));
+        return $"{own}hierarchical_memory_limit {bytes}\n{totals}";
     }
 
     /// <summary>Prints a size in the largest unit that loses no precision

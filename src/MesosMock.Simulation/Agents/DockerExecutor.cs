@@ -91,16 +91,9 @@ internal static class DockerExecutor
             return "Port mappings require port resources";
         }
 
-        foreach (var mapping in docker.PortMappings)
-        {
-            var port = mapping.HostPort;
-            var isIncluded = ranges.Any(range => range.Begin <= port && port <= range.End);
-            if (!isIncluded)
-            {
-                return $"Port [{port}] not included in resources";
-            }
-        }
-
-        return null;
+        return docker.PortMappings.Select(mapping => mapping.HostPort)
+            .Where(port => !ranges.Any(range => range.Begin <= port && port <= range.End))
+            .Select(port => $"Port [{port}] not included in resources")
+            .FirstOrDefault();
     }
 }

@@ -248,14 +248,9 @@ internal static class DockerInspect
         {
             const int PartCount = 4;
             var firstDraw = PartCount * task.IdUse;
-            var parts = new string[PartCount];
-            for (var i = 0; i < PartCount; i++)
-            {
-                var bits = simulator.Random.Bits(rule, task.Subject, firstDraw + i);
-                parts[i] = $"{bits:x16}";
-            }
-
-            return string.Concat(parts);
+            var parts = Enumerable.Range(0, PartCount)
+                .Select(i => simulator.Random.Bits(rule, task.Subject, firstDraw + i));
+            return string.Concat(parts.Select(bits => $"{bits:x16}"));
         }
 
         private static string[] CommandOf(CommandInfo? command) => command switch

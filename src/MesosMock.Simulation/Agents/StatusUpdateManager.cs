@@ -133,13 +133,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// </summary>
     public void ResendAll(Framework framework)
     {
-        var agents = new SortedDictionary<int, Agent>();
-        foreach (var task in framework.Tasks)
-        {
-            agents.TryAdd(task.Agent.Index, task.Agent);
-        }
-
-        foreach (var agent in agents.Values)
+        var agents = framework.Tasks.Select(task => task.Agent).Distinct();
+        foreach (var agent in agents.OrderBy(agent => agent.Index))
         {
             ResendAll(agent);
         }
@@ -261,19 +256,11 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
             InFlight = status;
         }
 
-        if (_waiting is null)
+        if (_waiting is not null)
         {
-            return;
+            _waiting = new(_waiting.Select(
+                queued => queued.Status.Uuid == unsent.Uuid ? (status, queued.Cause) : queued));
         }
-
-        var replaced = new Queue<(TaskStatusInfo Status, long Cause)>();
-        foreach (var (queued, cause) in _waiting)
-        {
-            var update = queued.Uuid == unsent.Uuid ? status : queued;
-            replaced.Enqueue((update, cause));
-        }
-
-        _waiting = replaced;
     }
 
     /// <summary>Advances to the task's next queued status update; returns false if there is
