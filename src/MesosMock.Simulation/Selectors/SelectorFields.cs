@@ -106,17 +106,11 @@ internal static class TargetFields
 
             var rest = name[named.Name.Length..];
             var takesKey = named.Name.EndsWith('.');
-            if (takesKey && rest.Length > 0)
+            var hasKey = rest.Length > 0;
+            if (hasKey == takesKey)
             {
                 field = named.Field;
-                key = rest;
-                return true;
-            }
-
-            if (!takesKey && rest.Length == 0)
-            {
-                field = named.Field;
-                key = null;
+                key = hasKey ? rest : null;
                 return true;
             }
         }

@@ -198,18 +198,9 @@ internal static class SelectorMatcher
 
     /// <summary>Whether one of the Mesos labels matches the selector's condition. A label key may
     /// occur twice.</summary>
-    private static bool HasLabel(FieldCondition condition, Labels? labels)
-    {
-        foreach (var label in labels?.Items ?? [])
-        {
-            if (label.Key == condition.Key && Accepts(condition, label.Value ?? ""))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool HasLabel(FieldCondition condition, Labels? labels) =>
+        labels is not null && labels.Items.Any(
+            label => label.Key == condition.Key && Accepts(condition, label.Value ?? ""));
 
     private static bool HasAmount(FieldCondition condition, ResourcesView resources)
     {
@@ -227,23 +218,10 @@ internal static class SelectorMatcher
     /// Whether a value of an attribute matches. A name may occur twice, and a set has several
     /// values.
     /// </summary>
-    private static bool HasAttribute(FieldCondition condition, AgentInfo agent, string? name)
-    {
-        foreach (var attribute in agent.Attributes)
-        {
-            if (attribute.Name != name)
-            {
-                continue;
-            }
-
-            if (ValuesOf(attribute).Any(value => Accepts(condition, value)))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    private static bool HasAttribute(FieldCondition condition, AgentInfo agent, string? name) =>
+        agent.Attributes.Where(attribute => attribute.Name == name)
+            .SelectMany(ValuesOf)
+            .Any(value => Accepts(condition, value));
 
     private static IEnumerable<string> ValuesOf(AgentAttribute attribute) =>
         attribute switch

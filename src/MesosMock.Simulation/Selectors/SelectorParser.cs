@@ -140,13 +140,8 @@ internal static class SelectorParser
         List<(TargetField Field, string? Key, Glob Glob)> fields)
     {
         var globsByField = fields.GroupBy(term => (term.Field, term.Key), term => term.Glob);
-        List<FieldCondition> conditions = [];
-        foreach (var group in globsByField)
-        {
-            var (field, key) = group.Key;
-            conditions.Add(new FieldCondition(field, key, [.. group]));
-        }
-
+        var conditions = globsByField.Select(
+            globs => new FieldCondition(globs.Key.Field, globs.Key.Key, [.. globs]));
         return [.. conditions];
     }
 
