@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Text;
+using System.Text.Json;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
@@ -215,18 +215,7 @@ internal static class JournalTexts
     {
         const string Suffix = "Timer";
         var name = type.EndsWith(Suffix, StringComparison.Ordinal) ? type[..^Suffix.Length] : type;
-        var words = new StringBuilder();
-        foreach (var character in name)
-        {
-            if (char.IsUpper(character) && words.Length > 0)
-            {
-                words.Append(' ');
-            }
-
-            words.Append(char.ToLowerInvariant(character));
-        }
-
-        return words.ToString();
+        return JsonNamingPolicy.SnakeCaseLower.ConvertName(name).Replace('_', ' ');
     }
 
     /// <summary>A journal entry's fields as text, such as its task, state and framework, each with
