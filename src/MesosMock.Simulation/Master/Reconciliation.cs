@@ -79,29 +79,20 @@ internal sealed class Reconciliation(Simulator simulator)
     private (TaskState State, string Text, Instant? UnreachableSince) FindState(
         Framework framework, TaskId taskId, AgentId? agentId)
     {
+        // If a random draw lost the task, RECONCILE matches the earlier update.
+        // Differs from Mesos, where a task is unreachable only together with its agent.
         if (simulator.AgentTable.TryFindRegistered(agentId, out var agent)
-            && FindDrawnLossTime(framework, taskId, agent) is { } taskLostAt)
+            && framework.UnreachableTasks.Find(taskId) is { IsLostByDraw: true } task
+            && task.Agent == agent
+            && task.Statuses[^1].UnreachableTime is { } taskLostAt)
         {
             var unreachable = AnswerFor(AgentStatus.Unreachable);
-            return (unreachable.State, unreachable.Text, taskLostAt);
+            return (unreachable.State, unreachable.Text, taskLostAt.ToInstant());
         }
 
         var (status, unreachableAt) = simulator.Agents.Former.LookUp(agentId);
         var (state, text) = AnswerFor(status);
         var agentLostAt = state is TaskState.Unreachable ? unreachableAt : null;
         return (state, text, agentLostAt);
-    }
-
-    /// <summary>When a random draw lost the task, so that RECONCILE matches the earlier update.
-    /// Differs from Mesos, where a task is unreachable only together with its agent.</summary>
-    private static Instant? FindDrawnLossTime(Framework framework, TaskId taskId, Agent agent)
-    {
-        var task = framework.UnreachableTasks.Find(taskId);
-        if (task is null || !task.IsLostByDraw || task.Agent != agent)
-        {
-            return null;
-        }
-
-        return task.Statuses[^1].UnreachableTime?.ToInstant();
     }
 }
