@@ -271,8 +271,4 @@ internal sealed class RoleSubscription(Framework framework, string role)
     public IReadOnlyList<ResourceQuantities>? MinAllocatable { get; set; }
 
     public AgentSlots Slots { get; } = new();
-
-    /// <summary>The number of offers made to this role of the framework, which breaks ties between
-    /// equal DRF shares.</summary>
-    public long Allocations { get; set; }
 }

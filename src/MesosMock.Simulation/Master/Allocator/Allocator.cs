@@ -322,7 +322,6 @@ internal abstract class Allocator(Simulator simulator)
     /// allocated.</summary>
     protected void Announce(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
-        subscription.Allocations++;
         Batch.Add(Simulator.Offers.Add(subscription, agent, resources));
     }
 
