@@ -62,15 +62,9 @@ internal static class OperatorCalls
                 Reply(new ReplyContent.View(new ClusterView(simulator))),
             CallType.ListFiles or CallType.ReadFile =>
                 CallReply.NotFound(""), // the server has them
-            CallType.ReserveResources =>
-                ResourceCalls.Reserve(call.ReserveResources!, caller, simulator),
-            CallType.UnreserveResources =>
-                ResourceCalls.Unreserve(call.UnreserveResources!, caller, simulator),
-            CallType.CreateVolumes => ResourceCalls.Create(call.CreateVolumes!, caller, simulator),
-            CallType.DestroyVolumes =>
-                ResourceCalls.Destroy(call.DestroyVolumes!, caller, simulator),
-            CallType.GrowVolume => ResourceCalls.Grow(call.GrowVolume!, caller, simulator),
-            CallType.ShrinkVolume => ResourceCalls.Shrink(call.ShrinkVolume!, caller, simulator),
+            CallType.ReserveResources or CallType.UnreserveResources or CallType.CreateVolumes
+                or CallType.DestroyVolumes or CallType.GrowVolume or CallType.ShrinkVolume =>
+                ResourceCalls.Handle(call, caller, simulator),
             CallType.DrainAgent => AgentCalls.Drain(call.DrainAgent!, simulator),
             CallType.DeactivateAgent =>
                 AgentCalls.Deactivate(call.DeactivateAgent!.AgentId, simulator),

@@ -9,71 +9,9 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal static class ResourceCalls
 {
-    public static CallReply Reserve(
-        ReserveResourcesCall call, Caller caller, Simulator simulator)
+    public static CallReply Handle(Call call, Caller caller, Simulator simulator)
     {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.Reserve,
-            Reserve = new() { Source = call.Source, Resources = call.Resources },
-        };
-        return Apply(call.AgentId, operation, caller, simulator);
-    }
-
-    public static CallReply Unreserve(
-        UnreserveResourcesCall call, Caller caller, Simulator simulator)
-    {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.Unreserve,
-            Unreserve = new() { Resources = call.Resources },
-        };
-        return Apply(call.AgentId, operation, caller, simulator);
-    }
-
-    public static CallReply Create(CreateVolumesCall call, Caller caller, Simulator simulator)
-    {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.Create,
-            Create = new() { Volumes = call.Volumes },
-        };
-        return Apply(call.AgentId, operation, caller, simulator);
-    }
-
-    public static CallReply Destroy(DestroyVolumesCall call, Caller caller, Simulator simulator)
-    {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.Destroy,
-            Destroy = new() { Volumes = call.Volumes },
-        };
-        return Apply(call.AgentId, operation, caller, simulator);
-    }
-
-    public static CallReply Grow(GrowVolumeCall call, Caller caller, Simulator simulator)
-    {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.GrowVolume,
-            GrowVolume = new() { Volume = call.Volume, Addition = call.Addition },
-        };
-        return Apply(call.AgentId!.Value, operation, caller, simulator); // not null: validated
-    }
-
-    public static CallReply Shrink(ShrinkVolumeCall call, Caller caller, Simulator simulator)
-    {
-        var operation = new OfferOperation
-        {
-            Type = OfferOperationType.ShrinkVolume,
-            ShrinkVolume = new() { Volume = call.Volume, Subtract = call.Subtract },
-        };
-        return Apply(call.AgentId!.Value, operation, caller, simulator); // not null: validated
-    }
-
-    private static CallReply Apply(
-        AgentId agentId, OfferOperation operation, Caller caller, Simulator simulator)
-    {
+        var (agentId, operation) = Read(call);
         if (!simulator.AgentTable.TryFindRegistered(agentId, out var agent))
         {
             return CallReply.BadRequest("No agent found with specified ID");
@@ -84,7 +22,7 @@ internal static class ResourceCalls
             return CallReply.BadRequest(malformed);
         }
 
-        var name = EnumNames<OfferOperationType>.Name(operation.Type!.Value); // set above
+        var name = EnumNames<OfferOperationType>.Name(operation.Type!.Value); // Read sets it
         var context = new OperationValidationContext
         {
             Principal = caller.Principal,
@@ -118,9 +56,45 @@ internal static class ResourceCalls
             simulator.Allocator.ConvertFree(agent, conversion.Consumed, conversion.Converted);
         }
 
-        simulator.Note($"Applied an operator's {name} operation on agent {agentId.Value}");
+        simulator.Note($"Applied an operator's {name} operation on agent {agent.Id.Value}");
         return CallReply.Accepted;
     }
+
+    /// <summary>The operation that a call asks for. Validation has found its body.</summary>
+    private static (AgentId? Agent, OfferOperation Operation) Read(Call call) => call switch
+    {
+        { Type: CallType.ReserveResources, ReserveResources: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.Reserve,
+            Reserve = new() { Source = body.Source, Resources = body.Resources },
+        }),
+        { Type: CallType.UnreserveResources, UnreserveResources: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.Unreserve,
+            Unreserve = new() { Resources = body.Resources },
+        }),
+        { Type: CallType.CreateVolumes, CreateVolumes: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.Create,
+            Create = new() { Volumes = body.Volumes },
+        }),
+        { Type: CallType.DestroyVolumes, DestroyVolumes: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.Destroy,
+            Destroy = new() { Volumes = body.Volumes },
+        }),
+        { Type: CallType.GrowVolume, GrowVolume: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.GrowVolume,
+            GrowVolume = new() { Volume = body.Volume, Addition = body.Addition },
+        }),
+        { Type: CallType.ShrinkVolume, ShrinkVolume: { } body } => (body.AgentId, new()
+        {
+            Type = OfferOperationType.ShrinkVolume,
+            ShrinkVolume = new() { Volume = body.Volume, Subtract = body.Subtract },
+        }),
+        _ => throw new ArgumentOutOfRangeException(nameof(call), call.Type, "is no operation"),
+    };
 
     /// <summary>
     /// Rescinds offers one by one until they contain what the operation needs; others are kept.
