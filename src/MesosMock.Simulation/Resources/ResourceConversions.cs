@@ -138,19 +138,13 @@ internal sealed record ResourceConversion(
         var result = resources.Subtract(Consumed).Add(Converted);
         if (DestroysVolume && result.Contains(Consumed))
         {
-            var error = $"Persistent volume {PrintVolume(allocatedRole)} cannot be removed due"
+            // A volume to destroy is always one resource.
+            var volume = ResourcePrinter.Print(Consumed.Items[0], allocatedRole);
+            var error = $"Persistent volume {volume} cannot be removed due"
                 + " to additional shared copies";
             return (resources, error);
         }
 
         return (result, null);
-    }
-
-    // A volume to destroy is always one resource.
-    private string PrintVolume(string? allocatedRole)
-    {
-        var allocation =
-            allocatedRole is null ? null : new ResourceAllocationInfo { Role = allocatedRole };
-        return ResourcePrinter.Print(Consumed.Items[0], allocation);
     }
 }

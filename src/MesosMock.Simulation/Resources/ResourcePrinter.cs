@@ -48,14 +48,14 @@ internal static class ResourcePrinter
     public static string Print(Resource resource)
     {
         var item = WireResources.Read(resource with { Role = null, Reservation = null });
-        return Print(item, resource.AllocationInfo);
+        var role = resource.AllocationInfo is { } allocation ? allocation.Role ?? "" : null;
+        return Print(item, role);
     }
 
     /// <summary>Prints one resource without the number of shared copies that sets print.</summary>
-    public static string Print(in ResourceItem item, ResourceAllocationInfo? allocation)
+    public static string Print(in ResourceItem item, string? allocatedRole)
     {
         var text = new StringBuilder();
-        var allocatedRole = allocation is null ? null : (allocation.Role ?? "");
         AppendKey(text, item.Key, allocatedRole);
         AppendValue(text, item);
         return text.ToString();

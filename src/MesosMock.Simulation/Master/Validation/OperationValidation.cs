@@ -279,18 +279,6 @@ internal sealed record RequestedResource(ResourceItem Item, string? Role)
             HasEmptyAllocation = resource.AllocationInfo is { Role: null },
         };
 
-    public override string ToString()
-    {
-        ResourceAllocationInfo? allocation = null;
-        if (HasEmptyAllocation)
-        {
-            allocation = new ResourceAllocationInfo();
-        }
-        else if (Role is not null)
-        {
-            allocation = new ResourceAllocationInfo { Role = Role };
-        }
-
-        return ResourcePrinter.Print(Item, allocation);
-    }
+    public override string ToString() =>
+        ResourcePrinter.Print(Item, HasEmptyAllocation ? "" : Role);
 }
