@@ -180,17 +180,9 @@ internal sealed record EndpointRow(
 
     public bool Allows(string method)
     {
-        var comparison =
-            IgnoresMethodCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        foreach (var name in Methods)
-        {
-            if (name.Equals(method, comparison))
-            {
-                return true;
-            }
-        }
-
+        var comparer =
+            IgnoresMethodCase ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
         var allowsAnyMethod = Methods.Length == 0;
-        return allowsAnyMethod;
+        return allowsAnyMethod || Methods.Contains(method, comparer);
     }
 }

@@ -11,25 +11,12 @@ namespace MesosMock.Server.Http;
 /// </summary>
 internal static class AcceptHeader
 {
-    public static bool AllowsMediaType(StringValues header, string type, string subtype)
-    {
-        if (header.Count == 0)
-        {
-            return true;
-        }
+    /// <summary>Whether <c>application/SUBTYPE</c> is allowed; without a header it is.</summary>
+    public static bool AllowsApplication(StringValues header, string subtype) =>
+        header.Count == 0 || Allows(header, [$"application/{subtype}", "application/*", "*/*"]);
 
-        return Allows(header, [$"{type}/{subtype}", $"{type}/*", "*/*"]);
-    }
-
-    public static bool AllowsEncoding(StringValues header, string coding)
-    {
-        if (header.Count == 0)
-        {
-            return false;
-        }
-
-        return Allows(header, [coding, "*"]);
-    }
+    public static bool AllowsGzip(StringValues header) =>
+        header.Count > 0 && Allows(header, ["gzip", "*"]);
 
     private static string[] Entries(StringValues header) =>
         RequestHeader.ValueOf(header)
@@ -102,12 +89,12 @@ internal static class AcceptedFormat
     public static WireFormat? Negotiate(HttpContext context)
     {
         var accept = context.Request.Headers.Accept;
-        if (AcceptHeader.AllowsMediaType(accept, "application", "json"))
+        if (AcceptHeader.AllowsApplication(accept, "json"))
         {
             return WireFormat.Json;
         }
 
-        return AcceptHeader.AllowsMediaType(accept, "application", "x-protobuf")
+        return AcceptHeader.AllowsApplication(accept, "x-protobuf")
             ? WireFormat.Protobuf
             : null;
     }

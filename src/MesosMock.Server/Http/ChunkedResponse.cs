@@ -104,7 +104,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         var response = context.Response;
         response.StatusCode = StatusCodes.Status200OK;
         response.ContentType = contentType;
-        if (!AcceptHeader.AllowsEncoding(context.Request.Headers.AcceptEncoding, "gzip"))
+        if (!AcceptHeader.AllowsGzip(context.Request.Headers.AcceptEncoding))
         {
             return response.Body;
         }

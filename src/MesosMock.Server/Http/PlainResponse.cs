@@ -67,7 +67,7 @@ internal static class PlainResponse
         response.StatusCode = status;
         response.ContentType = contentType;
         if (body.Length >= CompressedBodyMin
-            && AcceptHeader.AllowsEncoding(context.Request.Headers.AcceptEncoding, "gzip"))
+            && AcceptHeader.AllowsGzip(context.Request.Headers.AcceptEncoding))
         {
             body = Compress(body.Span);
             response.Headers.ContentEncoding = "gzip";

@@ -142,15 +142,15 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
                 : null;
         }
 
-        if (!AcceptHeader.AllowsMediaType(request.Headers.Accept, "application", "recordio"))
+        if (!AcceptHeader.AllowsApplication(request.Headers.Accept, "recordio"))
         {
             return NotAcceptable($"Expecting 'Accept' to allow {MediaType.Json} or "
                 + $"{MediaType.Protobuf} or {RecordIo}");
         }
 
         var messageTypes = request.Headers[MessageAccept];
-        if (AcceptHeader.AllowsMediaType(messageTypes, "application", "json")
-            || AcceptHeader.AllowsMediaType(messageTypes, "application", "x-protobuf"))
+        if (AcceptHeader.AllowsApplication(messageTypes, "json")
+            || AcceptHeader.AllowsApplication(messageTypes, "x-protobuf"))
         {
             return null;
         }
