@@ -71,6 +71,14 @@ internal sealed class PendingStatuses
 /// <param name="framework">The framework that receives the status.</param>
 internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
 {
+    /// <summary>The delay before a status update is first resent (Mesos src/slave/constants.hpp,
+    /// STATUS_UPDATE_RETRY_INTERVAL_MIN).</summary>
+    private static readonly TimeSpan DelayMin = TimeSpan.FromSeconds(10);
+
+    /// <summary>The longest delay between resends of a status update (Mesos
+    /// src/slave/constants.hpp, STATUS_UPDATE_RETRY_INTERVAL_MAX).</summary>
+    private static readonly TimeSpan DelayMax = TimeSpan.FromMinutes(10);
+
     private FrameworkWait? _view;
     private TimeSpan _delay;
 
@@ -101,14 +109,14 @@ internal abstract class PendingStatus(Agent agent, Framework framework) : Timer
 
     public void SendFirst(Simulator simulator)
     {
-        _delay = ResendBackOff.First;
+        _delay = DelayMin;
         Send(simulator);
     }
 
     /// <summary>Resends the status update, since no acknowledgement arrived in time.</summary>
     public override void Fire(Simulator simulator)
     {
-        _delay = ResendBackOff.After(_delay);
+        _delay = Durations.Min(_delay * 2, DelayMax);
         Send(simulator);
     }
 
@@ -189,17 +197,4 @@ internal sealed class OperationResendTimer(ClusterOperation operation)
             WrongAcknowledgements = WrongAcknowledgements,
         };
     }
-}
-
-internal static class ResendBackOff
-{
-    /// <summary>The delay before a status update is first resent (Mesos src/slave/constants.hpp,
-    /// STATUS_UPDATE_RETRY_INTERVAL_MIN).</summary>
-    public static readonly TimeSpan First = TimeSpan.FromSeconds(10);
-
-    /// <summary>The longest delay between resends of a status update (Mesos
-    /// src/slave/constants.hpp, STATUS_UPDATE_RETRY_INTERVAL_MAX).</summary>
-    public static readonly TimeSpan Ceiling = TimeSpan.FromMinutes(10);
-
-    public static TimeSpan After(TimeSpan delay) => delay * 2 > Ceiling ? Ceiling : delay * 2;
 }

@@ -44,16 +44,11 @@ internal sealed class TaskStatusFactory(Simulator simulator)
 
     /// <summary>A status that an agent creates itself (src/slave/slave.cpp).</summary>
     public TaskStatusInfo FromAgent(
-        ClusterTask task, TaskState state, TaskStatusReason reason, string message) => new()
+        ClusterTask task, TaskState state, TaskStatusReason reason, string message) =>
+        FromMaster(task, state, reason, message) with
         {
-            TaskId = task.Id,
-            State = state,
-            Message = message,
             Source = TaskStatusSource.Agent,
-            Reason = reason,
-            AgentId = task.Agent.Id,
             ExecutorId = task.AgentExecutorId,
-            Timestamp = simulator.Now.UnixSeconds,
             Uuid = simulator.Random.Uuid("update", task.Subject, NextNumber(task)),
         };
 
