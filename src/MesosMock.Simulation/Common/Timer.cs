@@ -54,20 +54,8 @@ internal sealed class TimerQueue
     /// <summary>
     /// When the next timer that is not periodic is due; null for none. Scans all timers.
     /// </summary>
-    public Instant? FindNextEvent()
-    {
-        Timer? next = null;
-        foreach (var timer in _heap)
-        {
-            var isEarlier = next is null || timer.Due < next.Due;
-            if (isEarlier && !timer.IsRegular)
-            {
-                next = timer;
-            }
-        }
-
-        return next?.Due;
-    }
+    public Instant? FindNextEvent() =>
+        _heap.Where(timer => !timer.IsRegular).Min(timer => (Instant?)timer.Due);
 
     /// <summary>Sets a timer; one that is already set is moved.</summary>
     public void Set(Timer timer, Instant due)

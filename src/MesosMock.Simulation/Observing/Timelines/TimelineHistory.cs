@@ -179,17 +179,8 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
 
     /// <summary>The newest story that goes on; all such stories have the same judgement.</summary>
-    private StoryDraft FindOpenStory()
-    {
-        var drafts = stories.Drafts;
-        var newest = drafts.Count - 1;
-        while (newest > 0 && !drafts[newest].IsFollowed)
-        {
-            newest--;
-        }
-
-        return drafts[newest];
-    }
+    private StoryDraft FindOpenStory() =>
+        stories.Drafts.LastOrDefault(static draft => draft.IsFollowed, stories.Drafts[0]);
 
     private void JoinCopies(Problem? problem)
     {
