@@ -70,18 +70,7 @@ internal sealed class ExecutorRules(ClusterOptions options)
         return ExecutorDirectives.Read(task, new(), simulator).RegisterAfter ?? byRule;
     }
 
-    private Rule? FindRule(ClusterTask first)
-    {
-        foreach (var rule in _rules)
-        {
-            if (rule.Selector.Matches(first))
-            {
-                return rule;
-            }
-        }
-
-        return null;
-    }
+    private Rule? FindRule(ClusterTask first) => _rules.Find(rule => rule.Selector.Matches(first));
 
     private static Rule Parse(ExecutorRuleOptions rule) =>
         new(Selector.Of(rule.Match), rule, ExecutorScript.FromRule(rule));

@@ -168,17 +168,9 @@ internal sealed class ResourcePressure(Simulator simulator) : Timer
 
     private ResourceSet LostShareOf(ResourceSet free)
     {
-        var lost = new List<ResourceItem>();
-        foreach (ref readonly var item in free.Items)
-        {
-            var part = (long)(item.Amount * Options.RatioLost);
-            if (item.Key.Kind == ValueKind.Scalar && part > 0)
-            {
-                lost.Add(item with { Amount = part });
-            }
-        }
-
-        return ResourceSet.Of(lost);
+        var scalars = free.Items.ToArray().Where(item => item.Key.Kind == ValueKind.Scalar);
+        return ResourceSet.Of(
+            scalars.Select(item => item with { Amount = (long)(item.Amount * Options.RatioLost) }));
     }
 
     private sealed class Comeback(Agent agent, ResourceSet lost) : Timer

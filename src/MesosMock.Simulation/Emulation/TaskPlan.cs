@@ -65,18 +65,10 @@ internal sealed record TaskPlan
 
     /// <summary>The status reason that the task's plan sets for a state; null for the default
     /// reason.</summary>
-    public TaskStatusReason? ReasonOf(TaskState end)
-    {
-        foreach (var (state, reason) in Reasons)
-        {
-            if (state == end)
-            {
-                return reason;
-            }
-        }
-
-        return null;
-    }
+    public TaskStatusReason? ReasonOf(TaskState end) => Reasons
+        .Where(one => one.State == end)
+        .Select(one => (TaskStatusReason?)one.Reason)
+        .FirstOrDefault();
 }
 
 /// <summary>Determines a task's planned lifecycle at its launch: from the first matching task rule,
