@@ -63,14 +63,8 @@ internal static class MastersReader
             return $"has {ports.Count} ports, and {CountKey} is {count}; one of the two is enough";
         }
 
-        foreach (var (port, uses) in ports.CountBy(port => port))
-        {
-            if (port > 0 && uses > 1)
-            {
-                return $"has {port} twice";
-            }
-        }
-
-        return null;
+        return Errors.First(
+            ports.CountBy(port => port),
+            uses => uses is { Key: > 0, Value: > 1 } ? $"has {uses.Key} twice" : null);
     }
 }

@@ -211,16 +211,9 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
     /// divided instead.</summary>
     private int ChooseSecondsPerTick()
     {
-        foreach (var step in Ticks)
-        {
-            if (timeline.Seconds / step <= TicksMax)
-            {
-                return step;
-            }
-        }
-
         const int TicksOfLongRun = TicksMax / 2;
-        return (int)Math.Min(timeline.Seconds / TicksOfLongRun, TickSecondsMax);
+        var ofLongRun = (int)Math.Min(timeline.Seconds / TicksOfLongRun, TickSecondsMax);
+        return Ticks.FirstOrDefault(step => timeline.Seconds / step <= TicksMax, ofLongRun);
     }
 
     private void DrawAxis(int bottom)

@@ -219,16 +219,8 @@ internal sealed class SetRatios : ClusterAction
     private static EmulationValues ValuesAfterUndo(
         EmulationValues lasting, List<SettingValue> changes, List<SettingValue> laterValues)
     {
-        var restored = new List<SettingValue>();
-        foreach (var (change, afterwards) in changes.Zip(laterValues))
-        {
-            if (HasValue(lasting, change))
-            {
-                restored.Add(afterwards);
-            }
-        }
-
-        return lasting.With(restored);
+        var restored = changes.Zip(laterValues).Where(pair => HasValue(lasting, pair.First));
+        return lasting.With(restored.Select(pair => pair.Second));
     }
 
     /// <summary>Parses the <c>then</c> argument: the value that each changed ratio gets when its

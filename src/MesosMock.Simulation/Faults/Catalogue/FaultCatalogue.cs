@@ -126,15 +126,8 @@ public static class FaultCatalogue
             problems.Add(new FaultProblem("probability", "is not from 0 to 1"));
         }
 
-        foreach (var parameter in options.Parameters)
-        {
-            if (CheckParameter(definition, parameter) is { } problem)
-            {
-                problems.Add(problem);
-            }
-        }
-
-        return problems;
+        var ofParameters = options.Parameters.Select(one => CheckParameter(definition, one));
+        return [.. problems, .. ofParameters.OfType<FaultProblem>()];
     }
 
     /// <summary>
