@@ -92,35 +92,28 @@ internal sealed class FrameworkOptions
     /// <summary>The problems that keep a mock and its framework from starting.</summary>
     public IEnumerable<string> FindProblems(ParseResult line, string[]? framework)
     {
-        foreach (var taskProblem in _realTasks.FindProblems(line, server: null))
-        {
-            yield return taskProblem;
-        }
-
-        foreach (var flagProblem in _supervisor.FindProblems(line, framework))
-        {
-            yield return flagProblem;
-        }
-
+        List<string> problems =
+        [
+            .. _realTasks.FindProblems(line, server: null),
+            .. _supervisor.FindProblems(line, framework),
+        ];
         if (ZooKeeperOf(line) is { } url && !ZooKeeperUrl.TryParse(url, out _, out var mistake))
         {
-            yield return $"{_zk.Name}: {mistake}";
+            problems.Add($"{_zk.Name}: {mistake}");
         }
 
         if (PlanOf(line, framework).Mentions("{zk}") && ZooKeeperOf(line) is null)
         {
-            yield return $"{{zk}} needs {_zk.Name} URL";
+            problems.Add($"{{zk}} needs {_zk.Name} URL");
         }
 
-        foreach (var ofCommand in FrameworkCommand.FindProblems(framework))
-        {
-            yield return ofCommand;
-        }
-
+        problems.AddRange(FrameworkCommand.FindProblems(framework));
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
         {
-            yield return $"MESOSMOCK_TOKEN: {problem}";
+            problems.Add($"MESOSMOCK_TOKEN: {problem}");
         }
+
+        return problems;
     }
 
     private FrameworkPlan PlanOf(ParseResult line, string[]? framework) =>
