@@ -87,21 +87,9 @@ public sealed class Authorizer
         return $"The ACLs refuse {key.Name}{what} to {who}: {why}";
     }
 
-    private AclRule? Find(string? principal, AclAction action, string? value)
-    {
-        if (_rules.TryGetValue(action, out var rules))
-        {
-            foreach (var rule in rules)
-            {
-                if (rule.Principals.Matches(principal) && rule.Objects.Matches(value))
-                {
-                    return rule;
-                }
-            }
-        }
-
-        return null;
-    }
+    private AclRule? Find(string? principal, AclAction action, string? value) =>
+        _rules.GetValueOrDefault(action)?.Find(
+            rule => rule.Principals.Matches(principal) && rule.Objects.Matches(value));
 }
 
 /// <summary>One ACL rule for an action of the authorizer.</summary>
@@ -134,15 +122,8 @@ internal sealed record AclEntity(AclEntityType Type, string[] Values, string[] P
             return false;
         }
 
-        foreach (var prefix in Prefixes)
-        {
-            if (value.StartsWith(prefix, StringComparison.Ordinal))
-            {
-                return true;
-            }
-        }
-
-        return Array.IndexOf(Values, value) >= 0;
+        return Values.Contains(value)
+            || Prefixes.Any(prefix => value.StartsWith(prefix, StringComparison.Ordinal));
     }
 }
 
