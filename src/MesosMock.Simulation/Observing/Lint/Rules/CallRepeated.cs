@@ -8,8 +8,8 @@ internal sealed class CallRepeated() : RepeatRule(CallsMin)
 
     private static readonly TimeSpan Window = Seconds(15);
 
-    // A framework may poll for an answer that the master does not have yet.
-    private static readonly TimeSpan WindowOfReconcile = Seconds(4);
+    // A framework may retry a refused call, and poll for an answer that the master lacks so far.
+    private static readonly TimeSpan WindowOfRetries = Seconds(4);
 
     // Each occasion excuses one call of each type. So the usual call costs only a comparison.
     private readonly long[] _excused = new long[Enum.GetValues<CallType>().Length];
@@ -20,9 +20,9 @@ internal sealed class CallRepeated() : RepeatRule(CallsMin)
         Id = "CALL-REPEATED",
         Severity = Severity.Warning,
         Fires = "The master accepts the same call, such as SUPPRESS or ACKNOWLEDGE, 10 times "
-            + "within 15 s; a reconciliation 10 times within 4 s.",
-        Spares = "One call of each type for each offer, other event or REVIVE; refused or lost "
-            + "calls; growing pauses; MESSAGE; KILL and REVIVE, which have their own rules.",
+            + "within 15 s; a reconciliation, or a call that is refused, 10 times within 4 s.",
+        Spares = "One accepted call of each type for each offer, other event or REVIVE; growing "
+            + "pauses; MESSAGE; SUBSCRIBE, KILL and REVIVE, which have their own rules.",
         Remedy = "Remember that a call was sent. If it has to be repeated, use backoff.",
         Source = HttpApi,
     };
@@ -41,26 +41,27 @@ internal sealed class CallRepeated() : RepeatRule(CallsMin)
 
     public override void OnCall(in SeenCall seen)
     {
-        if (!seen.IsAccepted || seen.HasFaultFired
-            || seen.Call.Type is not { } type || type is CallType.Kill or CallType.Message)
+        if (seen.Call.Type is not { } type
+            || type is CallType.Subscribe or CallType.Kill or CallType.Message)
         {
             return;
         }
 
+        var isRetry = !seen.IsAccepted || seen.HasFaultFired;
         if (type == CallType.Revive)
         {
             _occasions++;
         }
-        else if (_excused[(int)type] < _occasions)
+        else if (!isRetry && _excused[(int)type] < _occasions)
         {
             _excused[(int)type]++;
         }
         else
         {
             // Only a hash is kept, since a call has any size.
-            var key = $"{type} {seen.Call.GetHashCode()}";
-            var isPoll = type is CallType.Reconcile or CallType.ReconcileOperations;
-            Count(seen.TypeName, seen.Entry, isPoll ? WindowOfReconcile : Window, key);
+            var key = $"{type} {isRetry} {seen.Call.GetHashCode()}";
+            var mayRepeat = isRetry || type is CallType.Reconcile or CallType.ReconcileOperations;
+            Count(seen.TypeName, seen.Entry, mayRepeat ? WindowOfRetries : Window, key);
         }
     }
 

@@ -13,7 +13,7 @@ internal sealed class OfferTwice : FrameworkRule
         Fires = "An ACCEPT uses an offer that was already accepted or declined. The third "
             + "DECLINE of such an offer is a warning.",
         Spares = "The first call was refused, or got no answer.",
-        Remedy = "Remove the offer from your list when you send the call.",
+        Remedy = "Answer each offer once. Repeat the answer only if the call has failed.",
         Source = MasterValidation,
     };
 
