@@ -87,8 +87,6 @@ def main(folder: Path) -> None:
     print(f"| from a SUBSCRIBE with a new id to the failure | {time_new_id(folder):.1f} s |")
     suite = ["pytest", "-q", "-n", "4", "-p", "no:cacheprovider", "--durations", "20"]
     show("twenty failures", lambda: run(sys.executable, "-m", *suite, Path(__file__).resolve()))
-    grade = ["grade", "--profile", "quick", "--jobs", "11", "--replicas", "3"]
-    show("grade", lambda: run("mesosmock", *grade, "--", sys.executable, SAMPLE, "{url}"))
 
 
 if __name__ == "__main__":

@@ -140,7 +140,8 @@ internal sealed class Explorer(
             return new CheckResult(check, Verdict.NotApplicable, lack);
         }
 
-        return await player.PlayAsync(check, _facts);
+        // A bug that only the liveness test shows is for the sequences to find.
+        return await player.PlayAsync(check, _facts with { ReplacesTasks = false });
     }
 
     private (int Number, FaultSequence Sequence) DrawNext(FaultSequenceGenerator generator)

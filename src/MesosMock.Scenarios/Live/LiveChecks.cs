@@ -28,15 +28,14 @@ internal sealed record LiveChecks(
 
     public bool IsSupervised => Supervisor is { Flags.IsSupervised: true };
 
-    public static bool MayEndFramework(Check check) =>
-        check.Ending == Ending.Open && check != CheckCatalogue.Baseline;
+    public static bool MayEndFramework(Check check) => check.MayExit || check.IsFromStart;
 
     /// <summary>Why a check does not apply; null if it does.</summary>
     public string? FindObstacle(Check check, LiveFramework framework)
     {
-        if (GradeCluster.LacksFollowers(Options, check))
+        if (GradeCluster.FindLack(Options, check) is { } lack)
         {
-            return GradeCluster.NoFollowers;
+            return lack;
         }
 
         if (NeedsProcess(check) && !framework.Facts.HasProcess)

@@ -59,6 +59,7 @@ internal sealed class LiveFramework(FrameworkId id)
                 HasProcess = framework.Info.Name == simulator.Observers.Scheduler.Name,
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
+                HasSpareAgent = SpareAgents.Exist(services, simulator),
                 HasCustomExecutors = services.Any(TaskTraits.HasCustomExecutor),
                 HasOperations = framework.Metrics.Events(EventType.UpdateOperationStatus) > 0,
                 HasStatedHealth = new StatedHealth(simulator).IsGiven,

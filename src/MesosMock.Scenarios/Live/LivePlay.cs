@@ -223,7 +223,7 @@ internal sealed class LivePlay(
             $"# {check.Description}",
             ScenarioWriter.SeedLineOf(view),
             file.ScenarioOf(steps).ToToml().TrimEnd(),
-            .. ClusterTables.LinesOf(view),
+            .. ClusterTables.LinesOf(view, view.Options with { Design = file.Design }),
         ];
         return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n")
         {

@@ -151,6 +151,9 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// steady.</summary>
     public bool HasVolumes { get; init; }
 
+    /// <inheritdoc cref="SpareAgents.Exist"/>
+    public bool HasSpareAgent { get; init; }
+
     /// <summary>Whether the framework has run a task on a custom executor.</summary>
     public bool HasCustomExecutors { get; init; }
 

@@ -28,6 +28,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     private bool _hasPods;
     private bool _hasVolumes;
     private bool _hasOperations;
+    private int _runningMax;
+    private bool _hasSpareAgent;
     private string? _firstId;
     private bool _hasCalled;
 
@@ -203,6 +205,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         if (!_isDisturbed)
         {
             _sorts.Observe(Running, _simulator);
+            ObserveRoom();
         }
 
         _cursor.Read(ObserveEntry);
@@ -366,6 +369,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         HasJobs = _judge is { HasJobs: true },
         HasPods = _hasPods,
         HasVolumes = _hasVolumes,
+        HasSpareAgent = _hasSpareAgent,
         HasCustomExecutors = _sorts.Seen.Any(sort => sort.HasCustomExecutor),
         HasOperations = _hasOperations,
         Sorts = _sorts.Seen,
@@ -442,6 +446,16 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         // EvaluateSteady learns the replicas when it first holds.
         var isLearned = Replicas is not null || EvaluateSteady(out _) == Truth.True;
         return isLearned ? $"{Replicas}" : null;
+    }
+
+    /// <summary>Only checks ask for the room, which is smallest when most tasks run.</summary>
+    private void ObserveRoom()
+    {
+        if (Assumptions.EndsAtFailure && Running.Count() > _runningMax)
+        {
+            _runningMax = Running.Count();
+            _hasSpareAgent = SpareAgents.Exist(Running, _simulator);
+        }
     }
 
     private void ObserveExit(int? exitCode)

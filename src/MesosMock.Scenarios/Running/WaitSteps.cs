@@ -33,7 +33,10 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         var isClosing = IsClosing(step);
         var isWhole = isClosing && MayOutlastFailure(step);
-        foreach (var turn in Decide(watch, isWhole, judgesHit: isClosing && ExpectsOnlySteady))
+
+        // The last failure of a check must not stand in for its own, if that has hit nothing.
+        var isRecovery = isClosing || (IsCheck && step.Verb == Verb.Expect);
+        foreach (var turn in Decide(watch, isWhole, judgesHit: isRecovery && ExpectsOnlySteady))
         {
             yield return turn;
         }

@@ -197,7 +197,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var decided = Task.WhenAny(wait.Met, wait.Failed).WaitAsync(cancellationToken);
         var exitCode = await _answers.WaitForExitAsync(decided);
 
-        if (exitCode is not { } code || await _answers.MayBeDoneAsync(code))
+        if (exitCode is not { } code || await _answers.MayExitAsync(code))
         {
             await decided;
             return null;

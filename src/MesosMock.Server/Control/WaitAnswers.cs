@@ -52,9 +52,9 @@ internal sealed class WaitAnswers(EndpointServices services)
         return scheduler.ExitCode;
     }
 
-    /// <inheritdoc cref="SchedulerWatch.MayBeDone(int)"/>
-    public ValueTask<bool> MayBeDoneAsync(int exitCode) => services.Loop.ReadAsync(
-        cluster => cluster.Simulator.Observers.Scheduler.MayBeDone(exitCode));
+    /// <inheritdoc cref="SchedulerWatch.MayExit"/>
+    public ValueTask<bool> MayExitAsync(int exitCode) => services.Loop.ReadAsync(
+        cluster => cluster.Simulator.Observers.Scheduler.MayExit(exitCode));
 
     public Task<ControlAnswer> MissAsync(
         HttpContext context, PendingWait wait, FailedExpectation failed, Doubt miss)

@@ -128,7 +128,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
     private async Task<bool> IsExpectedAsync(int exitCode) =>
         services.Loop.Scheduler is { IsExitExpected: true }
-        || await _answers.MayBeDoneAsync(exitCode);
+        || await _answers.MayExitAsync(exitCode);
 
     /// <returns>Null unless the last action has hit nothing.</returns>
     private async Task<Doubt?> FindMissAsync()

@@ -58,7 +58,7 @@ internal static class HelpPages
             [
                 ("mesosmock -- mesosmock demo-framework '{url}' --bug no-relaunch",
                     "in the console: fail a task, and see that nothing replaces it"),
-                ("mesosmock grade --profile quick --jobs 11 -- mesosmock demo-framework '{url}'",
+                ("mesosmock grade --profile quick --jobs 12 -- mesosmock demo-framework '{url}'",
                     "passes; with --bug it fails"),
             ]),
         ["doctor"] = new(

@@ -11,7 +11,7 @@ public sealed class DemoFrameworkCommandTests
     [Fact]
     public Task The_demo_framework_passes_grading_unless_a_deliberate_bug_is_enabled() =>
         Task.WhenAll(
-            AssertGradeAsync("--profile quick --jobs 11", "", 0),
+            AssertGradeAsync("--profile quick --jobs 12", "", 0),
             AssertGradeAsync("--only task-failed --timeout 10s", "--bug no-relaunch", 1),
             AssertGradeAsync("--only stream-closed --timeout 10s", "--bug forgets-id", 1));
 

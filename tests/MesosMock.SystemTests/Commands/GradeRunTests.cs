@@ -108,7 +108,7 @@ public sealed class GradeRunTests : IDisposable
             "kill -TERM $PPID; exec sleep 600");
 
         Assert.True(exitCode == 130, output);
-        Assert.Contains("errors=\"1\" skipped=\"29\"", Read("a.xml"));
+        Assert.Contains("errors=\"1\" skipped=\"35\"", Read("a.xml"));
         Assert.Contains("\"exit_code\": 130", Read("a.json"));
     }
 

@@ -18,7 +18,8 @@ public sealed class CheckTests
             + "master-redirects twice, scheduler-restart twice",
         [Bug.HasNoFailoverTimeout] = "stream-closed lost, stream-flaps lost, stream-silent lost, "
             + "stream-one-way lost, master-refuses lost",
-        [Bug.NeverReconciles] = "master-failover weak",
+        [Bug.NeverReconciles] = "master-failover weak, master-learns weak, master-down weak, "
+            + "master-redirects weak",
         [Bug.QuitsAtThirdBreak] = "stream-flaps dead",
         [Bug.IgnoresHeartbeats] = "stream-silent dead",
         [Bug.QuitsAtForbidden] = "stream-one-way dead",
@@ -56,6 +57,7 @@ public sealed class CheckTests
         [Bug.ChokesOnSplitRecords] = "split-records wrong",
         [Bug.IgnoresDropped] = "task-rare-ends lost, offer-rescinded lost",
         [Bug.DropsWorkWithoutOffers] = "offer-drought lost",
+        [Bug.IgnoresOfferSize] = "offer-small wrong",
         [Bug.HoldsOffers] = "offer-share wrong",
         [Bug.IgnoresRescind] = "agent-maintenance wrong, offer-share wrong, offer-held wrong",
         [Bug.RepeatsLaunchBlindly] = "call-ambiguous twice",
@@ -93,7 +95,7 @@ public sealed class CheckTests
 
         // The grade checks that no bug in this table fails have their own tests.
         Assert.Equal(
-            ["baseline", "task-finished", "executor-message"],
+            ["baseline", "stream-quiet", "task-finished", "executor-message"],
             Plain().Checks.Select(check => check.Id).Except(hit));
         Assert.Equal(
             [
@@ -137,7 +139,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
 
-        Assert.Equal(("", 40), (Problems(grade), grade.Count(Verdict.Pass)));
+        Assert.Equal(("", 42), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
     [Fact]
@@ -148,7 +150,7 @@ public sealed class CheckTests
         {
             var grade = await RunAsync(new(), Quick(seed));
 
-            Assert.Equal((seed, 11), (seed, grade.Count(Verdict.Pass)));
+            Assert.Equal((seed, 12), (seed, grade.Count(Verdict.Pass)));
         }
     }
 
@@ -193,7 +195,7 @@ public sealed class CheckTests
 
     [Theory]
     [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
-        + "running, not 3; waited for 2m; meanwhile 8 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
+        + "running, not 3; waited for 2m; meanwhile 5 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",
         "it waited for the agent and replaced nothing")]
     [InlineData(Bug.ResubscribesWithoutPause, "master-refuses",

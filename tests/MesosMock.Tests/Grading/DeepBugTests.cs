@@ -89,14 +89,77 @@ public sealed class DeepBugTests
             string.Join('\n', GradeText.Explain(grade, grade.Checks[0], grade.Causes[0])));
     }
 
-    [Fact]
-    public async Task Only_full_grading_injects_a_task_failure_at_the_end_of_each_check()
+    [Theory]
+    [InlineData(Bug.None, "")]
+    [InlineData(Bug.StopsLaunchingAfterReconnect, "stream-closed lost")]
+    public async Task A_check_of_the_quick_profile_ends_with_one_more_failed_task(
+        Bug bug, string expected)
     {
-        var plan = Only("stream-closed") with { Profile = Profile.Standard };
+        var plan = Only("stream-closed") with { Profile = Profile.Quick };
 
-        var grade = await RunAsync(new(Bug.StopsLaunchingAfterReconnect), plan);
+        var grade = await RunAsync(new(bug), plan);
 
-        Assert.Equal("", NotPassed(grade));
+        Assert.Equal(expected, NotPassed(grade));
+        Assert.Empty(grade.Checks[0].Unverified);
+    }
+
+    [Fact]
+    public async Task A_framework_that_never_replaces_a_failed_task_is_blamed_for_that_once()
+    {
+        var grade = await RunAsync(new(Bug.IgnoresFailed), Quick());
+
+        Assert.Equal("task-failed lost", Problems(grade));
+        Assert.Contains(JudgementText.CanLaunch, grade.Checks[1].Unverified);
+    }
+
+    [Theory]
+    [InlineData(true, "scheduler-restart lost")]
+    [InlineData(false, "scheduler-restart n/a")]
+    public async Task The_quick_profile_restarts_only_a_framework_that_has_a_place_for_its_state(
+        bool hasState, string expected)
+    {
+        var plan = Quick() with { HasStatePerMock = () => hasState, Jobs = 12 };
+
+        Assert.Equal(expected, NotPassed(await RunAsync(new(Bug.ForgetsItsId), plan)));
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "")]
+    [InlineData(Bug.TearsDownAtSigterm, "down-sigterm dead")]
+    public async Task A_framework_must_keep_its_tasks_at_SIGTERM(Bug bug, string expected) =>
+        Assert.Equal(expected, NotPassed(await RunAsync(new(bug), Only("down-sigterm"))));
+
+    [Theory]
+    [InlineData(Bug.None, "")]
+    [InlineData(Bug.NeverReconciles, "twice-failover weak, down-failover weak")]
+    public async Task A_check_with_a_failover_expects_what_the_plain_failover_expects(
+        Bug bug, string expected)
+    {
+        var grade = await RunAsync(new(bug), Only("twice-failover", "down-failover"));
+
+        Assert.Equal(expected, NotPassed(grade));
+    }
+
+    [Fact]
+    public async Task The_wait_for_a_reconciliation_gives_a_slow_framework_no_more_time()
+    {
+        var plan = Only("master-down").Stating(new() { Timeout = TimeSpan.FromSeconds(40) });
+
+        var grade = await RunAsync(new(Bug.NeverResubscribes), plan);
+
+        Assert.Equal("master-down dead", NotPassed(grade));
+        Assert.InRange(grade.Checks[0].Duration.TotalSeconds, 50, 80);
+    }
+
+    [Theory]
+    [InlineData(10, "weak")]
+    [InlineData(75, "pass")]
+    public async Task A_framework_must_keep_a_stream_with_the_heartbeats_of_Mesos(
+        int streamLife, string word)
+    {
+        var grade = await RunAsync(new() { StreamLife = streamLife }, Only("stream-quiet"));
+
+        Assert.Equal(word, grade.Checks[0].Word);
     }
 
     [Fact]

@@ -42,8 +42,8 @@ public sealed class DesignLimitTests
         bool withdraws, string word)
     {
         var traits = new FrameworkTraits { UpdateEvery = 45, WithdrawsUpdates = withdraws };
-        CheckStep[] steps = [CheckStep.Sleep(TimeSpan.FromMinutes(1))];
-        var check = CheckCatalogue.Find("stream-closed") with { Steps = steps };
+        var check = CheckCatalogue.Find("stream-closed");
+        check = check with { Steps = [CheckStep.Sleep(TimeSpan.FromSeconds(39)), .. check.Steps] };
 
         Assert.Equal(word, await WordAsync(traits, check));
     }

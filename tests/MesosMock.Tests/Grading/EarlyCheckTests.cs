@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Grading;
 public sealed class EarlyCheckTests
 {
     private static GradePlan Stated =>
-        SimulatedGrade.Quick().Stating(new() { Replicas = 3 }) with { Jobs = 11 };
+        SimulatedGrade.Quick().Stating(new() { Replicas = 3 }) with { Jobs = 12 };
 
     [Fact]
     public async Task Each_grading_check_runs_once_in_parallel_with_a_full_length_baseline_check()
@@ -25,7 +25,7 @@ public sealed class EarlyCheckTests
     [InlineData(nameof(Bug.IgnoresFailed))]
     [InlineData(nameof(Bug.KeepsReplacedTasks))]
     [InlineData(nameof(Bug.HasNoFailoverTimeout))]
-    [InlineData(nameof(Bug.CrashesAtUnknown))]
+    [InlineData(nameof(Bug.ChokesOnSplitRecords))]
     public async Task A_framework_bug_gets_the_same_verdicts_from_parallel_and_serial_grading(
         string bug)
     {

@@ -64,14 +64,14 @@ public sealed class FailurePageTests
         new("master.failover", "master failover", "master-failover,master-learns,master-redirects"),
         new("The master ends the event stream", "frameworks disconnect", "stream-closed"),
         new("conn.reset", "frameworks reset"),
-        new("conn.silent", "frameworks silence", "stream-silent"),
+        new("conn.silent", "frameworks silence", "stream-silent,stream-quiet"),
         new("conn.slow", "frameworks throttle"),
         new("framework.removed", "frameworks expire", "id-removed"),
         new("The framework's process crashes", "scheduler restart", "scheduler-restart"),
         new("An offer that the framework holds is rescinded", "offers rescind", "offer-held"),
         new("offer.timeout", "offers expire"),
         new("offer.drought", "frameworks no-offers", "offer-drought"),
-        new("A resource shortage", "resources shortage", Ratios: "resources_lost"),
+        new("A resource shortage", "resources shortage", "offer-small", "resources_lost"),
         new("message.held", "messages hold"),
     ];
 

@@ -11,7 +11,7 @@ internal abstract class FlawedClient(
     protected const double Never = double.MaxValue;
 
     private readonly List<double> _breaks = [];
-    private readonly Queue<Call> _owedDeclines = [];
+    private readonly Queue<(Call Call, double Due)> _owedDeclines = [];
     private readonly HashSet<int> _mishaps = [];
     private readonly bool _foundOpenLaunch = store.Saved.HasOpenLaunch;
     private bool _hasStream;
@@ -75,9 +75,9 @@ internal abstract class FlawedClient(
         }
         else if (_isSubscribed)
         {
-            while (!master.RefusesConnections && _owedDeclines.TryDequeue(out var decline))
+            while (_owedDeclines.TryPeek(out var decline) && Now >= decline.Due)
             {
-                Send(CallType.Decline, _ => decline);
+                Send(CallType.Decline, _ => _owedDeclines.Dequeue().Call);
             }
 
             OnTick();
@@ -203,11 +203,7 @@ internal abstract class FlawedClient(
         call = fill?.Invoke(call) ?? call;
         if (_isSubscribed && master.RefusesConnections)
         {
-            if (type == CallType.Decline)
-            {
-                _owedDeclines.Enqueue(call);
-            }
-
+            RepeatLaterIfDecline(call);
             Meet(Mishap.RefusedCall);
             return false;
         }
@@ -227,6 +223,10 @@ internal abstract class FlawedClient(
         {
             Hang();
         }
+        else if (status == 503)
+        {
+            RepeatLaterIfDecline(call);
+        }
         else if (status is 307 or 403)
         {
             ExitIf(Has(Bug.QuitsAtForbidden));
@@ -235,6 +235,14 @@ internal abstract class FlawedClient(
 
         _acceptedCalls += status == 202 ? 1 : 0;
         return status == 202;
+    }
+
+    private void RepeatLaterIfDecline(Call call)
+    {
+        if (call.Type == CallType.Decline)
+        {
+            _owedDeclines.Enqueue((call, Now + 1));
+        }
     }
 
     private bool IsGap(object? message) => traits.Gap is { } gap && gap.Message.Equals(message)

@@ -222,6 +222,7 @@ public enum Bug
     LeavesAfterReplacing,
     CrashesAtExecutorFailure,
     TearsDownAtSigterm,
+    IgnoresOfferSize,
 
     // These bugs show only with tasks that come and go, or with several instances of one task.
     DropsFailedWork,

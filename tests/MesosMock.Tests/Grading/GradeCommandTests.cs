@@ -66,12 +66,13 @@ public sealed class GradeCommandTests
     }
 
     [Theory]
-    [InlineData("--list", 140)]
-    [InlineData("--list --profile full", 133)]
-    [InlineData("--list --profile full --skip crash-starting", 133)]
+    [InlineData("--list", 145)]
+    [InlineData("--list --profile full", 138)]
+    [InlineData("--list --profile full --skip crash-starting", 138)]
     [InlineData("--list --only crash-starting", 1)]
-    [InlineData("--list --profile quick", 11)]
-    [InlineData("--list --only stream-* --skip *-way", 3)]
+    [InlineData("--list --profile quick", 12)]
+    [InlineData("--list --profile standard", 35)]
+    [InlineData("--list --only stream-* --skip *-way", 4)]
     public async Task Grade_lists_only_the_checks_that_its_options_select(string line, int count)
     {
         var answer = await InvokeAsync(line);

@@ -10,10 +10,10 @@ public sealed class GradeProgressTests : IDisposable
     public void Dispose() => _output.Dispose();
 
     [Theory]
-    [InlineData(1, false, "11 checks will take about 3 min, or 70 s with --jobs 11 if the")]
-    [InlineData(2, false, "11 checks will take about 2 min, or 70 s with --jobs 11\n")]
-    [InlineData(11, false, "11 checks will take about 70 s\n")]
-    [InlineData(1, true, "11 checks will take about 3 min\n")]
+    [InlineData(1, false, "12 checks will take about 6 min, or 90 s with --jobs 12 if the")]
+    [InlineData(2, false, "12 checks will take about 3 min, or 90 s with --jobs 12\n")]
+    [InlineData(12, false, "12 checks will take about 90 s\n")]
+    [InlineData(1, true, "12 checks will take about 6 min\n")]
     public void Grade_prints_its_estimated_duration_before_it_starts(
         int jobs, bool isByHand, string expected)
     {
@@ -33,7 +33,7 @@ public sealed class GradeProgressTests : IDisposable
 
         progress.OnStart();
 
-        Assert.Equal("1 check will take about 3 min\n", $"{_output}");
+        Assert.StartsWith("1 check will take about 3 min, or 2 min with", $"{_output}");
     }
 
     [Fact]

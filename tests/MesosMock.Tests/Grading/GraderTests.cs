@@ -6,10 +6,10 @@ namespace MesosMock.Tests.Grading;
 public sealed class GraderTests
 {
     [Theory]
-    [InlineData(Purpose.Service, 40, "a service: keeps 3 tasks running (work-0 ran again after")]
-    [InlineData(Purpose.Queue, 40, "a service: keeps 3 tasks running (its work did not end")]
-    [InlineData(Purpose.Batch, 37, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
-    [InlineData(Purpose.OnDemand, 38, "a batch job: finishes 6 tasks in 6.8 s and stays")]
+    [InlineData(Purpose.Service, 42, "a service: keeps 3 tasks running (work-0 ran again after")]
+    [InlineData(Purpose.Queue, 42, "a service: keeps 3 tasks running (its work did not end")]
+    [InlineData(Purpose.Batch, 38, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
+    [InlineData(Purpose.OnDemand, 39, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_framework_kind_is_recognised_and_passes_all_applicable_grade_checks(
@@ -204,10 +204,11 @@ public sealed class GraderTests
     }
 
     [Theory]
-    [InlineData(Bug.None, "", 37)]
-    [InlineData(Bug.HoldsOffers, "offer-share wrong", 37)]
-    [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-share unclear, "
-        + "offer-held unclear, call-ambiguous unclear, takeover unclear, id-removed unclear", 33)]
+    [InlineData(Bug.None, "", 39)]
+    [InlineData(Bug.HoldsOffers, "offer-share wrong", 39)]
+    [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-small unclear, "
+        + "offer-share unclear, offer-held unclear, call-ambiguous unclear, id-removed unclear, "
+        + "takeover unclear", 33)]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Grading_a_manually_started_framework_continues_if_it_recovers(
         Bug bug, string expected, int passed)

@@ -13,7 +13,7 @@ public sealed class OutsideStateTests
 
         var grade = await GradeAsync(traits, Quick());
 
-        Assert.Equal("", NotPassed(grade));
+        Assert.Equal("master-redirects n/a, scheduler-restart n/a", NotPassed(grade));
     }
 
     [Theory]

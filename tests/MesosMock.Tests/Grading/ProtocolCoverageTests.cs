@@ -51,7 +51,7 @@ public sealed class ProtocolCoverageTests
         },
         new(EventType.Update, "task-failed", "lost"),
         new(EventType.UpdateOperationStatus, "operation-failed", "lost") { Traits = Reserving },
-        new(EventType.Message, "executor-message", IfCrashing: "weak")
+        new(EventType.Message, "executor-message")
         {
             Traits = new() { Design = Design.Executor },
             Harmless = "Mesos may lose it, and only the framework knows what it should contain",

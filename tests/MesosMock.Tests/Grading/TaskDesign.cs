@@ -24,6 +24,7 @@ internal sealed class TaskDesign(FrameworkTraits traits)
     /// data, or on which its volume may have been created.</summary>
     public bool Fits(WorkSlot slot, WireOffer offer) => traits switch
     {
+        { Bug: not Bug.IgnoresOfferSize } when IsTooSmall(offer) => false,
         { Design: Design.Daemon } => slot.Agent == offer.AgentId,
         _ when Of(slot) != Design.Database => true,
         { Bug: Bug.MovesToEmptyVolume } => !slot.HasData || FindVolume(slot, offer) is null,
@@ -100,4 +101,8 @@ internal sealed class TaskDesign(FrameworkTraits traits)
 
         return traits.Bug == Bug.LeaksReservations ? [reserve, launch] : [launch];
     }
+
+    private static bool IsTooSmall(WireOffer offer) => offer.Resources
+        .Where(resource => resource.Name == "cpus")
+        .Sum(resource => resource.Scalar?.Value) < 0.5;
 }

@@ -197,7 +197,6 @@ public sealed partial class AgreementTests
         var step = new CheckStep(new(Scenarios.Files.Verb.Do) { Lines = row.Lines });
         var check = new Check("row", Profile.Quick, "", [step])
         {
-            KeepsTasks = row.Failure is Disconnect or Failover,
             Lasts = TimeSpan.FromSeconds(row.Lasts),
         };
         var hasProbe = row.Traits.Probe is not null;

@@ -41,13 +41,16 @@ public sealed class ReleasedNameTests
     }
 
     [Fact]
-    public async Task Every_grade_check_of_earlier_releases_is_still_listed_with_its_profile()
+    public async Task Every_grade_check_of_earlier_releases_is_still_listed()
     {
         var today = await CurrentLists.ListChecksAsync();
         var renamed = await CurrentLists.ListChecksAsync("--only", "peace");
 
-        Assert.Equal(["peace quick"], ReleasedFiles.LinesOf(CurrentLists.Checks).Except(today));
+        var released = ReleasedFiles.LinesOf(CurrentLists.Checks);
+        Assert.Equal(["peace"], released.Select(IdOf).Except(today.Select(IdOf)));
         Assert.Equal(["baseline quick"], renamed);
+
+        static string IdOf(string line) => line.Split(' ')[0];
     }
 
     [Fact]

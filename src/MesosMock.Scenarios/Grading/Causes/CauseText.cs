@@ -24,7 +24,7 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.BrokeRule => $"{First.Finding?.Finding.Message} ({Subject})",
         MistakeKind.WrongStreamId =>
             $"its calls lacked the Mesos-Stream-Id of its newest subscription ({Subject})",
-        MistakeKind.Exited when First.Last is null => "its process exited before it got a message",
+        MistakeKind.Exited when First.Last is null => "its process exited",
         MistakeKind.Exited => $"its process exited after {ListWithOr(Suspects)}",
         MistakeKind.NoSubscribe when Fault is "" =>
             "no SUBSCRIBE reached the leading master after its stream had ended",
@@ -74,14 +74,14 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.KillAtSubscribe => "it sent a KILL for a healthy task after a new SUBSCRIBE",
         MistakeKind.NeedlessKill => "it sent a KILL for a healthy task",
         MistakeKind.Slow => "it was slow to replace a task",
-        _ => cause.Simplest.Sentence,
+        _ => cause.Simplest.Outcome,
     };
 
     private string MainRemedy => cause.Mistake.Kind switch
     {
         MistakeKind.BrokeRule when Subject is "ACK-MISSING" && First.IsFlooded => "",
         MistakeKind.BrokeRule when Subject is "LAUNCH-SAME-ID" && cause.Simplest.HasRestart =>
-            $"{First.Finding?.Finding.Remedy} Store each launch before its ACCEPT.",
+            "Store each launch before its ACCEPT, and load it at the start, so that ids stay new.",
         MistakeKind.BrokeRule or MistakeKind.WrongStreamId => First.Finding?.Finding.Remedy ?? "",
         MistakeKind.Exited => RemedyOfExit,
         MistakeKind.NoSubscribe when cause.Checks.All(one => one.Result.Check.NeedsFollowers) =>
@@ -197,8 +197,10 @@ internal sealed class CauseText(Cause cause)
 
     private string RemedyOfExit => First.Last?.Kind switch
     {
-        null => "Fix the error in its output.",
-        _ when First.HasExitedLater => "",
+        null => "",
+
+        // At the first events, any part of a framework runs for the first time.
+        _ when First.HasExitedLater || cause.Simplest.Check == CheckCatalogue.Baseline => "",
 
         // The journal shows an event as the master made it, and not how a fault changed it.
         _ when FaultCatalogue.Find(cause.Simplest.Fault)
@@ -215,7 +217,7 @@ internal sealed class CauseText(Cause cause)
     {
         ProblemKind.Left => "Send TEARDOWN only when all work is done, and not at SIGTERM.",
         ProblemKind.NoExit => "Count each finished piece of work once, and exit after the last.",
-        ProblemKind.NewId when cause.Simplest.Check.Id is not MistakeFinder.Removal =>
+        ProblemKind.NewId when !cause.Simplest.Check.RemovesFramework =>
             "Store the id of SUBSCRIBED, and send it with each later SUBSCRIBE.",
         ProblemKind.CallFlood => "Pause between repeated calls, and let the pauses grow.",
         ProblemKind.UpdateUnacknowledged when !First.IsFlooded =>

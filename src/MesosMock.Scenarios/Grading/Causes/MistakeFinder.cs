@@ -11,9 +11,6 @@ namespace MesosMock.Scenarios.Grading;
 /// any check.</param>
 internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
 {
-    /// <summary>The check that removes the framework, whatever its failover timeout.</summary>
-    public const string Removal = "id-removed";
-
     // Events that are this close were sent together.
     private static readonly TimeSpan BurstTime = TimeSpan.FromMilliseconds(100);
 
@@ -185,7 +182,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     /// <summary>Finds what a framework has left undone after a check removed it.</summary>
     private Blame? FindAfterRemoval()
     {
-        if (result is not { Verdict: Verdict.Fail, Check.Id: Removal })
+        if (result is not { Verdict: Verdict.Fail, Check.RemovesFramework: true })
         {
             return null;
         }
@@ -207,7 +204,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     private Blame? FindByDamage() => result switch
     {
-        { Problem.Kind: ProblemKind.Removed, Check.Id: not Removal } => Found(
+        { Problem.Kind: ProblemKind.Removed, Check.RemovesFramework: false } => Found(
             MistakeKind.ShortFailoverTimeout,
             Entries.Earliest(entry => entry.Kind is JournalKind.End or JournalKind.Stream)),
         { Problem.Kind: ProblemKind.HealthyTaskKilled, Problem.Tasks: var tasks } =>
@@ -506,7 +503,11 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
     private Blame? FindDelay()
     {
         var slowest = _ends.Replaced.MaxBy(end => end.Accept?.Time - end.First.Time);
-        if (result.DecidingClaim is not null || slowest is not { Accept: { } accept })
+        var late = result.Played?.Steps.FirstOrDefault(step => step.Verdict == Verdict.Weak);
+
+        // If the replacement took little of the time, the framework was slow at something else.
+        if (result.DecidingClaim is not null || slowest is not { Accept: { } accept }
+            || accept.Time - slowest.First.Time < late?.Duration / 2)
         {
             return null;
         }

@@ -16,6 +16,9 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether the check's cluster must have several masters.</summary>
     public bool NeedsFollowers { get; init; }
 
+    /// <summary>Whether the check cannot use the quick heartbeats of <c>grade</c>.</summary>
+    public bool NeedsUsualHeartbeats { get; init; }
+
     /// <summary>Whether the check begins when the framework starts, rather than once it is
     /// steady.</summary>
     public bool IsFromStart => Needs.HasFlag(Needs.Start);
@@ -34,10 +37,13 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// Only the profile <c>full</c> waits that long.</summary>
     public TimeSpan TimeoutOfFull { get; init; }
 
+    /// <summary>How long the linter watches between the recovery and the liveness test.</summary>
+    public TimeSpan WatchTime { get; init; }
+
     public Ending Ending { get; init; }
 
-    /// <summary>Whether a correct framework's process may exit during this check.</summary>
-    public bool MayExit => Ending == Ending.Open && !IsFromStart;
+    /// <summary>Whether a correct framework may exit in this check, or take a new id.</summary>
+    public bool MayExit { get; init; }
 
     /// <summary>Whether a batch job may give up during this check, provided that its exit code
     /// reports the failure.</summary>
@@ -54,15 +60,18 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether the check combines failures that other checks inject separately.</summary>
     public bool IsDeep => Requires.Count > 0;
 
+    /// <summary>False for the runs without a failure, which have no liveness test.</summary>
+    public bool BreaksSomething => Ending != Ending.Open || MayExit;
+
+    /// <summary>Whether the check removes the framework, whatever its failover timeout.</summary>
+    public bool RemovesFramework => Steps.Any(step => step.Runs("frameworks expire"));
+
     /// <summary>Whether the check is a random fault sequence from <c>explore</c>.</summary>
     public bool IsBurst { get; init; }
 
     /// <summary>A call that the framework must have been seen to make for the check to apply; null
     /// for none.</summary>
     public string? ShownBy { get; init; }
-
-    /// <summary>Whether a service must neither kill its tasks nor launch them again.</summary>
-    public bool KeepsTasks { get; init; }
 
     /// <summary>Whether the check is repeated for each category of task that the framework
     /// runs.</summary>
@@ -78,8 +87,8 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     /// <summary>Roughly how long the check takes with a correct framework, including
     /// startup.</summary>
-    public TimeSpan Estimate =>
-        Steps.Aggregate(Overhead + RecoveryEstimate, (sum, step) => sum + step.Estimate);
+    public TimeSpan Estimate => Steps.Aggregate(
+        Overhead + RecoveryEstimate + WatchTime, (sum, step) => sum + step.Estimate);
 
     /// <summary>Roughly how long a correct framework takes to recover after the last step.
     /// </summary>

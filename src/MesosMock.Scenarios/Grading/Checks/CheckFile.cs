@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Selectors;
 using static MesosMock.Scenarios.Grading.CheckStep;
 
 namespace MesosMock.Scenarios.Grading;
@@ -20,6 +21,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     // A framework that does not read heartbeat_interval_seconds waits for 5 times 15 s.
     private static readonly TimeSpan FixedHeartbeatTimeout = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(5);
+
+    // A queue that runs no task for this long has no job left for the liveness test.
+    private static readonly TimeSpan NextJobTime = TimeSpan.FromSeconds(10);
 
     private static readonly CheckStep SteadyStart =
         new(new Step(Verb.Wait) { Expression = Steady, Hold = TimeSpan.FromSeconds(1) })
@@ -46,51 +50,60 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>The steps that decide the check's own verdict, without the final liveness
     /// test.</summary>
-    public IReadOnlyList<CheckStep> OwnSteps =>
-    [
-        .. Opening,
-        .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
-    ];
+    public IReadOnlyList<CheckStep> OwnSteps => ExpectReconciliation(StepsToRecovery);
+
+    /// <summary>The place of the step that waits for the last recovery.</summary>
+    public int ClosingIndex => StepsToRecovery.Count - 1;
 
     /// <summary>
-    /// The liveness test that ends a check in the <c>full</c> profile. It fails a task, since a
-    /// framework that does nothing also looks steady, and may restart the framework to show what it
-    /// has stored.
+    /// The liveness test that ends each check. It fails a task, since a framework that does nothing
+    /// also looks steady, and may restart the framework to show what it has stored.
     /// </summary>
     public IReadOnlyList<CheckStep> Liveness
     {
         get
         {
-            var canBeProbed = facts is { Kind: FrameworkKind.Service, ReplacesTasks: true };
-            var needsProbe = plan.Profile == Profile.Full
-                && check.Ending != Ending.Open
-                && check != CheckCatalogue.TaskFailed;
-            if (!canBeProbed || !needsProbe)
+            if (!facts.OutlastsSteps || !facts.ReplacesTasks || !check.BreaksSomething)
             {
                 return [];
             }
 
-            var failTask = new Step(Verb.Do)
+            // A framework that may have a new id by now is known by its name.
+            var owner = check.MayExit ? "{name}" : "{framework}";
+            var running = $"task(state=RUNNING,framework={owner})";
+            var recovery = Expect(Steady, TimeLimit.Timeout);
+            var mayHitRetry = facts.Kind == FrameworkKind.Queue
+                && (check.MayGiveUp || check.Needs == Needs.Retry);
+            recovery = check.CausesBackoff || mayHitRetry ? recovery.OtherwiseWeak() : recovery;
+            var isThere = check.MayExit ? " and count(framework({name},state=connected)) > 0" : "";
+            var ready = Need(Steady + isThere, TimeSpan.Zero);
+            var watches = check.WatchTime > TimeSpan.Zero;
+            List<CheckStep> steps = [watches ? ready.After(check.WatchTime) : ready];
+            if (facts.Kind == FrameworkKind.Queue)
             {
-                Lines = ["tasks force task(state=RUNNING,framework={framework}) FAILED --mode one"],
-                Id = facts.Seen.HasPods ? "failure" : null,
-            };
-            var steps = ProbeLiveness(new CheckStep(failTask));
-            if (facts.SurvivesRestart && check.IsDeep)
+                steps.AddRange(facts.NeedsWork ? [Work] : []);
+                steps.Add(Need($"count({running}) > 0", NextJobTime + facts.FirstTaskTime));
+            }
+
+            steps.AddRange(Do($"tasks force {running} FAILED --mode one"), recovery);
+            if (facts is { SurvivesRestart: true, Kind: FrameworkKind.Service } && check.IsDeep)
             {
-                steps.AddRange(ProbeLiveness(Do(Step.Restart)));
+                steps.AddRange(Need(Steady, TimeSpan.Zero), Do(Step.Restart), recovery);
             }
 
             return steps;
         }
     }
 
+    /// <summary>Replaces an agent that the check has removed, if the framework did not need that.
+    /// It comes after the verdict, since a new agent's offer can mend a framework.</summary>
+    public IReadOnlyList<CheckStep> Repair =>
+        [.. check.Steps.Where(step => !step.Fits(facts) && step.Runs(Doubt.AddAgent))];
+
     /// <summary>A final pause for a framework with volumes, since the linter waits 15 s before it
     /// calls a volume abandoned.</summary>
     public IReadOnlyList<CheckStep> WaitForLinter =>
-        facts.Seen.HasVolumes && check.Ending != Ending.Open
-            ? [Sleep(TimeSpan.FromSeconds(12))]
-            : [];
+        facts.Seen.HasVolumes && check.BreaksSomething ? [Sleep(TimeSpan.FromSeconds(12))] : [];
 
     public IReadOnlyList<CheckStep> Steps => [.. OwnSteps, .. Liveness, .. WaitForLinter];
 
@@ -116,17 +129,19 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     public TimeSpan CalmTime => plan.Design.CalmTime;
 
-    /// <summary>Whether the check fails one task of a gang-scheduled framework, which may then
-    /// restart all its tasks once.</summary>
-    public bool RestartsGang => facts is { IsGang: true, Kind: FrameworkKind.Service }
-        && check.KeepsTasks && check.Needs.HasFlag(Needs.Retry);
-
-    /// <summary>
-    /// Whether nothing in the check gives the framework a reason to kill or duplicate a healthy
-    /// task. For a gang-scheduled framework, the end of any task is such a reason.
+    /// <summary>What the user has stated, and what the judge cannot learn during the check.
     /// </summary>
-    public bool MustKeepTasks => check.KeepsTasks
-        && facts is { Kind: FrameworkKind.Service, HasTimeLimit: false, IsGang: false };
+    public FrameworkDesign Design => plan.Design with
+    {
+        GangSize = facts.IsGang ? facts.GangSize : plan.Design.GangSize,
+        Replicas = check.IsFromStart ? facts.AddTo(plan.Design).Replicas : plan.Replicas,
+    };
+
+    private List<CheckStep> StepsToRecovery =>
+    [
+        .. Opening,
+        .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
+    ];
 
     private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
 
@@ -214,6 +229,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             ("end", IsJob ? "FINISHED" : "FAILED"),
             ("launches", $"{AttemptsMax * facts.GangSize}"),
             ("tasks", $"{facts.Seen.Replicas}"),
+            ("name", facts.Seen.Name is [_, ..] name ? SelectorWriter.Quote(name) : "*"),
         ];
         return new CheckScenario(steps, limits, values);
     }
@@ -224,9 +240,10 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         CheckStep[] lint = [Never("lint(error)"), Never("lint(warning)").OtherwiseWeak()];
         var afterOpening = Steps.Skip(Opening.Count);
+        var tables = GradeCluster.LinesOf(plan.Stating(Design).Server);
         return $"# {check.Description}\nname = '{check.Id}'\n"
             + ScenarioOf([.. Opening, .. lint, .. afterOpening]).ToToml()
-            + string.Concat(GradeCluster.LinesOf(plan.Server).Select(line => $"{line}\n"));
+            + string.Concat(tables.Select(line => $"{line}\n"));
     }
 
     /// <summary>Makes the check's steps wait for a task of the chosen category, and target that
@@ -256,17 +273,24 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return aimed;
     }
 
+    /// <summary>Expects a RECONCILE since the last failover. That step follows the recovery, whose
+    /// time limit it would otherwise extend.</summary>
+    private List<CheckStep> ExpectReconciliation(List<CheckStep> steps)
+    {
+        const string Id = "failover";
+        var last = steps.FindLastIndex(step => step.Runs("master failover"));
+        if (last < 0 || check.IsBurst || !facts.OutlastsSteps)
+        {
+            return steps;
+        }
+
+        var call = Expect("call(RECONCILE, framework={framework})", TimeLimit.Timeout)
+            .OtherwiseWeak()
+            .Because("it did not reconcile with the new master");
+        steps[last] = steps[last] with { Step = steps[last].Step with { Id = Id } };
+        return [.. steps, call with { Step = call.Step with { Since = Id } }];
+    }
+
     private CheckStep AllowWaiting(CheckStep step) =>
         step.AwaitsRecovery && MayWait ? step.OtherwiseWeak() : step;
-
-    private List<CheckStep> ProbeLiveness(CheckStep failure)
-    {
-        var recovery = Expect(Steady, TimeLimit.Timeout);
-        return
-        [
-            Need(Steady, TimeSpan.Zero),
-            failure,
-            check.CausesBackoff ? recovery.OtherwiseWeak() : recovery,
-        ];
-    }
 }

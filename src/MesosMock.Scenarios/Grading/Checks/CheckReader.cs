@@ -64,13 +64,15 @@ internal static class CheckReader
         {
             Needs = table.Read("needs", Needs.Tasks, EnumChoice<Needs>()),
             NeedsFollowers = table.Read("needs_followers", false, OptionTypes.Boolean),
+            NeedsUsualHeartbeats = table.Read("usual_heartbeats", false, OptionTypes.Boolean),
             Requires = table.Read("requires", [], Ids),
             Lasts = table.Read("lasts", TimeSpan.Zero, OptionTypes.Duration),
             Grace = table.Read("grace", TimeSpan.Zero, OptionTypes.Duration),
             TimeoutOfFull = table.Read("timeout_of_full", TimeSpan.Zero, OptionTypes.Duration),
+            WatchTime = table.Read("then_watch", TimeSpan.Zero, OptionTypes.Duration),
             Ending = table.Read("ending", Ending.Steady, EnumChoice<Ending>()),
             MayGiveUp = table.Read("may_give_up", false, OptionTypes.Boolean),
-            KeepsTasks = table.Read("keeps_tasks", false, OptionTypes.Boolean),
+            MayExit = table.Read("may_exit", false, OptionTypes.Boolean),
             HitsEachSort = table.Read("each_sort", false, OptionTypes.Boolean),
             LosesVolumes = table.Read("loses_volumes", false, OptionTypes.Boolean),
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
@@ -130,13 +132,15 @@ internal static class CheckReader
     private static Check ReadVariant(
         SectionReader variant, Func<Dictionary<string, string?>, Check> readWith)
     {
-        variant.RefuseOthersThan(["id", "description", "requires", "shown_by", "values"]);
+        variant.RefuseOthersThan(
+            ["id", "profile", "description", "requires", "shown_by", "values"]);
         var values = variant.Table("values")?.Entries
             .ToDictionary(entry => entry.Key, entry => TomlText.TextOf(entry.Value)) ?? [];
         var check = readWith(values);
         return check with
         {
             Id = variant.ReadRequired("id", "", OptionTypes.AnyText),
+            Profile = variant.Read("profile", check.Profile, EnumChoice<Profile>()),
             Description = variant.ReadRequired("description", "", OptionTypes.AnyText),
             Requires = [.. variant.Read("requires", [], Ids), .. check.Requires],
             ShownBy = variant.Read("shown_by", null, OptionalText),

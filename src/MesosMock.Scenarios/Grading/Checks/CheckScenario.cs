@@ -42,7 +42,8 @@ internal sealed record CheckScenario(
     public string ToToml()
     {
         var values = Variables.Where(variable => Steps.Any(step => step.Uses(variable.Name)))
-            .Select(variable => $"variables.{variable.Name} = '{variable.Value}'\n");
+            .Select(variable =>
+                $"variables.{variable.Name} = {CheckStepWriter.Quote(variable.Value)}\n");
         var tables = Steps.Select(step => $"  {{ {CheckStepWriter.Write(step)} }},\n");
         return $"timeout = '{TimeoutHours}h'\n{string.Concat(values)}"
             + $"step = [\n{string.Concat(tables)}]\n";

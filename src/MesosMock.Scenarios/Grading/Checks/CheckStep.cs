@@ -74,6 +74,10 @@ internal sealed record CheckStep(Step Step)
 
     public CheckStep OtherwiseWeak() => this with { Step = Step with { Otherwise = Verdict.Weak } };
 
+    /// <summary>Whether the step is sure to run the action of this name.</summary>
+    public bool Runs(string action) =>
+        !Step.IsOptional && Actions.Any(parsed => parsed.Action.Info.Name == action);
+
     public bool Uses(string variable) => Within?.Variable == variable
         || Late?.Variable == variable
         || Step.Templates.SelectMany(Template.NamesIn).Contains(variable);

@@ -8,10 +8,8 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
 {
     private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
         OptionTypes.Choice<Predicate<FrameworkFacts>>(
-
-            // A step for "service" also applies to a job queue: unlike a batch job, both surely
-            // still run after the check's earlier steps.
-            ("service", facts => facts.Kind is FrameworkKind.Service or FrameworkKind.Queue),
+            ("service", facts => facts.OutlastsSteps),
+            ("no-room", facts => !facts.Seen.HasSpareAgent),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),
             ("no-volumes", facts => !facts.Seen.HasVolumes),
@@ -20,7 +18,6 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             ("executors", facts => facts.Seen.HasCustomExecutors),
             ("partition-aware", facts => facts.IsPartitionAware),
             ("signals", facts => facts.FindUnmetNeed(Needs.Signals) is null),
-            ("process", facts => facts.HasProcess),
             ("no-process", facts => !facts.HasProcess));
 
     private static readonly string[] Keys =

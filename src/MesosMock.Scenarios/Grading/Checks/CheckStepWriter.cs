@@ -17,6 +17,13 @@ internal static class CheckStepWriter
         return string.Join(", ", pairs);
     }
 
+    public static string? Quote(string? text) => text switch
+    {
+        null => null,
+        _ when text.Contains('\'', StringComparison.Ordinal) => TomlText.Quote(text),
+        _ => $"'{text}'",
+    };
+
     /// <returns>Each key with its value in TOML; null where the step has the default.</returns>
     private static (string Key, string? Value)[] ValuesOf(CheckStep source)
     {
@@ -72,11 +79,4 @@ internal static class CheckStepWriter
 
     private static string? WriteTime(TimeSpan? time) =>
         time is { } given ? Quote(DurationText.Format(given)) : null;
-
-    private static string? Quote(string? text) => text switch
-    {
-        null => null,
-        _ when text.Contains('\'', StringComparison.Ordinal) => TomlText.Quote(text),
-        _ => $"'{text}'",
-    };
 }

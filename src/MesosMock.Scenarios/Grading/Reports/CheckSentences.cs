@@ -13,7 +13,7 @@ internal sealed class CheckSentences(
 
     private SeenFramework Framework => result.Framework;
 
-    private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
+    private StepResult Closing => result.Steps[file.ClosingIndex];
 
     public static string? ExitOf(SeenFramework framework) =>
         framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
@@ -86,10 +86,14 @@ internal sealed class CheckSentences(
 
     public string DescribeRecovery()
     {
+        if (check.MayExit && Framework.HasExited && Framework.ExitCode != facts.Seen.ExitCode)
+        {
+            return JudgementText.AllowedExit;
+        }
+
         if (check.Ending == Ending.Open)
         {
-            var exit = ExitOf(Framework) is { } text ? $"; {text}" : "";
-            return check.PassSentence + exit;
+            return check.PassSentence ?? "";
         }
 
         if (IsJob)

@@ -72,7 +72,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     public void OnStart()
     {
         var isStated = !_plan.Design.NeedsLearning();
-        var startsAllEarly = isStated && _plan.Profile != Profile.Full && _jobs >= _pending.Count;
+        var startsAllEarly = isStated && _jobs >= _pending.Count;
         var time = DescribeTime(startsAllEarly ? TimeSpan.Zero : ObservingTime);
         OnNote($"{Counts.Of(_plan.Checks.Count, "check")} will take {time}");
     }
@@ -84,7 +84,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         {
             _jobTime = facts.JobTime;
             var leftOut =
-                _pending.RemoveWhere(check => facts.FindUnmetNeed(check.Needs) is not null);
+                _pending.RemoveWhere(check => _plan.FindObstacle(check, facts) is not null);
             var hasChanged = leftOut > 0 || _jobTime > TimeSpan.Zero;
             if (hasChanged && facts.AbortReason is null && _pending.Count > 1)
             {
@@ -161,17 +161,12 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             AwaitedBy(check).SelectMany(WithEarlier).Append(check);
     }
 
-    private IEnumerable<Check> AwaitedBy(Check check)
+    private static IEnumerable<Check> AwaitedBy(Check check)
     {
-        var awaited = check.Requires.Select(CheckCatalogue.Find);
-        var isFull = _plan.Profile == Profile.Full;
         var isBasic = check == CheckCatalogue.TaskFailed || check == CheckCatalogue.Baseline;
-        if (!isBasic && (isFull || check.Needs == Needs.Retry))
-        {
-            awaited = awaited.Append(CheckCatalogue.TaskFailed);
-        }
-
-        return isFull && check.IsDeep ? awaited.Append(CheckCatalogue.Restart) : awaited;
+        Check[] ofRestart = check.IsDeep ? [CheckCatalogue.Restart] : [];
+        var required = check.Requires.Select(CheckCatalogue.Find);
+        return isBasic ? [] : [.. required, CheckCatalogue.TaskFailed, .. ofRestart];
     }
 
     private string DescribeTime(TimeSpan before)
@@ -193,16 +188,8 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private TimeSpan Estimate(int jobs)
     {
         var shared = _pending.Sum(EstimateSecondsLeft) / jobs;
-        var longest = _pending.Select(EstimateSecondsToEnd).DefaultIfEmpty().Max();
+        var longest = _pending.Select(EstimateSecondsLeft).DefaultIfEmpty().Max();
         return TimeSpan.FromSeconds(Math.Max(shared, longest));
-    }
-
-    /// <summary>Estimates when a check will end. Even with a free parallel slot, it waits for its
-    /// prerequisite checks.</summary>
-    private double EstimateSecondsToEnd(Check check)
-    {
-        var waits = AwaitedBy(check).Where(_pending.Contains).Select(EstimateSecondsToEnd);
-        return waits.DefaultIfEmpty().Max() + EstimateSecondsLeft(check);
     }
 
     private double EstimateSecondsLeft(Check check)
@@ -222,7 +209,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private TimeSpan UsualTimeLeft(Check check)
     {
         var left = Durations.Max(check.Estimate, _jobTime);
-        if (_plan.Profile == Profile.Full && _jobTime == TimeSpan.Zero)
+        if (_jobTime == TimeSpan.Zero)
         {
             var livenessProbes = check.IsDeep ? 2 : 1;
             left += LivenessTime * livenessProbes;

@@ -198,7 +198,7 @@ internal static partial class GradeText
     /// framework's last output.</summary>
     public static IEnumerable<string> Evidence(CheckResult result)
     {
-        var remedies = RemediesOf(result.Findings);
+        var remedies = Describe(result.Findings, result.Rule);
         if (result.Verdict == Verdict.Weak)
         {
             return remedies;
@@ -244,7 +244,9 @@ internal static partial class GradeText
         string[] unverified = [.. grade.Checks.SelectMany(check => check.Unverified).Distinct()];
         if (unverified is not [])
         {
-            var advice = AdviseOn(unverified, grade.Facts.Seen.HasStatedHealth);
+            var advice = grade.Facts.Seen.HasStatedHealth
+                ? ""
+                : ". State what healthy means in [framework], or give --probe";
             yield return $"not verified: {JudgementText.List(unverified, countMax: 3)}{advice}; "
                 + "see mesosmock help verdicts";
         }
@@ -277,16 +279,6 @@ internal static partial class GradeText
     private static bool HasNotStarted(CheckResult result) =>
         result is { HasFailedToStart: true, ExitCode: not null } or { Played.HasNoFramework: true };
 
-    private static string AdviseOn(string[] unverified, bool hasStatedHealth)
-    {
-        if (unverified is [JudgementText.CanLaunch])
-        {
-            return ". --profile full tests that";
-        }
-
-        return hasStatedHealth ? "" : ". State what healthy means in [framework], or give --probe";
-    }
-
     /// <summary>Lists several causes in an overview, since the details of the first one fill a
     /// screen.</summary>
     private static List<string> Overview(GradeResult grade, IReadOnlyList<Cause> causes)
@@ -307,7 +299,7 @@ internal static partial class GradeText
         var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0;
         var more = CheckCatalogue.Of(Profile.Full).Count(one => one.Profile > grade.Plan.Profile);
         return isClean && more > 0 && !grade.Plan.IsSelection
-            ? ["", $"--profile full has {more} more checks, such as crashes and a removed id."]
+            ? ["", $"--profile full has {more} more checks, such as two failures at once."]
             : [];
     }
 
@@ -352,15 +344,19 @@ internal static partial class GradeText
         }
 
         var rule = blame.Finding?.Finding.Rule;
-        lines.AddRange(RemediesOf(result.Findings.Where(proven => proven.Finding.Rule != rule)));
+        lines.AddRange(Describe(result.Findings.Where(one => one.Finding.Rule != rule), null));
         return lines;
     }
 
-    private static IEnumerable<string> RemediesOf(IEnumerable<ProvenFinding> findings) => findings
-        .Select(proven => proven.Finding)
-        .Where(finding => finding.Severity > Severity.Hint)
-        .DistinctBy(finding => finding.Rule)
-        .SelectMany(finding => Wrap(Indent, $"{finding.Rule}: {finding.Remedy}"));
+    /// <summary>Only the rule that has decided gets its remedy. Other findings may be mere effects
+    /// of the mistake, which their remedies would not fit.</summary>
+    private static IEnumerable<string> Describe(IEnumerable<ProvenFinding> all, string? rule) =>
+        all
+            .Select(proven => proven.Finding)
+            .Where(finding => finding.Severity > Severity.Hint)
+            .DistinctBy(finding => finding.Rule)
+            .Select(one => $"{one.Rule}: {(one.Rule == rule ? one.Remedy : one.Message)}")
+            .SelectMany(line => Wrap(Indent, line));
 
     // Matches the line of an uncaught error in Python, Node, Java, .NET, Go and Rust.
     [GeneratedRegex(@"(Error|Exception)(:|$)|^panic:|panicked at")]

@@ -15,6 +15,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private bool _needsWork;
     private TimeSpan _firstTaskTime;
     private int _flaps;
+    private bool? _hasStatePerMock;
 
     /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
     /// a job whose process does not exit.</summary>
@@ -91,8 +92,12 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     {
         var messages = _results.SelectMany(result => result.Timeline.Messages);
         var findings = CheckVerdict.FindingsOf(Result).Select(proven => proven.Finding);
+
+        // The answer is about the newest mock, so ask before checks start beside this one.
+        _hasStatePerMock ??= plan.HasStatePerMock();
         return facts.With(plan.Design) with
         {
+            HasStatePerMock = _hasStatePerMock.Value,
             Seen = LastRun.Framework,
             Calls = [.. messages.Select(call => call.Text).Distinct()],
             NeedsWork = _needsWork,

@@ -31,31 +31,29 @@ internal sealed class FreshPlayer(
     /// a conflict is known, all checks are cancelled.</summary>
     public string? Conflict { get; private set; }
 
-    /// <summary>Whether checks were started in parallel with the baseline check.</summary>
-    public bool HasStartedEarly { get; private set; }
+    public bool HasStartedEarly => !_early.IsEmpty;
 
     private bool IsParallel => plan.Jobs > 1;
 
-    /// <summary>Starts checks while the fault-free baseline check still runs. Each is judged when
-    /// its result is requested, using the facts known at that time.</summary>
-    public void StartEarly(FrameworkFacts facts)
+    /// <summary>Starts checks before the results are known that they build on, as if those had
+    /// passed. Each is judged when its result is requested, by the facts known then.</summary>
+    /// <param name="facts">What is known so far.</param>
+    /// <param name="countMax">How many checks may run.</param>
+    public void StartEarly(FrameworkFacts facts, int countMax)
     {
-        // Start no check early in the full profile, where the steps of a check depend on the
-        // results of other checks.
-        if (plan.Profile == Profile.Full)
+        if (!IsParallel || facts is not { OutlastsSteps: true, AbortReason: null })
         {
             return;
         }
 
-        var independent = plan.Checks.Where(check => check != CheckCatalogue.Baseline
-            && check is { Requires: [], IsFromStart: false }
-            && facts.FindUnmetNeed(check.Needs) is null);
-
-        // The baseline check occupies one of the slots for parallel checks.
-        var chosen = independent.Take(plan.Jobs - 1);
-        foreach (var check in chosen.OrderByDescending(check => check.Estimate))
+        facts = facts with { SurvivesRestart = facts.FindUnmetNeed(Needs.Restart) is null };
+        var chosen = plan.Checks
+            .Where(check => check.BreaksSomething && plan.FindObstacle(check, facts) is null)
+            .OrderBy(check => check != CheckCatalogue.TaskFailed)
+            .ThenBy(check => check.IsDeep)
+            .Take(countMax);
+        foreach (var check in chosen.Except(_early.Keys).OrderByDescending(one => one.Estimate))
         {
-            HasStartedEarly = true;
             _early[check] = PlayAnewAsync(check, facts);
         }
     }
@@ -229,6 +227,17 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
             CheckStep.Wait(CheckStep.Steady, TimeLimit.Timeout));
     }
 
+    /// <summary>A framework that has exited as it may is steady, too.</summary>
+    public static bool IsReady(ScenarioResult healed) =>
+        healed is { Verdict: Verdict.Pass, Framework.HasExited: false };
+
+    /// <summary>A check does not apply if its framework is rightly gone since the last one.
+    /// </summary>
+    public static CheckResult ExcuseAbsence(CheckResult unclear, CheckResult? last) =>
+        last is { Check.MayExit: true }
+            ? new(unclear.Check, Verdict.NotApplicable, "the framework left in an earlier check")
+            : unclear;
+
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)
     {
         await earlier;
@@ -251,17 +260,14 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
             return _lastResult;
         }
 
-        var wasAllowedToLeave = _lastResult?.Check.Ending == Ending.Open;
-        return wasAllowedToLeave
-            ? new(check, Verdict.NotApplicable, "the framework left, which the last check allows")
-            : new(check, Verdict.Unclear, _abortReason);
+        return ExcuseAbsence(new(check, Verdict.Unclear, _abortReason), _lastResult);
     }
 
     /// <returns>Why the framework is not steady again; null if it is.</returns>
     private async Task<string?> HealOrExplainAsync(CheckResult last, FrameworkFacts facts)
     {
         var healed = await HealAsync(bed, last, facts);
-        return healed.Verdict == Verdict.Pass
+        return IsReady(healed)
             ? null
             : "the framework is not steady since an earlier check, and grade can only restart a "
                 + $"command after --: {CheckVerdict.WhyStopped(healed)}";
@@ -306,8 +312,10 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     {
         if (!await TryHealAsync(facts))
         {
-            _lastResult = await PlayOnNewMockAsync(check, facts);
-            return _lastResult;
+            var last = _lastResult;
+            var anew = await PlayOnNewMockAsync(check, facts);
+            _lastResult = anew;
+            return anew.HasFailedToStart ? SharedPlayer.ExcuseAbsence(anew, last) : anew;
         }
 
         var result = await bed.PlayAsync(check, facts, isSteady: true);
@@ -336,7 +344,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
         }
 
         var healed = await SharedPlayer.HealAsync(bed, _lastResult, facts);
-        return healed.Verdict == Verdict.Pass;
+        return SharedPlayer.IsReady(healed);
     }
 
     private async Task<CheckResult> PlayOnNewMockAsync(Check check, FrameworkFacts facts)

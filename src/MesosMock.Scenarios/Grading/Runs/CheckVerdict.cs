@@ -19,11 +19,11 @@ internal sealed class CheckVerdict(
 
     private SeenFramework Framework => result.Framework;
 
-    /// <summary>The result of the check's last own step, before the liveness test fails a task or
-    /// restarts the framework.</summary>
-    private StepResult Closing => result.Steps[file.OwnSteps.Count - 1];
+    /// <summary>The result of the wait for the recovery from the check's own failure.</summary>
+    private StepResult Closing => result.Steps[file.ClosingIndex];
 
-    private bool HasDied => Framework.HasExited && !check.MayExit && !HasExitedAsUsual;
+    private bool HasDied =>
+        Framework is { HasExited: true, Problem: not null } && !HasExitedAsUsual;
 
     private Moment? FirstFailure => result.Timeline.FirstFailure;
 
@@ -103,8 +103,7 @@ internal sealed class CheckVerdict(
         ProvenFinding[] findings = [.. FindingsOf(result).Where(IsWorseThanBaseline)];
         var plain = CreateResult(check, result, findings) with
         {
-            HasRecovered = check.Ending != Ending.Open
-                && Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
+            HasRecovered = Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
         var openingSteps = result.Steps.Take(file.Opening.Count);
         if (result.HasNoFramework || openingSteps.Any(step => step.Verdict != Verdict.Pass))
@@ -132,7 +131,6 @@ internal sealed class CheckVerdict(
             if (plain.HasRecovered)
             {
                 candidates.Add(JudgeLiveness(plain));
-                candidates.Add(JudgeGang(plain));
             }
         }
 
@@ -146,7 +144,7 @@ internal sealed class CheckVerdict(
             return judged;
         }
 
-        var unverified = FindUnverified();
+        var unverified = Framework.HasExited && !IsJob ? [] : FindUnverified();
         return judged with
         {
             Unverified = unverified,
@@ -159,13 +157,28 @@ internal sealed class CheckVerdict(
     {
         List<string> unverified = file.HoldsJobs ? [JudgementText.AllJobs] : [];
         unverified.AddRange(result.Unverified);
-        if (file.Liveness.Count > 0)
+        if (HasReplacedLastFailure())
         {
-            // The liveness test has made the framework launch a task.
-            unverified.Remove(JudgementText.CanLaunch);
+            var retriesJobs = IsQueue && file.Design.RetriesJobs is not false;
+            string[] ofQueue = retriesJobs ? [JudgementText.AllJobs] : [];
+            string[] tried =
+                [JudgementText.CanLaunch, JudgementText.Answers, JudgementText.Noticed, .. ofQueue];
+            unverified.RemoveAll(tried.Contains);
         }
 
         return unverified;
+    }
+
+    /// <summary>Whether the framework has launched a task after the liveness test failed one.
+    /// </summary>
+    private bool HasReplacedLastFailure()
+    {
+        var failed = result.Steps.Skip(file.OwnSteps.Count)
+            .SelectMany(step => step.Facts)
+            .SelectMany(action => action.Tasks)
+            .Select(task => result.Timeline.Lanes.LastOrDefault(lane => lane.Name == task.Id));
+        var end = failed.FirstOrDefault()?.Stretches.FindLast(one => one.Phase == Phase.Ended);
+        return result.Timeline.Launches.Any(lane => lane.Stretches[0].From >= end?.From);
     }
 
     /// <returns>Null for a single flap, which may be an update of its FrameworkInfo.</returns>
@@ -193,9 +206,10 @@ internal sealed class CheckVerdict(
     }
 
     /// <summary>Adds to a verdict based on a lint finding that the framework did recover.</summary>
-    private CheckResult? MentionRecovery(CheckResult? judged) => judged is { HasRecovered: true }
-        ? judged with { Sentence = $"{Sentences.DescribeRecovery()}, but {judged.Sentence}" }
-        : judged;
+    private CheckResult? MentionRecovery(CheckResult? judged) =>
+        judged is { HasRecovered: true, Check.Ending: not Ending.Open }
+            ? judged with { Sentence = $"{Sentences.DescribeRecovery()}, but {judged.Sentence}" }
+            : judged;
 
     /// <returns>Null if the framework has passed the last steps, or had none.</returns>
     private CheckResult? JudgeLiveness(CheckResult plain)
@@ -232,28 +246,7 @@ internal sealed class CheckVerdict(
         };
         return step.Verdict == Verdict.Fail
             ? Failed(plain, problem.Damage, sentence)
-            : Weak(plain, WeakReason.Other, $"{sentence}; that may be its backoff");
-    }
-
-    /// <returns>Null unless a gang has restarted more than once for one failure.</returns>
-    private CheckResult? JudgeGang(CheckResult plain)
-    {
-        if (!file.RestartsGang || facts.HasTimeLimit)
-        {
-            return null;
-        }
-
-        // The liveness test fails one more task.
-        var failures = file.Liveness.Count > 0 ? 2 : 1;
-        var launches = result.Timeline.Launches.Count();
-        if (launches <= failures * facts.GangSize)
-        {
-            return null;
-        }
-
-        const string Claim = "it restarted its tasks more than once for one failure";
-        plain = plain with { DecidingClaim = Claim, HasReplacedHealthyTask = true };
-        return Failed(plain, Damage.Wrong, Claim);
+            : Weak(plain, WeakReason.Other, $"{sentence}; that may be its policy");
     }
 
     private static CheckResult CreateResult(
@@ -426,7 +419,9 @@ internal sealed class CheckVerdict(
         }
 
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
-        if (waits.Any(wait => step.Duration - wait <= step.Step.Within))
+        var wasKeptWaiting = file.OwnSteps.Any(own => own.AwaitsReplacement);
+        if (waits.Any(wait => step.Duration - wait <= step.Step.Within)
+            || (wasKeptWaiting && step.Duration <= step.Step.Within))
         {
             // Not judged slow: how long to wait for an unreachable task is the framework's own
             // policy.

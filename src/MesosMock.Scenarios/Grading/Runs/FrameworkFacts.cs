@@ -28,8 +28,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             Naming: null)
         {
             HasProcess = true,
+            HasSpareAgent = true,
         },
-        ReplacesTasks = true,
         SurvivesRestart = true,
     };
 
@@ -58,8 +58,12 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>The types of the calls that the framework made without any fault.</summary>
     public IReadOnlyList<string> Calls { get; init; } = [];
 
-    /// <summary>Whether the framework is known to replace a failed task.</summary>
-    public bool ReplacesTasks { get; init; }
+    /// <summary>False once the framework has not replaced a failed task.</summary>
+    public bool ReplacesTasks { get; init; } = true;
+
+    /// <summary>Whether the framework has tasks, and surely still runs after some steps of a check,
+    /// unlike a batch job.</summary>
+    public bool OutlastsSteps => Kind is FrameworkKind.Service or FrameworkKind.Queue;
 
     /// <summary>Whether the framework is known to survive a restart of its process.</summary>
     public bool SurvivesRestart { get; init; }
@@ -94,6 +98,9 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>How long a new process takes from subscribing to its first task; zero if it is
     /// quick.</summary>
     public TimeSpan FirstTaskTime { get; init; }
+
+    /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
+    public bool HasStatePerMock { get; init; }
 
     /// <summary>Whether a batch job is known to skip work that it already did on another
     /// mock.</summary>

@@ -6,8 +6,7 @@ namespace MesosMock.Scenarios.Grading;
 /// that checks inject.</summary>
 internal static class GradeCluster
 {
-    public const string NoFollowers = "the check needs several masters: [master] count = 3";
-
+    private const int HeartbeatSeconds = 3;
     private const string Competitors = "emulation.resources.competitors";
 
     private static readonly TimeSpan JobTaskTime = TimeSpan.FromSeconds(3);
@@ -16,7 +15,7 @@ internal static class GradeCluster
     private static readonly (string Key, string Value)[] Defaults =
     [
         ("realistic", "true"),
-        ("master.heartbeat_interval", "3s"),
+        ("master.heartbeat_interval", $"{HeartbeatSeconds}s"),
         ("mesos.agent_count", "4"),
         ("emulation.task_state.delay_task_starting", "250ms"),
         ("emulation.task_state.delay_task_next_state", "250ms"),
@@ -174,12 +173,29 @@ internal static class GradeCluster
         return server with { Cluster = server.Cluster with { TaskRules = [.. own, finish] } };
     }
 
-    public static bool LacksFollowers(MasterServerOptions server, Check check) =>
-        check.NeedsFollowers && server.Cluster.FollowerPorts.Count == 0;
+    /// <summary>Why a check cannot run on a mock that it shares; null if it can.</summary>
+    public static string? FindLack(MasterServerOptions server, Check check) => server.Cluster switch
+    {
+        { FollowerPorts.Count: 0 } when check.NeedsFollowers =>
+            "the check needs several masters: [master] count = 3",
+        { HeartbeatInterval.TotalSeconds: HeartbeatSeconds } when check.NeedsUsualHeartbeats =>
+            "the check needs slow heartbeats: [master] heartbeat_interval = \"15s\"",
+        _ => null,
+    };
 
-    /// <summary>The same mock with two more masters, on free ports.</summary>
-    public static MasterServerOptions WithFollowers(MasterServerOptions server) =>
-        server with { Cluster = server.Cluster with { FollowerPorts = [0, 0] } };
+    /// <summary>Gives the mock what a check lacks. Further masters get free ports.</summary>
+    public static MasterServerOptions For(Check check, MasterServerOptions server)
+    {
+        if (FindLack(server, check) is null)
+        {
+            return server;
+        }
+
+        var cluster = check.NeedsFollowers
+            ? server.Cluster with { FollowerPorts = [0, 0] }
+            : server.Cluster with { HeartbeatInterval = new ClusterOptions().HeartbeatInterval };
+        return server with { Cluster = cluster };
+    }
 
     /// <returns>The pattern that drops a key; null for a key that is kept.</returns>
     private static string? FindDropped(ConfigurationRow row) =>

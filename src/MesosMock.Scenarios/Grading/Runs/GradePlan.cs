@@ -46,11 +46,19 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
     /// <summary>Whether the framework is started manually.</summary>
     public bool IsByHand { get; init; }
 
+    /// <summary>Why a check does not apply; null if it does, or if only trying can tell. The
+    /// profile <c>quick</c> is for a first look, so it lets a framework keep no state.</summary>
+    public string? FindObstacle(Check check, FrameworkFacts facts)
+    {
+        var isSpared = Profile == Profile.Quick && !IsSelection && !facts.HasStatePerMock
+            && check.Needs == Needs.Restart;
+        return facts.FindUnmetNeed(check.Needs)
+            ?? (isSpared ? "quick restarts only a framework with {state_dir} or --reset" : null);
+    }
+
     public GradePlan Stating(FrameworkDesign design) =>
         this with { Server = ScenarioReader.WithDesign(Server, design) };
 
     /// <summary>The same plan with the cluster that a check needs.</summary>
-    public GradePlan For(Check check) => GradeCluster.LacksFollowers(Server, check)
-        ? this with { Server = GradeCluster.WithFollowers(Server) }
-        : this;
+    public GradePlan For(Check check) => this with { Server = GradeCluster.For(check, Server) };
 }

@@ -82,7 +82,7 @@ internal sealed class Grader(
     {
         var run = new BaselineRun(plan, bed, listener)
         {
-            OnHealthyAsStated = facts => early?.StartEarly(facts),
+            OnHealthyAsStated = facts => early?.StartEarly(facts, plan.Jobs - 1),
         };
         _facts = await run.RunAsync();
         _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
@@ -98,10 +98,12 @@ internal sealed class Grader(
     /// other.</summary>
     private async Task JudgeFreshAsync(TestBed bed, FreshPlayer player)
     {
+        var hasRunBesideBaseline = player.HasStartedEarly;
         try
         {
             if (player.Conflict is null)
             {
+                player.StartEarly(_facts, plan.Jobs);
                 await JudgeAllAsync(player, isParallel: plan.Jobs > 1);
                 await RepeatFailuresAsync(player);
             }
@@ -120,7 +122,7 @@ internal sealed class Grader(
         await player.StopAsync();
         listener.OnConflict(why);
         _results.Clear();
-        if (player.HasStartedEarly)
+        if (hasRunBesideBaseline)
         {
             // Drop the lint findings: parallel copies of the framework that share a port or state
             // may have caused them.
@@ -233,15 +235,10 @@ internal sealed class Grader(
             return Task.FromResult(Report(unclear));
         }
 
-        if (_facts.FindUnmetNeed(check.Needs) is { } lack)
+        var ofCluster = player is FreshPlayer ? null : GradeCluster.FindLack(plan.Server, check);
+        if ((plan.FindObstacle(check, _facts) ?? ofCluster) is { } lack)
         {
             return Task.FromResult(Report(new CheckResult(check, Verdict.NotApplicable, lack)));
-        }
-
-        if (player is not FreshPlayer && GradeCluster.LacksFollowers(plan.Server, check))
-        {
-            var result = new CheckResult(check, Verdict.NotApplicable, GradeCluster.NoFollowers);
-            return Task.FromResult(Report(result));
         }
 
         var required = check.Requires.Select(CheckCatalogue.Find).ToList();
@@ -258,20 +255,16 @@ internal sealed class Grader(
     /// restart, which the liveness test relies on.</summary>
     private async Task<FrameworkFacts> LearnFactsAsync(Check check, ICheckPlayer player)
     {
-        var mayProbeLiveness = plan.Profile == Profile.Full
-            && _facts.Kind == FrameworkKind.Service
-            && check != CheckCatalogue.TaskFailed;
-        if (!mayProbeLiveness)
+        if (!NeedsTaskFailed(check))
         {
-            return _facts.KnownGangSize is null && DependsOnGang(check)
-                ? _facts.LearnDesign(await RunOnceAsync(CheckCatalogue.TaskFailed, player))
-                : _facts;
+            return _facts;
         }
 
         // Start the task-failure check and the restart check before the first await, and so on the
         // caller's thread.
         var failureRun = RunOnceAsync(CheckCatalogue.TaskFailed, player);
-        var restartRun = check.IsDeep ? RunOnceAsync(CheckCatalogue.Restart, player) : null;
+        var endsWithRestart = check.IsDeep && _facts.Kind == FrameworkKind.Service;
+        var restartRun = endsWithRestart ? RunOnceAsync(CheckCatalogue.Restart, player) : null;
         var afterFailure = await failureRun;
         var afterRestart = restartRun is null ? null : await restartRun;
         var facts = _facts.LearnDesign(afterFailure);
@@ -284,24 +277,15 @@ internal sealed class Grader(
         {
             // The liveness test may fail a task of any category, so the framework must have
             // recovered for all of them.
-            ReplacesTasks = afterFailure.HasRecovered,
+            ReplacesTasks = afterFailure.HasRecovered || afterFailure.Verdict == Verdict.Unclear,
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
     }
 
-    /// <summary>Whether a check may end a task and then forbid restarting the others, which a
-    /// gang-scheduled framework would do.</summary>
-    private bool DependsOnGang(Check check)
-    {
-        if (check == CheckCatalogue.TaskFailed || check.Needs == Needs.Nothing || plan.IsByHand)
-        {
-            return false;
-        }
-
-        // Without checkpointing, the restart of an agent ends its tasks.
-        var mayLoseTask = check.KeepsTasks && _facts.Seen.Info is not { Checkpoint: true };
-        return _facts.Kind == FrameworkKind.Batch || mayLoseTask;
-    }
+    /// <summary>A batch job has no liveness test, but may repeat more work if it is a gang.
+    /// </summary>
+    private bool NeedsTaskFailed(Check check) => check != CheckCatalogue.TaskFailed
+        && (_facts.OutlastsSteps || (check.Needs != Needs.Nothing && !plan.IsByHand));
 
     private async Task<CheckResult> JudgeAsync(
         Check check,
@@ -363,7 +347,8 @@ internal sealed class Grader(
 
     private static bool BlocksLaterChecks(CheckResult result)
     {
-        if (result.Verdict == Verdict.Unclear)
+        if (result is { Verdict: Verdict.Unclear }
+            or { Verdict: Verdict.Weak, HasFailedLiveness: true })
         {
             return false;
         }

@@ -61,9 +61,14 @@ internal sealed class TestBed(
     public async Task<CheckResult> PlayAsync(Check check, FrameworkFacts facts, bool isSteady)
     {
         var file = new CheckFile(check, facts, plan) { IsSteady = isSteady };
-        var assumptions = AssumptionsOf(check, facts, file, plan);
+        var assumptions = AssumptionsOf(check, facts, plan);
         var scenario = file.ScenarioOf(file.Steps).ToScenario(plan.Server, assumptions);
         var played = await PlayScenarioAsync(scenario);
+        if (file.Repair is not [] && played.Timeline.FirstFailure is not null)
+        {
+            await PlayAsync(assumptions, file.Repair);
+        }
+
         return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
     }
 
@@ -86,9 +91,8 @@ internal sealed class TestBed(
 
         // Leave the expected job outcome out of the comparison, since only a batch job is judged by
         // it.
-        (Assumptions, string) DescribePlay(FrameworkFacts known) => (
-            AssumptionsOf(check, known, FileOf(known), plan) with { Job = null },
-            TextOf(FileOf(known)));
+        (Assumptions, string) DescribePlay(FrameworkFacts known) =>
+            (AssumptionsOf(check, known, plan) with { Job = null }, TextOf(FileOf(known)));
     }
 
     /// <summary>Runs a scenario file as <c>scenario run</c> does, on a mock that was just
@@ -105,13 +109,13 @@ internal sealed class TestBed(
 
     private static string TextOf(CheckFile file) => file.ScenarioOf(file.Steps).ToToml();
 
-    private static Assumptions AssumptionsOf(
-        Check check, FrameworkFacts facts, CheckFile file, GradePlan plan) => new()
+    private static Assumptions AssumptionsOf(Check check, FrameworkFacts facts, GradePlan plan) =>
+        new()
         {
             Kind = facts.Kind,
             Job = facts.Seen.Job,
-            MayReplaceTasks = !check.KeepsTasks || facts.HasTimeLimit || file.RestartsGang,
-            MustKeepTasks = file.MustKeepTasks,
+            Design = new CheckFile(check, facts, plan).Design,
+            MayReplaceTasks = facts.HasTimeLimit,
             KnowsEndOfFailure = true,
             GangSize = facts.GangSize,
             Victim = facts.Victim,

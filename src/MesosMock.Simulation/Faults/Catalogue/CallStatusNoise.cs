@@ -33,6 +33,9 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
         Parameters = [Calls, Status, RetryAfter, Body],
     };
 
+    /// <summary>Whether each refusal says that the credentials are wrong.</summary>
+    public bool IsUnauthorized => Value(Status) is [401];
+
     private enum BodyKind
     {
         Html,

@@ -53,6 +53,20 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
         _stream = presence.Stream;
     }
 
+    /// <summary>Whether the master has told the framework that it cannot go on, for no fault of its
+    /// own. Unless another scheduler has taken over, the exit code must report an error.</summary>
+    public bool AllowsExit(int code)
+    {
+        var isUnauthorized = simulator.Faults.Rules.Any(rule => rule.Fault switch
+        {
+            AuthExpire => rule.LastFiredAt >= SteadyAt,
+            CallStatusNoise { IsUnauthorized: true } => rule.LastHitOf(Framework) >= SteadyAt,
+            _ => false,
+        });
+        var isRejected = presence.IsRemovedByOthers || isUnauthorized;
+        return presence.IsTakenOver || (isRejected && code != 0);
+    }
+
     /// <inheritdoc cref="Obstacles.Find"/>
     public Doubt? Find(
         Problem problem, HostFacts host, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)

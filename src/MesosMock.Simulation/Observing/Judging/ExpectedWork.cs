@@ -216,7 +216,9 @@ internal sealed class ExpectedWork(
     {
         var live = health is null ? tasks.Jobs : [.. tasks.Jobs, .. tasks.Services];
         var hasResubscribed = framework.ReregisteredAt >= _steadyAt;
-        var hasReason = hasResubscribed || live.Exists(task => task.OverAt is not null);
+        var lost = live.Count < 2 ? [] : baseline.Lost.ToList();
+        var hasReason =
+            hasResubscribed || lost is not [] || live.Exists(task => task.OverAt is not null);
         if (live.Count < 2 || !hasReason)
         {
             return null;
@@ -226,7 +228,10 @@ internal sealed class ExpectedWork(
         var hasSurplus = tasks.Running > baseline.Replicas && copies.All(isService);
         if (WorkComparison.NameCopies(copies, hasSurplus) is [])
         {
-            copies = new WorkHistory(framework, live).FindCopies(live.ToHashSet().Contains);
+            // The runs of a periodic job may overlap, so only its own failure counts for a job.
+            copies = new WorkHistory(framework, live).FindCopies(
+                live.ToHashSet().Contains,
+                task => (isService(task) ? lost : LostOf(task)).Min(other => other.OverAt));
         }
 
         if (copies is not [var older, var newer])
@@ -239,6 +244,12 @@ internal sealed class ExpectedWork(
         if (older.OverAt is not null)
         {
             _doubled = [older, newer];
+            return twice;
+        }
+
+        var isReplacedTwice = LostOf(older).Exists(task => task.OverAt <= older.LaunchedAt);
+        if (isReplacedTwice && isService(older))
+        {
             return twice;
         }
 
@@ -257,6 +268,9 @@ internal sealed class ExpectedWork(
         return isService(older) && design.ReplacesHealthyTasks is null
             ? twice
             : twice with { Kind = ProblemKind.HealthyTaskCopied, IsFinal = true };
+
+        List<ClusterTask> LostOf(ClusterTask task) =>
+            lost.FindAll(other => WorkHistory.WorkOf(other) == WorkHistory.WorkOf(task));
     }
 
     private Problem? FindLostJobs(Framework framework, TaskSurvey tasks)

@@ -29,9 +29,6 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <see cref="KillsByDesign"/>.</summary>
     public FrameworkDesign Design { get; set; } = new();
 
-    /// <inheritdoc cref="JudgeSettings.MustKeepTasks"/>
-    public bool MustKeepTasks { get; set; }
-
     public void OnSteady(TaskSurvey tasks, Presence presence)
     {
         Tasks = tasks.Services;
@@ -58,12 +55,6 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <returns>The harm that the framework has done since it was steady; null for none.</returns>
     public Problem? Poll(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
-        if (MustKeepTasks && _harm is null)
-        {
-            _harm = FindAnyHarm(presence.Framework, tasks, copies);
-            return _harm;
-        }
-
         if (_harm is not null || _mayReplaceTasks)
         {
             return _harm;
@@ -77,7 +68,7 @@ internal sealed class HealthyTasks(Simulator simulator)
         {
             // Protect the replacement tasks, too: a duplicated failure update is no reason to kill
             // them.
-            Tasks = [.. Tasks.Union(tasks.Services.Where(task => task.State == TaskState.Running))];
+            Tasks = [.. Tasks.Union(tasks.Services)];
         }
 
         foreach (var task in Tasks)
@@ -87,7 +78,7 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         var killed = FindKilled();
         NoteLaunches(framework, hasKilled: killed.Length > 0);
-        var hasKilledHealthyTask = killed.Length > 0 && !MayKill();
+        var hasKilledHealthyTask = killed.Length > 0 && !MayKill(killed.Length);
         if (!_isInterrupted)
         {
             if (hasKilledHealthyTask)
@@ -116,19 +107,6 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         _harm = DescribeHarm(framework, hasKilledHealthyTask ? killed : [], copies);
         return _harm;
-    }
-
-    private Problem? FindAnyHarm(
-        Framework framework, TaskSurvey tasks, IReadOnlyList<string> copies)
-    {
-        // The framework must not kill a replacement task either.
-        Tasks = [.. Tasks.Union(tasks.Services)];
-        foreach (var task in Tasks)
-        {
-            NoteDisturbances(task);
-        }
-
-        return DescribeHarm(framework, FindKilled(), copies);
     }
 
     private Problem? DescribeHarm(
@@ -171,13 +149,14 @@ internal sealed class HealthyTasks(Simulator simulator)
     /// <summary>Whether a task has ended, and not by its framework's KILL.</summary>
     private bool HasEnded(ClusterTask task) => _ended.Contains(task);
 
-    /// <summary>Whether the framework may kill healthy tasks. A gang scheduler restarts all tasks
-    /// when one ends, so kills are allowed from that end until the next launch.</summary>
-    private bool MayKill()
+    /// <summary>Whether the framework may kill this many healthy tasks. A gang restarts its tasks
+    /// when one ends. If its size is unknown, it may kill until its next launch.</summary>
+    private bool MayKill(int count)
     {
-        var hasUnreplacedEnd = _ended.Count > _endedAtLaunch;
-        var mayBeGang = Design.GangSize is not 1;
-        return (hasUnreplacedEnd && mayBeGang) || _mayReplaceTasks;
+        var isGangRestart = Design.GangSize is { } size
+            ? count <= _ended.Count * (size - 1)
+            : _ended.Count > _endedAtLaunch;
+        return isGangRestart || _mayReplaceTasks;
     }
 
     /// <summary>Finds the healthy tasks that the framework killed. Killing the rest of a pod after

@@ -86,6 +86,9 @@ internal sealed class Judge
     /// problem.</summary>
     public Doubt? Doubt { get; private set; }
 
+    /// <summary>Whether its process has exited as <see cref="AllowsExit"/> says.</summary>
+    public bool HasAllowedExit { get; private set; }
+
     /// <summary>Whether the framework has had tasks that end by themselves.</summary>
     public bool HasJobs { get; private set; }
 
@@ -119,7 +122,6 @@ internal sealed class Judge
             || (expected is { IsBystander: false, Kind: FrameworkKind.Service }
                 && _simulator.Options.StatesQueue);
         _healthy.Design = Design;
-        _healthy.MustKeepTasks = expected.MustKeepTasks;
         if (learnsAnew)
         {
             _workload = null;
@@ -219,19 +221,21 @@ internal sealed class Judge
     public void CheckPrecondition() =>
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
+    /// <inheritdoc cref="Excuses.AllowsExit"/>
+    public bool AllowsExit(int code) => HasAllowedExit || _excuses.AllowsExit(code);
+
     /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
     public void Poll(HostFacts host)
     {
         var absence = Refresh(host);
-        if (host.ExitCode is { } code && _presence.Stream is null)
+        var exitCode = _presence.Stream is null ? host.ExitCode : null;
+        if (exitCode is { } code)
         {
-            var mayLeave = code == 0 && _presence.IsTakenOver;
-            absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = !mayLeave };
+            absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = true };
         }
 
-        Problem = Expected.Kind == FrameworkKind.Batch
-            ? ExamineBatchJob(absence, host)
-            : ExamineService(absence, host.MayFinish || Design.Kind == FrameworkKind.Batch);
+        HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
+        Problem = HasAllowedExit ? null : Examine(absence, host);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)
         {
             Problem = final with { IsFinal = false };
@@ -352,6 +356,11 @@ internal sealed class Judge
         _liveJobs = Expected.IgnoresJobs ? [] : _tasks.Jobs.FindAll(job => !job.IsKillAsked);
     }
 
+    private Problem? Examine(Problem? absence, HostFacts host) =>
+        Expected.Kind == FrameworkKind.Batch
+            ? ExamineBatchJob(absence, host)
+            : ExamineService(absence, host.MayFinish || Design.Kind == FrameworkKind.Batch);
+
     private Problem? ExamineService(Problem? absence, bool mayFinish)
     {
         var hasLeft = absence is { Kind: ProblemKind.Left }
@@ -390,7 +399,7 @@ internal sealed class Judge
         // A recovery may have a burst of calls, so a flood counts only after the calm time.
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
         var silence = FindSilence();
-        return FindLateAcknowledgement()
+        return _answers.FindLateAcknowledgement()
             ?? (wasFlooding ? FindFlood() : null)
             ?? (silence is { Kind: ProblemKind.Unanswered } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
@@ -457,7 +466,7 @@ internal sealed class Judge
             return WorkComparison.Changing(busy);
         }
 
-        return FindLateAcknowledgement() ?? FindRecentChange(FindLearningTime());
+        return _answers.FindLateAcknowledgement() ?? FindRecentChange(FindLearningTime());
     }
 
     /// <summary>Tasks that end by themselves count as replicas if the framework has no others, and
@@ -549,21 +558,6 @@ internal sealed class Judge
 
         var pending = HasStatedHealth ? _health.TrackPending() : null;
         return pending is null ? null : new(ProblemKind.RecentChange, Name) { Detail = pending };
-    }
-
-    private Problem? FindLateAcknowledgement()
-    {
-        var limit = Steadiness.AcknowledgementTime * _simulator.Clock.Speed;
-        var late = _simulator.PendingStatuses.Views
-            .TakeWhile(wait => _simulator.Now - wait.Since > limit)
-            .FirstOrDefault(wait => wait.FrameworkId == Framework.Id);
-        if (late is null)
-        {
-            return null;
-        }
-
-        var subject = late.TaskId?.Value ?? "an operation";
-        return new(ProblemKind.UpdateUnacknowledged, Name) { Tasks = [subject] };
     }
 
     private Problem? FindFlood() => _calls.IsFlood

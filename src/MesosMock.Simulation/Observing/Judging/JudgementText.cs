@@ -12,6 +12,7 @@ internal static class JudgementText
     public const string CanLaunch = "that it can still launch";
     public const string Noticed = "that the failure has reached it";
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
+    public const string AllowedExit = "its process has exited, as it may after this failure";
 
     private const int NamesMax = 5;
 

@@ -29,15 +29,15 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     public TimeSpan AbsentFor => simulator.Observers.RealTime.Now - _presentAt;
 
-    private bool IsRemoved => Framework.UnregisteredAt is not null;
-
-    private string Name => Framework.Info.Name;
-
     /// <summary>
     /// Whether the framework was removed regardless of its behaviour, so that it needs a new id: by
     /// an action, or because its failover timeout ran out while the mock was stalled.
     /// </summary>
-    private bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
+    public bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
+
+    private bool IsRemoved => Framework.UnregisteredAt is not null;
+
+    private string Name => Framework.Info.Name;
 
     private bool HasTimedOutByItself =>
         Framework.HasTimedOut && !HasMockStoodStillSincePresent;

@@ -200,23 +200,11 @@ internal sealed class Recovery
             return new(Verdict.Unclear, Doubt: failures.Miss);
         }
 
-        List<string> unverified = [.. soFar.Unverified];
-        if (failures.Newest > after && failures.NewestNoticed <= after)
-        {
-            unverified.Add(JudgementText.Noticed);
-        }
-
-        if (failures.NewestShortened > after)
-        {
-            unverified.Add(JudgementText.FullOutage(failures.FullOutage));
-        }
-
-        if (Policy.AwaitsEnd && failures.Planned is { At: not null } unseen)
-        {
-            unverified.Add(unseen.Unverified);
-        }
-
-        return soFar with { Unverified = unverified };
+        var pass = Verdicts.WithUntested(
+            soFar,
+            isNoticed: failures.Newest <= after || failures.NewestNoticed > after,
+            failures.NewestShortened > after ? failures.FullOutage : null);
+        return Policy.AwaitsEnd ? Verdicts.WithUnseen(pass, failures.Planned) : pass;
     }
 
     private Decision DecideUnsteady(Problem problem, Poll poll, PlannedStep? awaited)

@@ -97,6 +97,21 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
             : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
     }
 
+    public Problem? FindLateAcknowledgement()
+    {
+        var limit = Steadiness.AcknowledgementTime * simulator.Clock.Speed;
+        var late = simulator.PendingStatuses.Views
+            .TakeWhile(wait => simulator.Now - wait.Since > limit)
+            .FirstOrDefault(wait => wait.FrameworkId == Framework.Id);
+        if (late is null)
+        {
+            return null;
+        }
+
+        var subject = late.TaskId?.Value ?? "an operation";
+        return new(ProblemKind.UpdateUnacknowledged, Framework.Info.Name) { Tasks = [subject] };
+    }
+
     private bool HasUnansweredOffers() =>
         Metrics.HasOffersSinceLastCall && Framework.Offers.Count > 0;
 

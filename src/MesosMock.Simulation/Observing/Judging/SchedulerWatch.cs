@@ -18,6 +18,10 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
+    private IEnumerable<Judge> OwnJudges => judges.All.Append(simulator.Observers.Awaited.Judge)
+        .OfType<Judge>()
+        .Where(judge => judge.Framework.Info.Name == Name);
+
     public void Update(SchedulerView? view)
     {
         View = view;
@@ -36,6 +40,10 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 
     /// <inheritdoc cref="MayBeDone(int, bool)"/>
     public bool MayBeDone(int exitCode) => MayBeDone(exitCode, exitCode == 0 && RunsServices());
+
+    /// <summary>Whether an exit is no crash, so that the judge has the verdict.</summary>
+    public bool MayExit(int exitCode) =>
+        MayBeDone(exitCode) || OwnJudges.Any(judge => judge.AllowsExit(exitCode));
 
     public HostFacts FactsFor(Judge judge)
     {
@@ -57,8 +65,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// </summary>
     private bool RunsServices()
     {
-        var all = judges.All.Append(simulator.Observers.Awaited.Judge).OfType<Judge>();
-        if (all.Any(judge => judge.Framework.Info.Name == Name && HasReplicas(judge)))
+        if (OwnJudges.Any(judge => judge.Steady is { Replicas: > 0 }))
         {
             return true;
         }
@@ -69,6 +76,4 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
             .SelectMany(framework => framework.Tasks)
             .Any(task => Steadiness.IsLive(task) && task.IsService(simulator));
     }
-
-    private static bool HasReplicas(Judge judge) => judge.Steady is { Replicas: > 0 };
 }

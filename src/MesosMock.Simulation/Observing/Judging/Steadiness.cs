@@ -61,10 +61,6 @@ internal record JudgeSettings
     /// <summary>Whether the framework may have a reason to kill a healthy task or to launch it
     /// again.</summary>
     public bool MayReplaceTasks { get; init; }
-
-    /// <summary>Whether the failure is known to give the framework no reason to kill or relaunch a
-    /// healthy task.</summary>
-    public bool MustKeepTasks { get; init; }
 }
 
 /// <summary>The work of a framework at a failure, from which a test of that failure starts.

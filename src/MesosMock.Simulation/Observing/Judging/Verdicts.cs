@@ -38,6 +38,29 @@ internal static class Verdicts
         return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
     }
 
+    /// <summary>Adds to a pass what its failure has not tested.</summary>
+    /// <param name="pass">The pass.</param>
+    /// <param name="isNoticed">Whether the failure has reached the framework.</param>
+    /// <param name="fullOutage">The length of an outage that was shortened; null for none.</param>
+    public static Judgement WithUntested(Judgement pass, bool isNoticed, TimeSpan? fullOutage)
+    {
+        pass = isNoticed ? pass : With(pass, JudgementText.Noticed);
+        return fullOutage is { } length ? With(pass, JudgementText.FullOutage(length)) : pass;
+    }
+
+    /// <summary>Adds to a pass that it has come before a planned step of its failure.</summary>
+    public static Judgement WithUnseen(Judgement pass, PlannedStep? planned) =>
+        planned is { At: not null } ? With(pass, planned.Unverified) : pass;
+
+    /// <summary>The pass under a ratio, which may leave no calm time between its failures.
+    /// </summary>
+    public static Judgement OfRatio(Judgement soFar, Problem? problem)
+    {
+        var pass = soFar.HasRecovered ? soFar : new(Verdict.Pass);
+        var isMissingWork = problem is { Damage: Damage.Lost };
+        return isMissingWork ? With(pass, "that it mends the newest failure") : pass;
+    }
+
     /// <summary>The judgement on the framework's health before a failure. If the user's health
     /// condition does not hold then, nothing is tested.</summary>
     public static Judgement OfPrecondition(Judgement judgement) =>
@@ -49,6 +72,9 @@ internal static class Verdicts
     /// user, makes a verdict unclear. Such a doubt hides no crash and no lint error.</summary>
     public static bool IsExcusable(Verdict verdict, bool hasCrashed, bool hasLintError) =>
         verdict is not (Verdict.Pass or Verdict.Skipped) && !hasCrashed && !hasLintError;
+
+    private static Judgement With(Judgement pass, string unverified) =>
+        pass with { Unverified = [.. pass.Unverified, unverified] };
 
     private static (int Verdict, bool IsHarmed) RankOf(Judgement judgement)
     {

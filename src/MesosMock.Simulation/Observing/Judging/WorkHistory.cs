@@ -91,7 +91,12 @@ internal sealed class WorkHistory
 
     /// <summary>Two live tasks with the same name, command and stem of their ids, the older
     /// one first; none if all work runs once.</summary>
-    public ClusterTask[] FindCopies(Func<ClusterTask, bool> isMeant)
+    /// <param name="isMeant">Selects the tasks that may be copies.</param>
+    /// <param name="failedAt">Says when a failure has given the framework a chance to launch a
+    /// task's work twice; null for no such failure. Only earlier tasks show what is one piece.
+    /// </param>
+    public ClusterTask[] FindCopies(
+        Func<ClusterTask, bool> isMeant, Func<ClusterTask, Instant?> failedAt)
     {
         var pieces = _tasks.ToLookup(WorkOf);
         if (pieces.Count < 2)
@@ -102,7 +107,14 @@ internal sealed class WorkHistory
         foreach (var piece in pieces)
         {
             var running = piece.Where(task => Runs(task) && isMeant(task)).Take(2).ToArray();
-            if (running is [{ State: TaskState.Running }, _] && IsOnePiece(piece))
+            if (running is not [{ State: TaskState.Running } older, _])
+            {
+                continue;
+            }
+
+            var time = failedAt(older);
+            var earlier = piece.Where(task => task.LaunchedAt <= time).ToList();
+            if (IsOnePiece(earlier is [] ? piece : earlier))
             {
                 return running;
             }

@@ -18,8 +18,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
 
     private bool _isHarmed;
-    private bool _wasLate;
-    private IReadOnlyList<string> _unverified = [];
+
+    // The worst of the judge's passes; it has no verdict before the first.
+    private Judgement _passed = new(Verdict.Open);
     private Comeback? _firstRecovery;
     private Comeback? _recovery;
     private bool _isRecoveryFirm;
@@ -84,6 +85,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return null;
         }
 
+        if (all[0].HasAllowedExit)
+        {
+            return $"; {JudgementText.AllowedExit}";
+        }
+
         if (all[0].HasStatedHealth)
         {
             return ", healthy as stated";
@@ -135,10 +141,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
-        _wasLate |= judgement.Verdict == Verdict.Weak;
         if (judgement.HasRecovered)
         {
-            _unverified = [.. _unverified.Union(judgement.Unverified).Take(UnverifiedMax)];
+            var worst = _passed.HasRecovered ? Verdicts.Worst([_passed, judgement]) : judgement;
+            _passed = worst with { Unverified = [.. worst.Unverified.Take(UnverifiedMax)] };
         }
 
         if (Problem is { } problem)
@@ -233,25 +239,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return Pending(line, planned.Text);
         }
 
-        List<string> unverified = [.. _unverified];
-        if (!cause.IsNoticed && !cause.IsRepair)
-        {
-            unverified.Add(JudgementText.Noticed);
-        }
-
-        if (cause.FullOutage is { } length)
-        {
-            unverified.Add(JudgementText.FullOutage(length));
-        }
-
+        var isNoticed = cause.IsNoticed || cause.IsRepair;
+        var passed = Verdicts.WithUntested(line.Judgement, isNoticed, cause.FullOutage);
         var remark = planned is null ? "" : $"; {planned.Text}";
-        var text = line.Text + remark + JudgementText.NotVerified(unverified);
-        if (planned is { At: not null })
-        {
-            unverified.Add(planned.Unverified);
-        }
-
-        return new(line.Outcome, text, line.Judgement with { Unverified = unverified });
+        var text = line.Text + remark + JudgementText.NotVerified(passed.Unverified);
+        return new(line.Outcome, text, Verdicts.WithUnseen(passed, planned));
     }
 
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
@@ -320,12 +312,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private LastLine DescribeRatio(Doubt lasting)
     {
         var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
-        var unverified = Problem is { Damage: Damage.Lost }
-            ? [.. _unverified, "that it mends the newest failure"]
-            : _unverified;
-        var text = $"{failures}; {lasting.Subject} goes on{JudgementText.NotVerified(unverified)}";
-        var verdict = _wasLate ? Verdict.Weak : Verdict.Pass;
-        return new(StoryOutcome.Recovered, text, new(verdict) { Unverified = unverified });
+        var passed = Verdicts.OfRatio(_passed, Problem);
+        var text = $"{failures}; {lasting.Subject} goes on";
+        return new(
+            StoryOutcome.Recovered, text + JudgementText.NotVerified(passed.Unverified), passed);
     }
 
     /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's
@@ -374,12 +364,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private LastLine DescribeSteady(bool isFollowed)
     {
         var open = new Judgement(Verdict.Open);
-        var passed = new Judgement(_wasLate ? Verdict.Weak : Verdict.Pass);
         if (_recovery is not { } recovery)
         {
             return isFollowed
                 ? new(StoryOutcome.Open, $"no harm so far{Running}", open)
-                : new(StoryOutcome.Unharmed, $"no harm{Running}", passed);
+                : new(StoryOutcome.Unharmed, $"no harm{Running}", _passed);
         }
 
         if (!_isRecoveryFirm)
@@ -405,7 +394,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
         }
 
-        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, passed);
+        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, _passed);
     }
 
     private string DescribeNewest(Comeback recovery) =>
