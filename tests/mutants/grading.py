@@ -90,22 +90,35 @@ class Grader:
 
     def grade(self, framework: list[str], folder: Path, stage: str, checks: list[str]) -> Result:
         """Runs the checks, and repeats those that get no verdict."""
-        seconds = processor_seconds = 0.0
+        runs: list[Result] = []
         for attempt in range(1, TRIES_MAX + 1):
             name = f"{stage}-{attempt}"
-            command = self.command_of(framework, name, stage, checks)
-            began = time.monotonic()
-            processor_seconds += self.run(command, folder, name)
-            seconds += time.monotonic() - began
-            report = read_report(folder / f"{name}.json")
-            if report is None:
-                raise GradeError(f"grade wrote no report; see {folder / name}.txt")
-            result = judge(report, stage)
-            if result.outcome != Outcome.UNCLEAR:
+            runs.append(self.grade_once(framework, folder, name, stage, checks))
+            if runs[-1].is_finding and stage != "baseline" and not self.is_whole:
+                # So many checks at once can starve a framework, which then looks slow or deaf.
+                alone = runs[-1].checks[:1]
+                runs.append(self.grade_once(framework, folder, f"{name}-alone", stage, alone))
+                if not runs[-1].is_finding:
+                    runs.append(Result(Outcome.UNCLEAR, [], ["its finding did not come again"]))
+            if runs[-1].outcome != Outcome.UNCLEAR:
                 break
-            checks = result.checks or checks
-        result.seconds = round(seconds, 1)
-        result.processor_seconds = round(processor_seconds, 1)
+            checks = runs[-1].checks or checks
+        result = runs[-1]
+        result.seconds = round(sum(run.seconds for run in runs), 1)
+        result.processor_seconds = round(sum(run.processor_seconds for run in runs), 1)
+        return result
+
+    def grade_once(
+        self, framework: list[str], folder: Path, name: str, stage: str, checks: list[str]
+    ) -> Result:
+        began = time.monotonic()
+        processor_seconds = self.run(self.command_of(framework, name, stage, checks), folder, name)
+        report = read_report(folder / f"{name}.json")
+        if report is None:
+            raise GradeError(f"grade wrote no report; see {folder / name}.txt")
+        result = judge(report, stage)
+        result.seconds = time.monotonic() - began
+        result.processor_seconds = processor_seconds
         return result
 
     def command_of(
