@@ -117,7 +117,7 @@ public sealed class TestRouteTests
             step = [
               { do = "agents add" },
               { wait = "event(SUBSCRIBED)", within = "2m" },
-              { do = "frameworks remove all" },
+              { do = "frameworks disconnect all" },
               { after = "2s", expect = "{{expected}}", within = "2m" },
             ]
             """);
