@@ -12,6 +12,9 @@ public sealed class FieldBugTests
     private const string OnCall = "        call = {\"type\": kind,";
     private const string Missing = "did not run again|[02] tasks running";
 
+    // During a failover, the sample's random pauses grow to 8 s. That must not count as slow.
+    private const string Patient = "replicas = 3\ncalm_time = '2s'\ntimeout = '60s'";
+
     [FactWith("python3", "sh", "curl")]
     public Task A_check_gives_no_help_and_has_the_verdict_of_a_scenario() =>
         Task.WhenAll(ReplaceTwiceAsync(), LoseAgentAsync(), RemoveIdAsync());
@@ -89,7 +92,10 @@ public sealed class FieldBugTests
         const string Count = "        self.streams = getattr(self, 'streams', 0) + 1\n";
         const string Skip = "        if kind == 'RECONCILE' and self.streams > 2: return True\n";
         const string OnSubscribed = "        self.id = subscribed[";
-        var once = new EditedRun("", OnSubscribed, Count + OnSubscribed, OnCall, Skip + OnCall);
+        var once = new EditedRun("", OnSubscribed, Count + OnSubscribed, OnCall, Skip + OnCall)
+        {
+            Stated = Patient,
+        };
 
         return once.GradeAsync("twice-failover", 0, "weak twice-failover it did not reconcile");
     }
@@ -112,7 +118,7 @@ public sealed class FieldBugTests
     private static Task FailWithoutLeaderAsync()
     {
         const string Failover = "{ do = 'master failover' },";
-        var correct = new EditedRun("tasks force task(name=web-1) FAILED");
+        var correct = new EditedRun("tasks force task(name=web-1) FAILED") { Stated = Patient };
         var deaf = correct with { Edits = ["\"TASK_FAILED\", ", ""] };
 
         return Task.WhenAll(
