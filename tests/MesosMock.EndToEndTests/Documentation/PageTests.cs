@@ -133,6 +133,17 @@ public sealed partial class PageTests
         Assert.Empty(broken);
     }
 
+    /// <summary>The page marks each term in bold or italics. A glossary table would escape that
+    /// count.</summary>
+    [Fact]
+    public void The_page_of_concepts_explains_at_most_twelve_terms()
+    {
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "CONCEPTS.md"));
+
+        Assert.InRange(Emphasis().Count(page), 1, 12);
+        Assert.DoesNotContain("|---", page, StringComparison.Ordinal);
+    }
+
     private static string Plain(string line) => line.Trim();
 
     /// <summary>The anchors that Git hosts generate from a page's headings.</summary>
@@ -146,4 +157,7 @@ public sealed partial class PageTests
 
     [GeneratedRegex("""[^\w\- ]""")]
     private static partial Regex NotInAnchors();
+
+    [GeneratedRegex("""\*+[^*]+\*+""")]
+    private static partial Regex Emphasis();
 }
