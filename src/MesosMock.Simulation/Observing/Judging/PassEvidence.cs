@@ -41,7 +41,7 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
             clauses.Add($"that it meant to kill {JudgementText.List(ToleratedKills)}");
         }
 
-        if (answers.IsSilent && _launchesAtAction >= 0)
+        if (answers.IsSilent && !hasLaunched && _launchesAtAction >= 0)
         {
             clauses.Add(JudgementText.Answers);
         }

@@ -77,7 +77,7 @@ internal sealed class RepeatedJobs
                 continue;
             }
 
-            if (first == task || first.AgentState != TaskState.Finished)
+            if (first == task || first.AgentState != TaskState.Finished || WasReportedLost(first))
             {
                 continue;
             }
@@ -117,14 +117,12 @@ internal sealed class RepeatedJobs
 
     private static bool IsFinished(ClusterTask task) => task.State == TaskState.Finished;
 
+    /// <summary>A framework that was told of a job's loss has a reason to run it again.</summary>
+    private static bool WasReportedLost(ClusterTask job) => !IsFinished(job)
+        || job.Earlier.Any(old => old.Status.State is TaskState.Unreachable or TaskState.Lost);
+
     /// <summary>Whether a queue has launched a job again because it subscribed again. Periodic jobs
     /// all begin at the start, while a queue takes new work when a job has finished.</summary>
-    private bool IsForgottenJob(ClusterTask first, ClusterTask second, Framework framework)
-    {
-        var wasReportedLost = first.State != TaskState.Finished || first.Earlier.Any(
-            earlier => earlier.Status.State is TaskState.Unreachable or TaskState.Lost);
-        return !wasReportedLost
-            && first.LaunchedAt >= _firstFinishAt
-            && IsLaunchedOnNewStream(second, framework);
-    }
+    private bool IsForgottenJob(ClusterTask first, ClusterTask second, Framework framework) =>
+        first.LaunchedAt >= _firstFinishAt && IsLaunchedOnNewStream(second, framework);
 }

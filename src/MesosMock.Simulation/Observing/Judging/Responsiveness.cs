@@ -15,6 +15,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
     private bool _holdsOffers;
     private bool _hasAnsweredLate;
+    private long _launchesAtStep;
     private Instant _answeredAt;
 
     // The framework's oldest offer, and since when the framework could certainly have answered it.
@@ -38,6 +39,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     public void OnStep()
     {
         _hasAnsweredLate = false;
+        _launchesAtStep = Framework.Launches;
         _silence = null;
     }
 
@@ -120,9 +122,10 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
     private bool MustAnswer()
     {
-        // A framework that has never declined an offer may be one that holds them.
-        var mayHold = Metrics is { OffersDeclined: 0, HasCalledSinceSubscribe: true }
-            && !HasUnansweredUpdates();
+        // A framework that has just launched, or has never declined, may hold its next offers.
+        var hasAnswered = Framework.Launches > _launchesAtStep
+            || Metrics is { OffersDeclined: 0, HasCalledSinceSubscribe: true };
+        var mayHold = hasAnswered && !HasUnansweredUpdates();
         return !mayHold && !simulator.Faults.Rules.Any(MayHaveSwallowedMessage);
     }
 
