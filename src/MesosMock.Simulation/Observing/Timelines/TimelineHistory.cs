@@ -33,6 +33,8 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
     private double Now => SecondsOf(simulator.Now);
 
+    private TimeSpan RealNow => simulator.Observers.RealTime.Now;
+
     /// <summary>Cuts a name that a framework has chosen, so that a lane has a bound in bytes.
     /// </summary>
     public static string Clip(string name) => name.Length <= NameLengthMax
@@ -159,16 +161,16 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     }
 
     /// <summary>Notices that a stream has ended, that its framework's process stands still, or that
-    /// the judge has found copies.</summary>
+    /// the judge has found copies or a hot loop.</summary>
     public void EndTurn()
     {
         // The story may have got its verdict in this turn, so it is replaced only afterwards.
-        JoinCopies(_openStory?.End.Problem);
+        ShowProblem(_openStory?.End.Problem);
         _openStory = stories.NeedsTurns ? FindOpenStory() : null;
         foreach (var stream in _streams)
         {
             var outage = FindOutage(stream);
-            if (outage != stream.Outage)
+            if (outage != stream.Outage || stream.HasLeftLoop(RealNow))
             {
                 var phase = outage is null ? Phase.Well : Phase.Away;
                 stream.Set(new(Now, phase, outage ?? LaneStates.Connected));
@@ -182,13 +184,18 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private StoryDraft FindOpenStory() =>
         stories.Drafts.LastOrDefault(static draft => draft.IsFollowed, stories.Drafts[0]);
 
-    private void JoinCopies(Problem? problem)
+    private void ShowProblem(Problem? problem)
     {
         var isNew = !ReferenceEquals(problem, _lastProblem);
         _lastProblem = problem;
         if (isNew && problem is { Damage: Damage.Twice })
         {
             _work.Join(FindTasks(problem));
+        }
+        else if (isNew && problem is { Kind: ProblemKind.CallFlood })
+        {
+            _streams.Find(stream => stream.Framework.Info.Name == problem.Framework)
+                ?.BeginLoop(Now, RealNow, problem.Found);
         }
     }
 
@@ -250,6 +257,11 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     /// <summary>The lane of all frameworks with one name, and the newest of them.</summary>
     private sealed class WatchedStream(Framework framework, Lane lane)
     {
+        private const double SampleSeconds = 5;
+
+        // The last count of a hot loop's calls, and the judge's rate; null without a loop.
+        private (TimeSpan At, long Calls, double Rate)? _loop;
+
         public Framework Framework { get; set; } = framework;
 
         public Lane Lane { get; private set; } = lane;
@@ -263,6 +275,26 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         {
             Lane = Continue(Lane, next);
             Outage = next.Phase == Phase.Away ? next.State : null;
+            _loop = null;
+        }
+
+        public void BeginLoop(double now, TimeSpan realNow, double rate)
+        {
+            Set(new(now, Phase.Changing, "hot loop"));
+            _loop = (realNow, Framework.Metrics.AllCalls, rate);
+        }
+
+        /// <summary>The judge stops counting at its verdict, so the lane counts on.</summary>
+        public bool HasLeftLoop(TimeSpan realNow)
+        {
+            if (_loop is not { } loop || (realNow - loop.At).TotalSeconds < SampleSeconds)
+            {
+                return false;
+            }
+
+            var calls = Framework.Metrics.AllCalls;
+            _loop = (realNow, calls, loop.Rate);
+            return (calls - loop.Calls) / (realNow - loop.At).TotalSeconds < loop.Rate / 2;
         }
     }
 }
