@@ -23,6 +23,7 @@ public sealed class DemoFramework
     private readonly EventLoop _loop;
     private readonly TaskTracker _tasks;
     private readonly OfferMatcher _offers;
+    private readonly PlantedBug _bug;
 
     /// <summary>Creates the framework.</summary>
     /// <param name="options">The framework's settings.</param>
@@ -60,6 +61,7 @@ public sealed class DemoFramework
         }
 
         _offers = new OfferMatcher(workload, _tasks, options);
+        _bug = new PlantedBug(options.Bug, workload, _log);
     }
 
     /// <summary>Runs the framework until it is cancelled.</summary>
@@ -110,6 +112,11 @@ public sealed class DemoFramework
     /// <summary>Handles an event. Calls go into the outbox, so this never blocks.</summary>
     private void OnEvent(string type, JsonElement message, Outbox outbox)
     {
+        if (_bug.Takes(type, message, outbox))
+        {
+            return;
+        }
+
         var now = _loop.Now;
         switch (type)
         {
@@ -166,6 +173,7 @@ public sealed class DemoFramework
         subscription.Tick();
         if (subscription.Outbox is { } outbox)
         {
+            _bug.Tick(subscription, outbox);
             _tasks.Tick(outbox, _loop.Now);
             _offers.Tick(outbox, _loop.Now);
             outbox.Tick();

@@ -99,13 +99,3 @@ public sealed record DemoOptions
     /// <summary>A mistake that the framework makes on purpose; null for none.</summary>
     internal DemoBug? Bug { get; init; }
 }
-
-/// <summary>The bugs that <c>demo-framework --bug</c> plants, for the mock to find.</summary>
-internal enum DemoBug
-{
-    /// <summary>The framework subscribes without its ID after it has lost the connection.</summary>
-    ForgetsId,
-
-    /// <summary>The framework does not replace a task that has failed or is lost.</summary>
-    NoRelaunch,
-}

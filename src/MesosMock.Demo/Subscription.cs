@@ -165,7 +165,7 @@ internal sealed class Subscription : IDisposable
         }
 
         // Store the framework ID before any launch, to re-register under it.
-        FrameworkId = _options.Bug == DemoBug.ForgetsId ? null : frameworkId;
+        FrameworkId = frameworkId;
         connection.IsSubscribed = true;
         var seconds = subscribed.Number("heartbeat_interval_seconds");
         _heartbeatInterval = seconds > 0

@@ -348,7 +348,7 @@ internal sealed class TaskTracker(Workload workload, DemoOptions options, Action
     /// suitable offer.</summary>
     private void Replace(TrackedTask task, string state)
     {
-        if (task.Job.Current == task && options.Bug != DemoBug.NoRelaunch)
+        if (task.Job.Current == task)
         {
             log($"{task.Id} is {state}: it is replaced");
             task.Job.Current = null;

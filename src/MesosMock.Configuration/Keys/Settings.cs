@@ -36,6 +36,9 @@ internal sealed record Settings
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 
+    /// <summary>The name of the demo framework's bug; null for none. Flag <c>--bug</c>.</summary>
+    public string? DemoBug { get; init; }
+
     /// <summary>The framework's program and arguments, after <c>--</c>.</summary>
     /// <value>Default null: the mock does not start the framework.</value>
     public IReadOnlyList<string>? Framework { get; init; }

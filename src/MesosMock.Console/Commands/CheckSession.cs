@@ -244,6 +244,11 @@ internal sealed class CheckSession(ConsoleContext context)
             return playing.Entry.IsReplay ? Hint($"{Key} Enter", "cancels the replay") : null;
         }
 
+        if (DemoKeys.SuggestFailure(context) is { } failure)
+        {
+            return failure;
+        }
+
         if (Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
             return Hint(context.KeyOf(GlobalKeys.Export, context.Everywhere), "keeps it as a test");

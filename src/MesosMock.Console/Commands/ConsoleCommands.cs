@@ -162,13 +162,13 @@ internal sealed class ConsoleCommands(
 
     private void StartDemo()
     {
-        if (context.Sources.StartDemo is not { } start)
+        if (context.Sources.Demo is not { } demo)
         {
             context.Notify("only the mock's own console can start the demo framework", Tone.Lost);
         }
         else if (!context.RefusesChanges())
         {
-            start();
+            demo.Start(isAlone: context.View?.Frameworks.Count == 0);
             context.Notify("the demo framework runs; its tasks appear on the board");
         }
     }

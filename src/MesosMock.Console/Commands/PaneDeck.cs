@@ -115,8 +115,15 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     public void Arrange(Rectangle body, ClusterView? view)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
-        var hasStories = view is { Stories.Count: > 0 };
-        Layout = ScreenLayout.Of(body, isOnBoard: Focused == Board, IsZoomed, hasStories);
+
+        // With a framework's process, a second row offers the next step towards a test.
+        var summaryRows = view switch
+        {
+            null or { Stories.Count: 0 } => 0,
+            { Scheduler: null } => 1,
+            _ => 2,
+        };
+        Layout = ScreenLayout.Of(body, isOnBoard: Focused == Board, IsZoomed, summaryRows);
         if (view is null)
         {
             return;

@@ -21,11 +21,10 @@ internal readonly record struct ScreenLayout(
     // Below this height, the pane takes all rows and no story is shown.
     private const int StoriesHeightMin = 14;
 
-    // Below this height, the newest story gets only one line while a list is shown.
+    // Below this height, the newest story gets only its summary while a list is shown.
     private const int ListHeightMin = 28;
 
-    // The height of a panel with one line of text inside its frame.
-    private const int OneLine = 3;
+    private const int FrameRows = 2;
 
     // The height of the panels below a pane, as a percentage.
     private const int PanelPercent = 36;
@@ -35,8 +34,8 @@ internal readonly record struct ScreenLayout(
     /// <param name="body">The area between the tabs and the last action.</param>
     /// <param name="isOnBoard">Whether the board has the focus, and not a list.</param>
     /// <param name="isZoomed">Whether the focused pane fills the whole area.</param>
-    /// <param name="hasStories">Whether any action has a story.</param>
-    public static ScreenLayout Of(Rectangle body, bool isOnBoard, bool isZoomed, bool hasStories)
+    /// <param name="summaryRows">The rows that a short panel needs; 0 without a story.</param>
+    public static ScreenLayout Of(Rectangle body, bool isOnBoard, bool isZoomed, int summaryRows)
     {
         if (!isZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
         {
@@ -46,16 +45,16 @@ internal readonly record struct ScreenLayout(
             return new(board, list, stories, active);
         }
 
-        var rows = isZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, hasStories);
+        var rows = isZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, summaryRows);
         var (pane, panels) = SplitRows(body, rows);
-        var hasSidePanel = body.Width >= PanelsWidth && rows > OneLine;
+        var hasSidePanel = body.Width >= PanelsWidth && rows >= PanelRowsMin;
         var (left, side) = SplitColumns(panels, hasSidePanel ? ActiveChangesWidth : 0);
         return isOnBoard
             ? new(Board: pane, List: Rectangle.Empty, left, side)
             : new(Board: Rectangle.Empty, List: pane, left, side);
     }
 
-    private static int PanelRowsOf(int height, bool isOnBoard, bool hasStories)
+    private static int PanelRowsOf(int height, bool isOnBoard, int summaryRows)
     {
         if (height < StoriesHeightMin)
         {
@@ -67,7 +66,7 @@ internal readonly record struct ScreenLayout(
             return Math.Clamp(height * PanelPercent / 100, PanelRowsMin, PanelRowsMax);
         }
 
-        return hasStories ? OneLine : 0;
+        return summaryRows > 0 ? summaryRows + FrameRows : 0;
     }
 
     private static (Rectangle Top, Rectangle Bottom) SplitRows(Rectangle area, int bottom)

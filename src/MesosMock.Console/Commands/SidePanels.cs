@@ -43,9 +43,10 @@ internal sealed class SidePanels(
             return WriteCheck(run, view, size);
         }
 
-        if (size.Height == 1 && view.StoriesByLastAction is [.., var newest])
+        if (size.Height <= 2 && view.StoriesByLastAction is [.., var newest])
         {
-            return [ShowSuggestion() ?? Summarize(newest)];
+            ToneText?[] both = [ShowSuggestion() ?? Summarize(newest), Context.Checks.Suggest()];
+            return [.. both.OfType<ToneText>().Take(size.Height)];
         }
 
         var hasStories = view.Stories.Count > 0;
@@ -187,12 +188,11 @@ internal sealed class SidePanels(
     {
         var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
-        ToneText[] state = [.. StateOf(run, view).Wrap(size.Width, wrap).Take(height)];
-        var room = height - state.Length;
+        var room = height - 1;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
         var warnings = FitWarnings(view, size with { Height = room - lines.Length });
-        List<ToneText> all = [.. warnings, .. lines, .. state];
+        List<ToneText> all = [.. warnings, .. lines, StateOf(run, view)];
         if (nextCheck is not null)
         {
             all.Add(nextCheck);
@@ -208,11 +208,11 @@ internal sealed class SidePanels(
         var failure = CheckStory.FindFailure(run, view.Stories);
         if (run.IsOver || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
         {
-            return CheckText.LineOf(run);
+            return CheckText.VerdictOf(run);
         }
 
-        var text = $"  ◐ {CheckText.NameOf(run.Entry)}, playing: {failure.End}";
-        return ToneText.Of(Tone.Changing, text);
+        var text = $"{CheckText.NameOf(run.Entry)}, playing: {failure.Summary}";
+        return CheckText.FitLine(CheckState.Playing, text, hasMore: false);
     }
 
     private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
@@ -237,37 +237,17 @@ internal sealed class SidePanels(
 
     private ToneText Summarize(ActionStory story)
     {
-        if (Context.Checks.FindByStory(story.Sequence) is not { } run)
-        {
-            return SummarizeEnd(story);
-        }
-
-        return new TextLine()
-            .Add(Tone.Dim, $"#{NumberOf(story)}")
-            .Add(CheckText.LineOf(run))
-            .Finish();
-    }
-
-    private static ToneText SummarizeEnd(ActionStory story)
-    {
-        // A long headline must leave space for the outcome.
-        const int TitleMax = 36;
-        var title = story.Title;
-        if (title.Length > TitleMax)
-        {
-            title = $"{string.Concat(title.EnumerateRunes().Take(TitleMax - 1))}…";
-        }
-
-        return new TextLine()
-            .Add(Tone.Dim, $"#{story.Sequence} {title} ")
-            .Add(StoryText.ToneOf(story), StoryText.EndOf(story)).Finish();
+        var run = Context.Checks.FindByStory(story.Sequence);
+        var line = new TextLine().Add(Tone.Dim, $"#{NumberOf(story)}");
+        return run is null
+            ? line.Add(StoryText.VerdictOf(story)).Add(Tone.Dim, $" · {story.Title}").Finish()
+            : line.Add(CheckText.VerdictOf(run)).Finish();
     }
 
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
-        var end = ToneText.Of(StoryText.ToneOf(story), $"  {StoryText.EndOf(story)}");
-        List<ToneText> footer = [.. end.Wrap(room.Width, wrap).Take(2)];
+        List<ToneText> footer = [StoryText.VerdictOf(story)];
         if (isNewest && ShowSuggestion() is { } suggestion)
         {
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
@@ -339,8 +319,19 @@ internal sealed class SidePanels(
     private IEnumerable<ToneText> Welcome(ClusterView view)
     {
         var url = Context.Sources.Url;
+        if (DemoKeys.SuggestFailure(Context) is { } failure)
+        {
+            yield return failure;
+            yield break;
+        }
+
         if (view.Frameworks.Count > 0)
         {
+            if (Context.Sources.Demo is { IsFramework: true })
+            {
+                yield return DemoKeys.Welcome(Context);
+            }
+
             yield return ToneText.Of(Tone.Text, "Break something: select with the arrows, "
                 + "then press one of the keys below.");
             yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
@@ -360,7 +351,7 @@ internal sealed class SidePanels(
 
         yield return new TextLine().Add("Point your framework at ").Add(Tone.Accent, url).Finish();
         yield return ToneText.Of(Tone.Dim, $"  it subscribes at {url}/api/v1/scheduler");
-        if (Context.Sources.StartDemo is not null)
+        if (Context.Sources.Demo is not null)
         {
             yield return new TextLine().Add("or press ").Add(Tone.Key, app.KeyOf(GlobalKeys.Demo))
                 .Add(Tone.Text, " to start the demo framework").Finish();

@@ -13,9 +13,8 @@ internal sealed class ConsoleSources
     /// <summary>Address of the master; empty until it listens.</summary>
     public string Url { get; set; } = "";
 
-    /// <summary>Starts the demo framework at once; null if the mock is in another process.
-    /// </summary>
-    public Action? StartDemo { get; set; }
+    /// <summary>Null if the mock is in another process.</summary>
+    public IDemoControl? Demo { get; set; }
 
     /// <summary>Types a line at the prompt of the framework's debugger. Null if the mock is in
     /// another process: a debugger runs any code, so no request may reach it.</summary>

@@ -156,8 +156,8 @@ internal sealed class ConsoleHost : IDisposable
         Leave(isSuspended: false);
     });
 
-    /// <summary>Enables the keyboard shortcut that starts the demo framework.</summary>
-    public void OfferDemo(Action start) => Post(() => _app.Context.Sources.StartDemo = start);
+    /// <summary>Enables the keyboard shortcuts for the demo framework.</summary>
+    public void OfferDemo(IDemoControl demo) => Post(() => _app.Context.Sources.Demo = demo);
 
     /// <summary>Enables the keyboard shortcut that lists and runs the checks of
     /// <c>grade</c>.</summary>

@@ -6,11 +6,6 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Writes the user's manual actions as a scenario file.</summary>
 internal static class ScenarioWriter
 {
-    /// <summary>A mock that runs the demo framework has a task rule with this selector.</summary>
-    public const string DemoBatchTasks = $"task(batch-*,framework={DemoName})";
-
-    private const string DemoName = "demo";
-
     // The time that a scenario needs in addition to its pauses.
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
 
@@ -141,8 +136,9 @@ internal static class ScenarioWriter
             flags += $"{TerminalLines.Join(given.ToWords())} ";
         }
 
-        var command = source.View.Scheduler?.Command ?? $"{ProgramOf(source.View)} '{{url}}'";
-        var runLine = $"mesosmock scenario run {ShellWord(source.Path)} {flags}-- {command}";
+        var command = source.View.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
+        var program = TerminalLines.Join(OwnProgram.Printed);
+        var runLine = $"{program} scenario run {ShellWord(source.Path)} {flags}-- {command}";
         string[] parts =
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
@@ -152,20 +148,13 @@ internal static class ScenarioWriter
         return new ScenarioText(string.Join('\n', parts), what, runLine) { Body = body };
     }
 
-    private static string ProgramOf(ClusterView view) =>
-        IsDemo(view) ? "mesosmock demo-framework" : "YOUR-FRAMEWORK";
-
-    private static bool IsDemo(ClusterView view) =>
-        view.Options.TaskRules.Any(rule => rule.Match == DemoBatchTasks)
-        && view.Frameworks.All(framework => framework.Info.Name == DemoName);
-
     /// <summary>The tasks of a scenario keep running, unless a rule says that they are jobs.
     /// </summary>
     private static ClusterOptions WithRunTimes(
         ClusterOptions options, StartState start, ClusterView view)
     {
         const string AllTasks = "task(*)";
-        var hasRunTimes = options.RunsTasks || IsDemo(view)
+        var hasRunTimes = options.RunsTasks
             || options.TaskRules.Any(rule => rule is { Match: AllTasks, RunFor: not null });
         var hasJobs =
             start.Work is { HasOnlyJobs: true } || view.DrawnEnds.Any(end => end.Value > 0);

@@ -19,8 +19,8 @@ internal sealed record LiveChecks(
             .ThenBy(PlaceInProfile),
     ];
 
-    /// <summary>Takes requests to replay on a fresh cluster; null unless the mock runs the
-    /// framework.</summary>
+    /// <summary>Takes requests to replay on a fresh cluster; null if this cluster cannot be
+    /// replaced.</summary>
     public ReplayRequest? Replays { get; init; }
 
     /// <summary>The supervisor of the framework's process; null for a bare server.</summary>
@@ -43,7 +43,7 @@ internal sealed record LiveChecks(
             return "it stops the framework's process; start that with mesosmock -- COMMAND";
         }
 
-        if (check.IsFromStart && Replays is null)
+        if (check.IsFromStart && (Replays is null || Supervisor?.Process is null))
         {
             return "it needs a fresh cluster; play it with mesosmock grade --console";
         }

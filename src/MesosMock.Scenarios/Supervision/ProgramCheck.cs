@@ -34,7 +34,7 @@ internal static class ProgramCheck
     }
 
     /// <returns>Null if no problem was found.</returns>
-    private static string? FindProblem(string program)
+    public static string? FindProblem(string program)
     {
         var completed = ProgramFinder.Complete(program);
         var isBareName = Path.GetFileName(completed) == completed;

@@ -207,6 +207,14 @@ internal sealed class SchedulerProcess(
         }
     }
 
+    public void ShowCommand(string line)
+    {
+        lock (_lock)
+        {
+            _view = _view with { Command = line };
+        }
+    }
+
     /// <inheritdoc cref="SchedulerView.LikelyCause"/>
     public void ShowCause(string? cause)
     {
@@ -348,7 +356,7 @@ internal sealed class SchedulerProcess(
 
         // Start the framework outside the lock: a test's start code may wait for the cluster's
         // loop, which may need the lock.
-        _startLine = _output.Note($"started: {commandLine}{StartNote}");
+        _startLine = _output.Note($"started: {_view.Command}{StartNote}");
         var child = start(_output.Append);
         lock (_lock)
         {

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Server.Loop;
 using MesosMock.Simulation.Journal;
 
@@ -18,7 +19,6 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private readonly PrivateFolder _stateFolder = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly List<Task> _jobs = [];
-    private readonly FrameworkPlan _plan;
     private readonly TimeProvider _time;
     private readonly ShellCommands _shell;
     private readonly ProbeLoop? _probe;
@@ -28,7 +28,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     // The framework process that this supervisor starts; null if a person or a test starts the
     // framework.
-    private readonly SchedulerProcess? _own;
+    private volatile SchedulerProcess? _own;
+    private volatile FrameworkPlan _plan;
     private volatile SchedulerProcess[] _processes = [];
     private Func<FrameworkSettings> _settings = null!; // set by Attach
     private Action _tick = () => { };
@@ -54,27 +55,16 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
         _probe = probe is null ? null : new ProbeLoop(probe, time);
 
-        var start = plan.Start;
-        if (plan.Command is { } words)
+        if (plan.Command is not null || plan.Start is not null)
         {
-            start = onOutput => StartCommand(words, onOutput);
-        }
-
-        if (start is not null)
-        {
-            var note = plan.Mentions(FreePorts.Placeholder)
-                ? $" ({FreePorts.Placeholder} is {_freePort})"
-                : "";
-            _own = new SchedulerProcess(plan.CommandLine, start, time) { StartNote = note };
-            _processes = [_own];
-            StartWatch = plan.Command is null ? null : new StartWatch(plan, _own, time);
+            CreateProcess();
         }
     }
 
     public FrameworkFlags Flags => _plan.Flags;
 
     /// <summary>Null unless the framework is started by a command.</summary>
-    public StartWatch? StartWatch { get; }
+    public StartWatch? StartWatch { get; private set; }
 
     public ProbeResult? NewestProbe => _probe?.Newest;
 
@@ -124,17 +114,33 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             throw new IOException(failure);
         }
 
-        _own?.Begin(OnChange, _findMoment);
-        if (StartWatch is not null)
-        {
-            RunInBackground(StartWatch.RunAsync);
-        }
-
+        BeginProcess();
         if (_probe is not null)
         {
             RunInBackground(token => _probe.RunAsync(_tick, token));
         }
     }
+
+    /// <summary>Takes the framework's command and variables from another plan, from its next start
+    /// on. The mock need not have had a command.</summary>
+    public void Use(FrameworkPlan other)
+    {
+        _plan = _plan with { Command = other.Command, Variables = other.Variables };
+        if (_own is null)
+        {
+            CreateProcess();
+            BeginProcess();
+        }
+
+        _own.ShowCommand(other.CommandLine);
+    }
+
+    /// <summary>Runs another framework, which no action targets, until the mock ends.</summary>
+    public void RunBeside(FrameworkPlan other) => RunInBackground(async token =>
+    {
+        await using var child = StartCommand(other, onOutput: (_, _) => { });
+        await Task.Delay(Timeout.InfiniteTimeSpan, token);
+    });
 
     /// <summary>Supervises a framework process that a test has started and will end
     /// itself.</summary>
@@ -188,12 +194,14 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
-        if (_plan.Replays is { } replays)
+        if (Process is null)
         {
-            return replays.Replay(view, journal, story);
+            return SchedulerActions.NoProcess;
         }
 
-        return Process is null ? SchedulerActions.NoProcess : SchedulerActions.NoReplay;
+        return _plan.Replays is { } replays
+            ? replays.Replay(view, journal, story)
+            : SchedulerActions.NoReplay;
     }
 
     public async Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken)
@@ -306,21 +314,46 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         };
     }
 
-    private ChildProcess StartCommand(IReadOnlyList<string> words, Action<string, bool> onOutput)
+    [MemberNotNull(nameof(_own))]
+    private void CreateProcess()
+    {
+        var start = _plan.Command is null ? _plan.Start : null;
+        var note = _plan.Mentions(FreePorts.Placeholder)
+            ? $" ({FreePorts.Placeholder} is {_freePort})"
+            : "";
+        _own = new(_plan.CommandLine, start ?? (onOutput => StartCommand(_plan, onOutput)), _time)
+        {
+            StartNote = note,
+        };
+        _processes = [_own];
+        StartWatch = start is null ? new StartWatch(_plan, _own, _time) : null;
+    }
+
+    private void BeginProcess()
+    {
+        _own?.Begin(OnChange, _findMoment);
+        if (StartWatch is not null)
+        {
+            RunInBackground(StartWatch.RunAsync);
+        }
+    }
+
+    private ChildProcess StartCommand(FrameworkPlan plan, Action<string, bool> onOutput)
     {
         var settings = CreateSettings();
-        var start = ProgramStart.Of([.. words.Select(settings.FillWithAddress)], Flags.Folder);
-        foreach (var (name, value) in _plan.Variables)
+        var words = (plan.Command ?? []).Select(settings.FillWithAddress);
+        var start = ProgramStart.Of([.. words], plan.Flags.Folder);
+        foreach (var (name, value) in plan.Variables)
         {
             start.Environment[name] = settings.FillWithAddress(value);
         }
 
         // The user may name a folder for state in place of the mock's.
         var more = settings.More.ExceptBy(
-            _plan.Variables.Select(variable => variable.Key),
+            plan.Variables.Select(variable => variable.Key),
             setting => $"MESOSMOCK_{setting.Name.ToUpperInvariant()}");
         settings = settings with { More = [.. more] };
-        onOutput += (text, _) => _plan.OnOutput?.Invoke(text);
+        onOutput += (text, _) => plan.OnOutput?.Invoke(text);
         return new ChildProcess(start, settings, _time, new ChildOptions { OnOutput = onOutput });
     }
 

@@ -339,6 +339,7 @@ public sealed record ClusterOptions
         TaskRules = live.TaskRules,
         ExecutorRules = live.ExecutorRules ?? [],
         RealTasks = live.RealTasks ?? RealTasks,
+        Design = live.Design ?? Design,
     };
 
     /// <summary>A copy of these options that behaves like real Mesos wherever the mock's defaults
@@ -390,6 +391,9 @@ public sealed record LiveOptions
     /// none.</value>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RealTaskOptions? RealTasks { get; init; }
+
+    /// <summary>Replaces <c>[framework]</c>; null keeps it, as a reload does.</summary>
+    internal FrameworkDesign? Design { get; init; }
 
     /// <summary>Extracts the cluster options that may change at runtime.</summary>
     public static LiveOptions Of(ClusterOptions options)

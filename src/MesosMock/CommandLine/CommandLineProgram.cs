@@ -8,7 +8,7 @@ namespace MesosMock.CommandLine;
 /// <summary>The command line of the executable.</summary>
 internal static class CommandLineProgram
 {
-    public const string Name = "mesosmock";
+    public const string Name = OwnProgram.Name;
 
     // Turns off option bundling, which would read -confg=x as -c with the value onfg=x, and
     // response files, since a file name may start with @.
@@ -133,17 +133,28 @@ internal static class CommandLineProgram
         {
             Description = "With three masters, TLS, credentials and ACLs, as in production.",
         };
+        var bugFlag = DemoFrameworkCommand.CreateBugOption();
         var demo = new Command(
             "demo", "Run the mock master with a demo framework, to try out faults.")
         {
-            production,
+            bugFlag, production,
         };
         options.AddTo(demo);
         demo.SetAction((result, token) =>
         {
+            List<string> problems = [];
+            var bug = TextOptions.Read(result, bugFlag, DemoBugs.Names, problems);
+            if (problems is [var problem])
+            {
+                context.Error.WriteLine(problem);
+                return Task.FromResult(ExitCodes.Usage);
+            }
+
             var runner = result.GetValue(production) ? ProductionDemo.RunAsync : context.Run;
-            return RunAsync(
-                options, result, DemoCluster.Prepare, context with { Run = runner }, token);
+            return RunAsync(options, result, Prepare, context with { Run = runner }, token);
+
+            Settings Prepare(Settings settings) =>
+                DemoCluster.Prepare(settings) with { DemoBug = DemoBugs.NameOf(bug) };
         });
         return demo;
     }

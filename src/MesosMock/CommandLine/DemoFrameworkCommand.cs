@@ -6,25 +6,24 @@ namespace MesosMock.CommandLine;
 /// <summary><c>demo-framework</c>: the framework of the demo as a process of its own.</summary>
 internal sealed class DemoFrameworkCommand(CommandContext context)
 {
-    private const string StateVariable = "MESOSMOCK_STATE_DIR";
-
-    private static readonly TextType<DemoBug> Bugs =
-        TextTypes.Choice(("no-relaunch", DemoBug.NoRelaunch), ("forgets-id", DemoBug.ForgetsId));
-
     private readonly Argument<string> _url = new("URL")
     {
         Description = "Address of the master. After --, write '{url}'.",
     };
 
-    private readonly Option<string?> _bug = TextOptions.Create(
-        "--bug", "NAME", "Plant a bug: no-relaunch never replaces a task, and forgets-id "
-            + "subscribes as a new framework after it has lost its connection.");
+    private readonly Option<string?> _bug = CreateBugOption();
+
+    public static Option<string?> CreateBugOption() => TextOptions.Create(
+        DemoControl.BugFlag,
+        "NAME",
+        "Plant a bug, which the keys in brackets bring out: "
+            + $"{string.Join(", ", DemoBugs.All.Select(bug => $"{bug.Name} ({bug.Keys})"))}.");
 
     public static Command Create(CommandContext context)
     {
         var handler = new DemoFrameworkCommand(context);
         var command = new Command(
-            "demo-framework", "Run only the demo framework, to try out grade and scenarios.")
+            DemoControl.Command, "Run only the demo framework, to try out grade and scenarios.")
         {
             handler._url, handler._bug,
         };
@@ -37,7 +36,7 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
     {
         var access = AccessFlags.Read(line);
         List<string> problems = [.. access.FindProblems()];
-        var bug = TextOptions.Read(line, _bug, Bugs, problems);
+        var bug = TextOptions.Read(line, _bug, DemoBugs.Names, problems);
         var url = line.GetRequiredValue(_url);
         var master = MockAddress.Read(url, access);
         if (master is null)
@@ -51,7 +50,7 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
             return ExitCodes.Usage;
         }
 
-        var folder = Environment.GetEnvironmentVariable(StateVariable);
+        var folder = Environment.GetEnvironmentVariable(DemoControl.StateVariable);
         var options = new DemoOptions
         {
             Master = master,
@@ -71,8 +70,15 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
         {
             // The demo framework's state folder is unusable; the user has to empty it or name
             // another.
-            ConfigCommands.WriteLines(context.Error, [$"{StateVariable}: {error.Message}"]);
+            ConfigCommands.WriteLines(
+                context.Error, [$"{DemoControl.StateVariable}: {error.Message}"]);
             return ExitCodes.Usage;
+        }
+        catch (InvalidOperationException error) when (bug == DemoBug.Crashes)
+        {
+            // This crash is no internal error. A short panel shows only the last line.
+            await context.Error.WriteLineAsync($"{error}\ncrashed: {SafeText.Of(error.Message)}");
+            return ExitCodes.Refused;
         }
     }
 

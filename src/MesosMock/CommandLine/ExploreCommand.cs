@@ -125,6 +125,6 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         }
 
         var arguments = _options.Framework.RerunArguments(line, framework);
-        return [CommandLineProgram.Name, ScenarioCommand.Name, "run", path, .. arguments];
+        return [.. OwnProgram.Printed, ScenarioCommand.Name, "run", path, .. arguments];
     }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.CommandLine;
 

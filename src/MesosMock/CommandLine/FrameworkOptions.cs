@@ -1,5 +1,4 @@
 using System.CommandLine;
-using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Processes;
 using MesosMock.Server.ZooKeeper;
 

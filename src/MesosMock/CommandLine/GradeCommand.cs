@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Net.Sockets;
 using System.Text;
-using MesosMock.Scenarios.Supervision;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;

@@ -181,7 +181,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
     public IEnumerable<string> RerunCommandOf(
         ParseResult line, GradePlan plan, Check check, string[]? framework)
     {
-        List<string> words = [CommandLineProgram.Name, GradeCommand.Name, _only.Name, check.Id];
+        List<string> words = [.. OwnProgram.Printed, GradeCommand.Name, _only.Name, check.Id];
         if (plan.Profile == Profile.Full)
         {
             words.AddRange(FrameworkOptions.WordsOf(line, [_profile]));

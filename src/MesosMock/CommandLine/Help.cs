@@ -49,6 +49,7 @@ internal static class HelpPages
             "mesosmock help console",
             [
                 ("mesosmock demo", "press c: cuts off an agent, and its tasks move"),
+                ("mesosmock demo --bug crashes", "press f d: drops a task, and the demo crashes"),
                 ("mesosmock demo --headless --port 0", "without a console, on a free port"),
                 ("mesosmock demo --production",
                     "three masters, TLS, credentials and ACLs; :log shows how to connect"),
@@ -56,8 +57,6 @@ internal static class HelpPages
         ["demo-framework"] = new(
             CommandLine,
             [
-                ("mesosmock -- mesosmock demo-framework '{url}' --bug no-relaunch",
-                    "in the console: fail a task, and see that nothing replaces it"),
                 ("mesosmock grade --profile quick --jobs 12 -- mesosmock demo-framework '{url}'",
                     "passes; with --bug it fails"),
             ]),

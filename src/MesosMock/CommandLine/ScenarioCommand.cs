@@ -1,5 +1,4 @@
 using System.CommandLine;
-using MesosMock.Scenarios.Supervision;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
@@ -289,7 +288,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     {
         const string Folder = $"{Name}-output";
         var file = _saved.Keep(scenario.File, Folder);
-        List<string> words = [CommandLineProgram.Name, Name, "run", file];
+        List<string> words = [.. OwnProgram.Printed, Name, "run", file];
         words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
         words.AddRange(_cluster.RerunArguments(line, _saved, Folder));
         foreach (var pair in line.GetValue(_set) ?? [])

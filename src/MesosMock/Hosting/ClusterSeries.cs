@@ -18,7 +18,6 @@ internal sealed class ClusterSeries(
     ResultKeeper keeper)
     : IAsyncDisposable
 {
-    private DemoRun? _demo;
     private ClusterSummary? _earlierSummary;
 
     /// <summary>The totals of all clusters; only read them after the last command.</summary>
@@ -33,13 +32,15 @@ internal sealed class ClusterSeries(
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
 
+    private DemoControl Demo => field ??= new(settings, this);
+
     /// <summary>Starts the frameworks and shows the cluster, until the mock stops.</summary>
     /// <param name="end">Completes when the user ends the run.</param>
     /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     /// <returns>The internal error that ended the run; null for none.</returns>
     public async Task<Exception?> ServeAsync(Task end, CancellationToken cancellationToken)
     {
-        Begin(replay: null);
+        await BeginAsync(replay: null);
         while (true)
         {
             Task?[] reasons = [end, Current.Server.Fault, Current.ReplayAsked];
@@ -58,7 +59,7 @@ internal sealed class ClusterSeries(
             var replay = await replayAsked;
             await ReplaceClusterAsync(new ReplayCluster(replay), cancellationToken);
             _earlierSummary = RunSummary.Add(_earlierSummary, old.Server.Summary);
-            Begin(replay);
+            await BeginAsync(replay);
 
             // Waits for the framework's process to start, since the action that follows a story's
             // replay may act on it.
@@ -68,11 +69,7 @@ internal sealed class ClusterSeries(
         }
     }
 
-    public ValueTask DisposeAsync()
-    {
-        EndDemo();
-        return Current.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => Current.DisposeAsync();
 
     /// <summary>Keeps the current cluster's results until it is about to end. They are read before
     /// its framework is ended, which is no failure.</summary>
@@ -92,20 +89,15 @@ internal sealed class ClusterSeries(
         }
     }
 
-    private void Begin(PlayedScenario? replay)
+    private async Task BeginAsync(PlayedScenario? replay)
     {
-        _demo = new DemoRun(settings, Configuration, Current, loggers);
-        if (settings.IsDemo)
-        {
-            _demo.Start();
-        }
-
+        await Demo.PrepareAsync();
         var log = console is null ? new FrameworkLog(loggers.CreateLogger("MesosMock")) : null;
         Current.StartFramework(replay, log);
 
         if (console is not null)
         {
-            console.OfferDemo(_demo.Start);
+            console.OfferDemo(Demo);
             Current.ShowIn(console);
         }
     }
@@ -113,13 +105,7 @@ internal sealed class ClusterSeries(
     private async Task ReplaceClusterAsync(
         ReplayCluster replay, CancellationToken cancellationToken)
     {
-        await Current.ReplaceAsync(Detach, StartAsync);
-
-        void Detach()
-        {
-            console?.Detach();
-            EndDemo();
-        }
+        await Current.ReplaceAsync(() => console?.Detach(), StartAsync);
 
         async Task<HostedCluster> StartAsync(MasterServerOptions options)
         {
@@ -129,11 +115,5 @@ internal sealed class ClusterSeries(
             await Configuration.MoveToAsync(Current.Server, live);
             return Current;
         }
-    }
-
-    private void EndDemo()
-    {
-        _demo?.Dispose();
-        _demo = null;
     }
 }

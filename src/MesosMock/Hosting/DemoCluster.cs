@@ -1,89 +1,4 @@
-using Microsoft.Extensions.Logging;
-
 namespace MesosMock.Hosting;
-
-/// <summary>Runs the demo framework beside the server: from the start in a demo, or after a key
-/// press in the console. The framework has only the information that any client gets.</summary>
-internal sealed class DemoRun(
-    Settings settings, LiveConfiguration live, HostedCluster cluster, ILoggerFactory loggers)
-    : IDisposable
-{
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Lock _lock = new();
-    private Task? _run;
-
-    /// <summary>Starts the demo framework, unless it was started before.</summary>
-    public void Start()
-    {
-        lock (_lock)
-        {
-            var token = _stop.Token;
-            _run ??= Task.Run(() => RunAsync(token), token);
-        }
-    }
-
-    public void Dispose()
-    {
-        _stop.Cancel();
-        _stop.Dispose();
-    }
-
-    private async Task RunAsync(CancellationToken cancellationToken)
-    {
-        var log = new DemoLog(loggers.CreateLogger("MesosMock.Demo"));
-        try
-        {
-            // Adds the demo's task rules, unless the mock was started as a demo and already has
-            // them.
-            if (!settings.IsDemo)
-            {
-                await live.AddAsync(DemoCluster.Rules());
-            }
-
-            await new DemoFramework(CreateOptions(), log.Note).RunAsync(cancellationToken);
-        }
-        catch (Exception error) when (error is not OperationCanceledException)
-        {
-            // An error in the demo framework must not stop the mock, but it is logged.
-            log.Failed(error);
-        }
-    }
-
-    /// <summary>Maps a credential or TLS property of the client to the setting that an error
-    /// message names.</summary>
-    private static string SettingOf(string property) => property switch
-    {
-        nameof(ClientAccess.Insecure) => "ctl --insecure",
-        nameof(ClientAccess.Credential) or nameof(ClientAccess.Token) => "[master] and the faults",
-        _ => "[tls]",
-    };
-
-    private DemoOptions CreateOptions()
-    {
-        var setup = cluster.Setup;
-        var first = new Uri(setup.Masters[0]);
-        var token = setup.SchedulerTokenOf(DemoOptions.NameDefault);
-        return new()
-        {
-            Master = first,
-            OtherMasters = [.. setup.Masters.Skip(1).Select(url => new Uri(url))],
-
-            // Redirects stay on the mock's own host, since the configured host name may be that of
-            // a real cluster.
-            RedirectHost = first.Host,
-            Principal = token is null ? null : DemoOptions.NameDefault,
-            Access = new()
-            {
-                Token = token,
-                Credential = setup.CredentialOf(DemoOptions.NameDefault),
-                CaFile = setup.CaFile,
-                CertFile = setup.CertFile,
-                NameOf = SettingOf,
-            },
-            CurrentPace = () => cluster.Server.Speed,
-        };
-    }
-}
 
 /// <summary>A cluster for the demo framework.</summary>
 internal static class DemoCluster
@@ -174,18 +89,8 @@ internal static class DemoCluster
         };
         yield return new()
         {
-            Match = ScenarioWriter.DemoBatchTasks,
+            Match = $"task(batch-*,framework={DemoOptions.NameDefault})",
             RunFor = DurationDistribution.Uniform(BatchLifeMin, BatchLifeMax),
         };
     }
-}
-
-/// <summary>Log messages of the demo framework.</summary>
-internal sealed partial class DemoLog(ILogger logger)
-{
-    [LoggerMessage(Level = LogLevel.Information, Message = "demo: {Text}")]
-    public partial void Note(string text);
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "demo: the framework failed")]
-    public partial void Failed(Exception error);
 }

@@ -1,4 +1,3 @@
-using MesosMock.Scenarios.Supervision;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;

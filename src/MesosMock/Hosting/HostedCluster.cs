@@ -1,4 +1,3 @@
-using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
 using Microsoft.Extensions.Logging;
@@ -55,8 +54,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// begins.</summary>
     public WatchedRun Watched { get; }
 
-    /// <summary>Completes when a story replay needs a fresh cluster; null unless the mock runs the
-    /// framework's process.</summary>
+    /// <summary>Completes when a story replay needs a fresh cluster; null if this cluster
+    /// cannot be replaced.</summary>
     public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
 
     /// <summary>The cluster's stories, verdicts and findings.</summary>
@@ -97,7 +96,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         ILoggerFactory loggers,
         CancellationToken cancellationToken)
     {
-        var replays = settings.Framework is null ? null : new ReplayRequest();
+        var replays = new ReplayRequest();
         var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
         {
             Variables = settings.FrameworkVariables,

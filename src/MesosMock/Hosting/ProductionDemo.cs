@@ -100,7 +100,7 @@ internal sealed class ProductionDemo : IDisposable
         yield return "to try it in another terminal:";
         yield return $"  export MESOSMOCK_URL={url} MESOSMOCK_CA_FILE={authority} "
             + $"MESOSMOCK_CREDENTIAL={Quote(file)}{ctlCertificate}";
-        yield return "  mesosmock ctl master failover";
+        yield return $"  {TerminalLines.Join(OwnProgram.Printed)} ctl master failover";
         yield return $"  curl --cacert {authority}{curlCertificate} -u \"$(cat {Quote(file)})\" "
             + $"--location-trusted {url}/state-summary";
         if (_usesDemoAcls)

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 using Serilog.Core;
@@ -198,7 +197,7 @@ internal static class RunCommand
 
         // Clients must also trust the TLS certificate of the fresh cluster that a story replay
         // starts.
-        var mayReplay = settings.Framework is not null;
+        var mayReplay = settings.Framework is not null || settings.IsDemo;
         if (mayReplay && options.Tls is { IsEnabled: true, AuthorityFile: null })
         {
             var tls = options.Tls with { AuthorityFile = folder.PathOf("ca.pem") };

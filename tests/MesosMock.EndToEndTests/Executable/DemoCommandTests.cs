@@ -24,21 +24,27 @@ public sealed class DemoCommandTests
 
         var (code, _, errors) = await mock.StopAsync("TERM");
         Assert.Equal(0, code);
-        Assert.Matches(@"demo: web-1\.\d+ is TASK_FAILED: it is replaced", errors);
+        Assert.Matches(@"scheduler: web-1\.\d+ is TASK_FAILED: it is replaced", errors);
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_demo_framework_waits_for_a_slow_start_after_the_speed_is_lowered()
+    public async Task The_demo_restarts_like_any_framework_and_keeps_its_tasks()
     {
-        // At its first speed, the framework would give up on each task within these 3 s.
-        using var file = new TemporaryFile("emulation.task_state.delay_task_starting = 3");
-        await using var mock =
-            await MockProcess.StartAsync("demo", "--speed", "200", "-c", file.Path);
-        await mock.Control.DoAsync("heal");
+        await using var mock = await MockProcess.StartAsync("demo");
         await mock.Control.WaitAsync(ServicesRun);
 
-        await mock.Control.DoAsync("tasks force task:web-1 FAILED");
+        await mock.Control.DoAsync("scheduler restart");
 
-        await mock.Control.WaitAsync("count(task(state=RUNNING,name=web-1)) == 1");
+        await mock.Control.WaitAsync("event(SUBSCRIBED) >= 2");
+        await mock.Control.WaitAsync("count(task(id=web-1.1,state=RUNNING)) == 1");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task An_unknown_bug_is_refused_with_the_known_ones()
+    {
+        var (code, _, errors) = await MockProcess.RunAsync("demo", "--bug", "crash");
+
+        Assert.Equal(2, code);
+        Assert.Matches("^--bug.*crashes.*\n$", errors);
     }
 }

@@ -131,17 +131,18 @@ internal static class ChaosMenus
 
     /// <summary>A menu of the actions that take no targets and whose names begin with the given
     /// noun.</summary>
-    public static Menu ForNoun(string noun, string title, ConsoleContext context)
+    public static Menu ForNoun(string noun, ConsoleContext context, params MenuEntry[] first)
     {
         MenuEntry[] entries =
         [
+            .. first,
             .. ActionCatalogue.Infos
                 .Where(info => info.Name.StartsWith(noun + " ", StringComparison.Ordinal)
                     && info is { Targets: null, Key: not null })
                 .Select(info => EntryOf(info, NoTargets, [], context)),
         ];
         context.Check(entries);
-        return new(title, "Esc closes", entries);
+        return new(noun, "Esc closes", entries);
     }
 
     public static Form FormOf(string name, ConsoleContext context)

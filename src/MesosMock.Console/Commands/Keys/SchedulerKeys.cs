@@ -19,12 +19,13 @@ internal static class SchedulerKeys
     ];
 
     /// <summary>A hint on what to do after a failure.</summary>
-    public static ToneText HintAfterFailure(ConsoleContext context) => new TextLine()
-        .Add(Tone.Key, context.KeyOf(Output, context.Everywhere))
-        .Add(Tone.Dim, " shows its output; fix your code, and ")
-        .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
-        .Add(Tone.Dim, " plays this again")
-        .Finish();
+    public static ToneText HintAfterFailure(ConsoleContext context) =>
+        DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
+            .Add(Tone.Key, context.KeyOf(Output, context.Everywhere))
+            .Add(Tone.Dim, " shows its output; fix your code, and ")
+            .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
+            .Add(Tone.Dim, " plays this again")
+            .Finish();
 
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
     public static ToneText HintBeforeVerdict(ConsoleContext context) =>
@@ -48,7 +49,7 @@ internal static class SchedulerKeys
         ? ToneText.Of(Tone.Dim, "only the mock's own console can type there, if it may act")
         : Hint(context, (Output, "types a command for the debugger, such as c to go on"));
 
-    private static ToneText Hint(ConsoleContext context, params (string Name, string Text)[] keys)
+    public static ToneText Hint(ConsoleContext context, params (string Name, string Text)[] keys)
     {
         var line = new TextLine();
         foreach (var (name, text) in keys)
@@ -101,6 +102,7 @@ internal static class SchedulerKeys
             return;
         }
 
-        context.Open(ChaosMenus.ForNoun(SchedulerActions.Noun, "scheduler", context));
+        var bugs = DemoKeys.EntriesOf(context);
+        context.Open(ChaosMenus.ForNoun(SchedulerActions.Noun, context, bugs));
     }
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using MesosMock.Scenarios.Supervision;
 
 namespace MesosMock.CommandLine;
 

@@ -1,12 +1,15 @@
 namespace MesosMock.Hosting;
 
-/// <summary>Applies options to a running cluster. Added task rules outlast a reload.</summary>
+/// <summary>Applies options to a running cluster. The demo's additions outlast a reload.
+/// </summary>
 internal sealed class LiveConfiguration(MasterServer server, LiveOptions configured)
 {
     private readonly Lock _lock = new();
-    private readonly List<TaskRuleOptions> _added = [];
     private MasterServer _server = server;
     private LiveOptions _configured = configured;
+    private LiveOptions _sent = configured;
+    private IEnumerable<TaskRuleOptions> _added = [];
+    private FrameworkDesign? _design;
 
     /// <summary>The options of the file, as it was last read.</summary>
     public LiveOptions Configured
@@ -39,15 +42,21 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
         }
     }
 
-    public Task AddAsync(IEnumerable<TaskRuleOptions> rules)
+    /// <summary>Sets the demo's additions, in place of its earlier ones.</summary>
+    public Task AddAsync(IEnumerable<TaskRuleOptions> rules, FrameworkDesign design)
     {
         lock (_lock)
         {
-            _added.AddRange(rules);
-            return ApplyAsync(_configured);
+            _added = rules;
+            _design = design;
+            return SendAsync(_sent);
         }
     }
 
-    private Task SendAsync(LiveOptions options) =>
-        _server.ReconfigureAsync(options with { TaskRules = [.. options.TaskRules, .. _added] });
+    private Task SendAsync(LiveOptions options)
+    {
+        _sent = options;
+        return _server.ReconfigureAsync(
+            options with { TaskRules = [.. options.TaskRules, .. _added], Design = _design });
+    }
 }

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using MesosMock.Simulation;
 

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.Control;
 using Microsoft.Extensions.Logging;
 

@@ -1,0 +1,83 @@
+namespace MesosMock.Console.Commands;
+
+/// <summary>The menu entries that plant the demo framework's bugs, and the hints that lead from a
+/// bug to its test.</summary>
+internal static class DemoKeys
+{
+    private const char Remove = '0';
+
+    public static MenuEntry[] EntriesOf(ConsoleContext context)
+    {
+        if (context.Sources.Demo is not { IsFramework: true } demo)
+        {
+            return [];
+        }
+
+        var plant = demo.Bugs.Select((bug, place) =>
+            new MenuEntry((char)(Remove + 1 + place), $"plant a bug: {bug.Text}", () => Plant(bug))
+            {
+                Note = $"shows after {bug.Keys}",
+                Help = $"Restarts the demo framework with --bug {bug.Name}.",
+            });
+        var remove = new MenuEntry(Remove, "remove the bug", () => Plant(bug: null))
+        {
+            Help = "Restarts the demo framework without a bug.",
+        };
+        return demo.Bug is null ? [.. plant] : [remove, .. plant];
+
+        void Plant(BugChoice? bug)
+        {
+            if (!context.RefusesChanges())
+            {
+                demo.Plant(bug);
+                context.Notify(bug is null ? "the bug is removed" : $"the demo now {bug.Text}");
+            }
+        }
+    }
+
+    /// <summary>The next step before the bug has shown; null for none.</summary>
+    public static ToneText? SuggestFailure(ConsoleContext context)
+    {
+        if (context.Sources.Demo is not { Bug: { } bug } demo)
+        {
+            return null;
+        }
+
+        var newest = context.View?.StoriesByLastAction is [.., var story] ? story : null;
+        if (newest?.LastAction > demo.PlantedAfter && newest.Judgement?.HasRecovered != true)
+        {
+            return null;
+        }
+
+        // A framework that is not subscribed would miss the failure.
+        return context.Checks.Framework is null
+            ? ToneText.Of(Tone.Dim, "the demo framework starts with the bug")
+            : Hint($"The demo {bug.Text}. Press ", bug.Keys, $" to {bug.Failure}.");
+    }
+
+    /// <summary>The next step after a story has failed; null for another framework.</summary>
+    public static ToneText? SuggestAfterFailure(ConsoleContext context)
+    {
+        if (context.Sources.Demo is not { IsFramework: true } demo)
+        {
+            return null;
+        }
+
+        var replay = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
+        return demo.Bug is null
+            ? Hint("The demo has no bug now. Press ", replay, " to play the failure again.")
+            : SchedulerKeys.Hint(
+                context,
+                (SchedulerKeys.Output, "shows its output"),
+                ("pane-8", "shows what ran when"),
+                (SchedulerKeys.Process, $"{Remove} removes the bug"));
+    }
+
+    public static ToneText Welcome(ConsoleContext context) => Hint(
+        "Press ",
+        context.KeyOf(SchedulerKeys.Process, context.Everywhere),
+        " to plant a bug in the demo framework, and watch the mock find it.");
+
+    private static ToneText Hint(string before, string keys, string after) =>
+        new TextLine().Add(Tone.Text, before).Add(Tone.Key, keys).Add(Tone.Text, after).Finish();
+}

@@ -1,0 +1,29 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>A bug that the user can plant in the demo framework.</summary>
+/// <param name="Name">The value of <c>--bug</c>.</param>
+/// <param name="Text">What the framework then does.</param>
+/// <param name="Keys">The keys that bring the bug out.</param>
+/// <param name="Failure">What those keys do.</param>
+internal sealed record BugChoice(string Name, string Text, string Keys, string Failure);
+
+/// <summary>The demo framework of the mock in this process.</summary>
+internal interface IDemoControl
+{
+    IReadOnlyList<BugChoice> Bugs { get; }
+
+    /// <summary>Whether the demo is the framework whose process the mock runs.</summary>
+    bool IsFramework { get; }
+
+    /// <summary>The planted bug; null for none.</summary>
+    BugChoice? Bug { get; }
+
+    /// <summary>The journal's newest entry when the bug was planted or removed.</summary>
+    long PlantedAfter { get; }
+
+    /// <param name="isAlone">Whether the cluster has no other framework.</param>
+    void Start(bool isAlone);
+
+    /// <summary>Restarts the demo with a bug, or without one. It keeps its tasks.</summary>
+    void Plant(BugChoice? bug);
+}
