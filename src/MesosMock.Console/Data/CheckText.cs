@@ -4,6 +4,11 @@ namespace MesosMock.Console.Data;
 /// uses.</summary>
 internal static class CheckText
 {
+    // The inside of a panel in a terminal of 80 columns.
+    private const int LineWidth = 76;
+
+    private const string More = " (more in W)";
+
     public static Tone ToneOf(CheckState state) => state switch
     {
         CheckState.Pass => Tone.Running,
@@ -46,4 +51,31 @@ internal static class CheckText
     /// <summary>The last line of the check's story.</summary>
     public static ToneText LineOf(CheckRun run) =>
         ToneText.Of(ToneOf(run.State), $"  {TextOf(run)}");
+
+    /// <summary>The check's verdict in one line. A pass needs no reason.</summary>
+    public static ToneText VerdictOf(CheckRun run)
+    {
+        var whole = SentenceOf(run);
+        var reason = run.State == CheckState.Pass ? run.Entry.Description : whole;
+        var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
+        return FitLine(run.State, text, hasMore: reason != whole);
+    }
+
+    /// <summary>The line of a verdict, with its sign, cut to fit a panel.</summary>
+    /// <param name="state">Gives the sign and the colour.</param>
+    /// <param name="text">The verdict's word and its reason.</param>
+    /// <param name="hasMore">Whether the page of stories has more to say.</param>
+    public static ToneText FitLine(CheckState state, string text, bool hasMore)
+    {
+        var line = $"  {SignOf(state)} {ShortNames.Of(text)}";
+        if (line.Length > LineWidth)
+        {
+            var end = line.LastIndexOf(' ', LineWidth - More.Length - 1);
+            line = $"{line[..end]}…";
+            hasMore = true;
+        }
+
+        var more = hasMore && line.Length + More.Length <= LineWidth ? More : "";
+        return new TextLine().Add(ToneOf(state), line).Add(Tone.Dim, more).Finish();
+    }
 }

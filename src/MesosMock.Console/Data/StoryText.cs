@@ -6,15 +6,6 @@ namespace MesosMock.Console.Data;
 /// <summary>Formats the stories of actions as coloured lines.</summary>
 internal static class StoryText
 {
-    /// <summary>A story is red only once it has failed; a warning of the linter makes it weak.
-    /// </summary>
-    public static Tone ToneOf(ActionStory story) => story.Outcome switch
-    {
-        StoryOutcome.Recovered or StoryOutcome.Unharmed => Tone.Running,
-        StoryOutcome.Failed => IsWeak(story) ? Tone.Lost : Tone.Failed,
-        _ => Tone.Changing,
-    };
-
     public static ToneText HeadOf(ActionStory story, Instant now) => new TextLine()
         .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Title)
         .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
@@ -47,21 +38,35 @@ internal static class StoryText
     public static ToneText OutputLineOf(string text) =>
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
-    /// <summary>The story's outcome with its symbol, the time left to recover, and the overlapping
-    /// actions.</summary>
-    public static string EndOf(ActionStory story)
+    /// <summary>The story's verdict in one line.</summary>
+    public static ToneText VerdictOf(ActionStory story)
     {
-        var sign = story.Outcome switch
+        var state = story.Verdict switch
         {
-            StoryOutcome.Recovered or StoryOutcome.Unharmed => "✓",
-            StoryOutcome.Failed => IsWeak(story) ? "!" : "✖",
-            _ => "◐",
+            Verdict.Pass => CheckState.Pass,
+            Verdict.Weak => CheckState.Weak,
+            Verdict.Fail => CheckState.Fail,
+            Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
+            _ => CheckState.Playing,
         };
+        var left = story is { Outcome: StoryOutcome.Disturbed, TimeLeft: { } time }
+            ? $"; fails in {SpanText.Countdown(time)}"
+            : "";
+        var hasMore = story.Judgement is { Unverified.Count: > 0 } or { Doubt.EndLine: not null }
+            || story.Overlaps.Count > 0
+            || story.Steps.Any(step => step.IsDetail);
+        var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}{left}";
+        return CheckText.FitLine(state, text, hasMore);
+    }
+
+    /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
+    public static ToneText DetailsOf(ActionStory story)
+    {
         var left = story.TimeLeft is { } time ? $"; {SpanText.Countdown(time)} left" : "";
         var overlaps = story.Overlaps.Count > 0
             ? $"; overlaps with #{string.Join(", #", story.Overlaps)}"
             : "";
-        return $"{sign} {story.End}{left}{overlaps}";
+        return ToneText.Of(Tone.Dim, $"    {story.End}{left}{overlaps}");
     }
 
     /// <summary>Chooses the story steps that fit on the screen, preferring the most important and
@@ -74,6 +79,4 @@ internal static class StoryText
         var chosen = major.Concat(minor).Take(count);
         return chosen.OrderBy(step => step.Index).Select(step => step.Item);
     }
-
-    private static bool IsWeak(ActionStory story) => story.Judgement?.Verdict == Verdict.Weak;
 }

@@ -34,6 +34,8 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("title"u8, story.Title);
         json.WriteStrings("unverified", story.Judgement?.Unverified ?? []);
         json.WriteNumberOrNull("time_left", story.TimeLeft is { } left ? SecondsOf(left) : null);
+        json.WriteString("verdict"u8, TextTypes.WordOf(story.Verdict));
+        json.WriteString("summary"u8, story.Summary);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

@@ -14,7 +14,7 @@ const TONES = {
   registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
   withheld: "busy", gone: "over", removed: "over", connected: "good",
   armed: "bad", spent: "over", disarmed: "over",
-  open: "busy", disturbed: "warn", recovering: "busy", recovered: "good", unharmed: "good",
+  open: "busy", pass: "good", weak: "warn", unclear: "warn",
   error: "bad", warning: "warn", hint: "busy", ignored: "over",
 };
 
@@ -236,7 +236,7 @@ function storyRow() {
   const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
   return [node, story => {
     setText(title, `#${story.seq} ${story.title}`);
-    setBadge(badge, toneOf(story.outcome), story.outcome);
+    setBadge(badge, toneOf(story.verdict), story.verdict);
     open.setAttribute("aria-label", `Show story ${story.seq} in the timeline`);
     open.onclick = () => showStoryInTimeline(story.seq);
 

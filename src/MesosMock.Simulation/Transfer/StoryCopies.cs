@@ -30,6 +30,7 @@ internal static class StoryCopies
         Work = codec.PartOrNull(source?.Work, CopyWork),
         Told = codec.List(source?.Told, CopyTold),
         HasMoreHits = codec.Flag(source?.HasMoreHits),
+        Summary = codec.Text(source?.Summary),
     };
 
     private static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(

@@ -35,7 +35,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         {
             if (checks.FindByStory(story.Sequence) is null)
             {
-                var lines = LinesOf(story, view.Now).Append(EndOf(story));
+                var lines = LinesOf(story, view.Now).Append(StoryText.VerdictOf(story))
+                    .Append(StoryText.DetailsOf(story));
                 sections.Add((story.LastAction, story, lines));
             }
         }
@@ -102,9 +103,6 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
     private static IEnumerable<ToneText> LinesOf(ActionStory story, Instant now) =>
         story.Steps.Select(StoryText.LineOf).Prepend(StoryText.HeadOf(story, now));
-
-    private static ToneText EndOf(ActionStory story) =>
-        ToneText.Of(StoryText.ToneOf(story), $"  {StoryText.EndOf(story)}");
 
     /// <summary>The lines shown for a <c>grade</c> check that has run no action, and so has only a
     /// verdict.</summary>

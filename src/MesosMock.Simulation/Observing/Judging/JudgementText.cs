@@ -156,8 +156,20 @@ internal static class JudgementText
     /// <summary>Describes why the framework cannot be judged, and what would change that.</summary>
     public static string Of(Doubt doubt)
     {
+        var remedy = doubt switch
+        {
+            { EndLine: { } line } => $"; \"{line}\" ends that",
+            { Kind: DoubtKind.TooSlow } =>
+                $", and {doubt.Subject} were lost; run less beside the mock",
+            _ => "",
+        };
+        return ReasonOf(doubt) + remedy;
+    }
+
+    public static string ReasonOf(Doubt doubt)
+    {
         var subject = doubt.Subject;
-        var reason = doubt.Kind switch
+        return doubt.Kind switch
         {
             DoubtKind.NoRoom when subject is "" => "no agent is alive and active",
             DoubtKind.NoRoom => $"no agent has room for {subject}",
@@ -167,9 +179,7 @@ internal static class JudgementText
             DoubtKind.NoLeader => "no master is leading",
             DoubtKind.FaultActive => $"{subject} is still on",
             DoubtKind.NotDetected => $"the master still waits for {subject}",
-            DoubtKind.TooSlow =>
-                $"the computer was too slow or a process was suspended, and {subject} were lost; "
-                    + "run less beside the mock",
+            DoubtKind.TooSlow => "the computer was too slow or a process was suspended",
             DoubtKind.ClockChanged => $"the cluster's time is {subject}",
             DoubtKind.TakenOver => $"another scheduler took the id of {subject}, which may leave",
             DoubtKind.MayBeDone => $"{subject} has no task left, and may have finished its work",
@@ -191,6 +201,5 @@ internal static class JudgementText
             // know.
             _ => "the mock cannot tell",
         };
-        return doubt.EndLine is { } line ? $"{reason}; \"{line}\" ends that" : reason;
     }
 }

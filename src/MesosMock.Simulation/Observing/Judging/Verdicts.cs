@@ -52,15 +52,6 @@ internal static class Verdicts
     public static Judgement WithUnseen(Judgement pass, PlannedStep? planned) =>
         planned is { At: not null } ? With(pass, planned.Unverified) : pass;
 
-    /// <summary>The pass under a ratio, which may leave no calm time between its failures.
-    /// </summary>
-    public static Judgement OfRatio(Judgement soFar, Problem? problem)
-    {
-        var pass = soFar.HasRecovered ? soFar : new(Verdict.Pass);
-        var isMissingWork = problem is { Damage: Damage.Lost };
-        return isMissingWork ? With(pass, "that it mends the newest failure") : pass;
-    }
-
     /// <summary>The judgement on the framework's health before a failure. If the user's health
     /// condition does not hold then, nothing is tested.</summary>
     public static Judgement OfPrecondition(Judgement judgement) =>

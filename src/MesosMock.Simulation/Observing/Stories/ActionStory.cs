@@ -19,6 +19,22 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public string End { get; init; } = "";
 
+    /// <summary>What happened, with at most one reason and without times. An older mock sends
+    /// none, so <see cref="End"/> is shown instead.</summary>
+    public string Summary
+    {
+        get => field.Length > 0 ? field : End;
+        init;
+    } = "";
+
+    /// <summary>An older mock sends only the outcome.</summary>
+    public Verdict Verdict => Judgement?.Verdict ?? Outcome switch
+    {
+        StoryOutcome.Recovered or StoryOutcome.Unharmed => Verdict.Pass,
+        StoryOutcome.Failed => Verdict.Fail,
+        _ => Verdict.Open,
+    };
+
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public TimeSpan? RecoveredAfter { get; init; }
 

@@ -18,22 +18,18 @@ internal sealed class FailureCount
 
     public int Count { get; private set; }
 
+    public string Summary => $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
+
     /// <summary>The failure count as text, such as <c>6 failures, 6 mended, after 0.6 to 8.0
     /// s</c>.</summary>
     public string Text
     {
         get
         {
-            var counts = $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
-            if (_mended == 0)
-            {
-                return counts;
-            }
-
             var shortest = Seconds(_shortest);
             var longest = Seconds(_longest);
             var range = shortest == longest ? shortest : $"{shortest} to {longest}";
-            return $"{counts}, after {range} s";
+            return _mended == 0 ? Summary : $"{Summary}, after {range} s";
         }
     }
 

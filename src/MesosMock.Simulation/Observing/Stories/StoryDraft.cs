@@ -276,6 +276,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Steps = [.. steps, .. NotesOf(conclusion, lastTime)],
             Outcome = line.Outcome,
             End = StorySteps.Clip(line.Text),
+            Summary = StorySteps.Clip(line.Summary),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
             Overlaps = [.. _overlaps],
             Suggestion = hasNoEffect ? _suggestion : null,
@@ -366,11 +367,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         if (line.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed)
         {
             var text = line.Outcome == StoryOutcome.Recovered ? $"{owed}; {line.Text}" : owed;
-            return new LastLine(StoryOutcome.Open, text, new Judgement(Verdict.Open));
+            return new LastLine(StoryOutcome.Open, text, new(Verdict.Open)) { Summary = owed };
         }
 
         var isStreamSilent = line.Judgement.Problem?.Kind == ProblemKind.StreamSilent;
-        return line with { Text = isStreamSilent ? owed : $"{line.Text}; {owed}" };
+        return isStreamSilent
+            ? new(line.Outcome, owed, line.Judgement)
+            : line with { Text = $"{line.Text}; {owed}" };
     }
 
     /// <summary>Puts a lint finding or another mistake of the framework into the story's last line,
@@ -387,7 +390,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var addsNothing = line.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && End.Failures.Count == 0;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
-        return new(StoryOutcome.Failed, text, Verdicts.WithMistake(line.Judgement, severity));
+        return new(StoryOutcome.Failed, text, Verdicts.WithMistake(line.Judgement, severity))
+        {
+            Summary = line.Outcome == StoryOutcome.Failed
+                ? line.Summary
+                : _lapse?.Text ?? _worst?.Message ?? text,
+        };
     }
 
     private string? DescribeMistake()

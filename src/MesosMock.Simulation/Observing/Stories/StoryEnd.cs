@@ -3,7 +3,11 @@ using System.Globalization;
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The last line of an action's story, which states the outcome.</summary>
-internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement);
+internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement)
+{
+    /// <inheritdoc cref="ActionStory.Summary"/>
+    public string Summary { get; init; } = Text;
+}
 
 /// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
 /// story.</summary>
@@ -185,7 +189,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (cause.IsUnfired || wasHarmless || awaitsWindow)
         {
             var miss = Unclear(cause.Miss);
-            return miss with { Text = cause.FindDelay() ?? miss.Text };
+            return cause.FindDelay() is { } delay ? new(miss.Outcome, delay, miss.Judgement) : miss;
         }
 
         var lasting = cause.FindLasting();
@@ -197,7 +201,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (lasting is not null && copesWithRatio && cause.Rules is [] && isUsual && !isBlocked
             && !hasFailed && !isProblemLasting)
         {
-            return DescribeRatio(lasting);
+            return WithSlowness(DescribeRatio(lasting));
         }
 
         if (lasting is not null && Failures.Count > 0 && !hasFailed)
@@ -229,8 +233,27 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return line.Judgement.HasRecovered ? DescribePass(line, planned) : line;
     }
 
-    private static LastLine Pending(LastLine line, string reason) =>
-        new(StoryOutcome.Open, $"{line.Text}; {reason}", new(Verdict.Open));
+    private LastLine Pending(LastLine line, string reason) =>
+        new(StoryOutcome.Open, $"{line.Text}; {reason}", new(Verdict.Open))
+        {
+            Summary = $"{(_recovery is null ? "no harm" : "recovered")} so far; {reason}",
+        };
+
+    private LastLine WithSlowness(LastLine pass)
+    {
+        if (pass.Judgement.Verdict != Verdict.Weak)
+        {
+            return pass;
+        }
+
+        var design = simulator.Options.Design;
+        var limit = SpanText.Rough(Limits.Of(design).Prompt - design.CalmTime);
+        return pass with
+        {
+            Text = $"{pass.Text}; a recovery that takes over {limit} is weak",
+            Summary = "recovered, but slowly",
+        };
+    }
 
     private LastLine DescribePass(LastLine line, PlannedStep? planned)
     {
@@ -243,11 +266,15 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var passed = Verdicts.WithUntested(line.Judgement, isNoticed, cause.FullOutage);
         var remark = planned is null ? "" : $"; {planned.Text}";
         var text = line.Text + remark + JudgementText.NotVerified(passed.Unverified);
-        return new(line.Outcome, text, Verdicts.WithUnseen(passed, planned));
+        var judgement = Verdicts.WithUnseen(passed, planned);
+        return WithSlowness(line with { Text = text, Judgement = judgement });
     }
 
     private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
-        new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt));
+        new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt))
+        {
+            Summary = JudgementText.ReasonOf(doubt),
+        };
 
     private void OnProblem(Problem problem, Instant changedAt)
     {
@@ -312,10 +339,16 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private LastLine DescribeRatio(Doubt lasting)
     {
         var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
-        var passed = Verdicts.OfRatio(_passed, Problem);
-        var text = $"{failures}; {lasting.Subject} goes on";
-        return new(
-            StoryOutcome.Recovered, text + JudgementText.NotVerified(passed.Unverified), passed);
+        var passed = _passed.HasRecovered ? _passed : new(Verdict.Pass);
+        var goesOn = $"; {lasting.Subject} goes on";
+        var missing = Problem is { Damage: Damage.Lost } lost
+            ? $"; {JudgementText.Still(lost)}"
+            : "";
+        var text = failures + missing + goesOn + JudgementText.NotVerified(passed.Unverified);
+        return new(StoryOutcome.Recovered, text, passed)
+        {
+            Summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn,
+        };
     }
 
     /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's
@@ -325,7 +358,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (Problem is { } problem && isProblemLasting)
         {
             var still = JudgementText.Still(problem, $" after {SpanText.Rough(_blamedFor)}");
-            return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement);
+            return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement)
+            {
+                Summary = JudgementText.Still(problem),
+            };
         }
 
         // A lack of free resources or offers explains the missing recovery better than the ongoing
@@ -338,7 +374,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var missing = Problem is { Damage: Damage.Lost } lost && cause.Rules is []
             ? $"{JudgementText.Still(lost)}; "
             : "";
-        return Unclear(doubt, Problem) with { Text = $"{Failures.Text}; {missing}{doubt.Text}" };
+        return Unclear(doubt, Problem) with
+        {
+            Text = $"{Failures.Text}; {missing}{doubt.Text}",
+            Summary = $"{Failures.Summary}; {JudgementText.ReasonOf(doubt)}",
+        };
     }
 
     private LastLine Describe(Problem problem)
@@ -351,14 +391,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var hasFailed = Judgement.Verdict == Verdict.Fail;
         var end = hasFailed ? ProblemSeenAt : simulator.Now;
         var time = $" after {SpanText.Rough(end - (FailedAt ?? start))}";
-        var text = JudgementText.Still(problem, time);
-        if (hasFailed)
-        {
-            return new(StoryOutcome.Failed, text, Judgement);
-        }
-
         var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;
-        return new(isUsual ? StoryOutcome.Recovering : StoryOutcome.Disturbed, text, Judgement);
+        var open = isUsual ? StoryOutcome.Recovering : StoryOutcome.Disturbed;
+        var outcome = hasFailed ? StoryOutcome.Failed : open;
+        return new(outcome, JudgementText.Still(problem, time), Judgement)
+        {
+            Summary = JudgementText.Still(problem),
+        };
     }
 
     private LastLine DescribeSteady(bool isFollowed)
@@ -374,7 +413,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (!_isRecoveryFirm)
         {
             var text = $"back {DescribeNewest(recovery)}{Running}; not steady yet";
-            return new(StoryOutcome.Recovering, text, open);
+            return new(StoryOutcome.Recovering, text, open)
+            {
+                Summary = $"recovered so far{Running}",
+            };
         }
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
@@ -394,7 +436,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
         }
 
-        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, _passed);
+        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, _passed)
+        {
+            Summary = $"recovered{Running}",
+        };
     }
 
     private string DescribeNewest(Comeback recovery) =>

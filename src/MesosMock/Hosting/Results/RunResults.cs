@@ -25,6 +25,9 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
 
     public bool IsReplay { get; init; }
 
+    /// <inheritdoc cref="ActionStory.Summary"/>
+    public string Summary { get; init; } = Sentence;
+
     /// <summary>The story; for a check, its stories as one. Null if it ran no action.</summary>
     public ActionStory? Story { get; init; }
 
@@ -129,14 +132,14 @@ internal sealed class RunResults
     public IEnumerable<string> Describe(IEnumerable<Finding> listed)
     {
         List<string> lines = All.Any() ? [Count()] : [];
-        var shown = All.Where(result => result.HasGoneWrong).ToList();
+        var shown = All.Where(one => one.HasGoneWrong || one.Verdict == Verdict.Unclear).ToList();
         if (shown is not [] && Current.FirstOrDefault(result => result.IsReplay) is { } replay)
         {
             // The last replay tells whether the failures before it are mended.
             shown = [.. shown.Union([replay])];
         }
 
-        lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Sentence}"));
+        lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Summary}"));
 
         var listedRules = listed.Select(finding => finding.Rule).ToHashSet();
         var errors = Lint.From(Severity.Error).Where(error => !listedRules.Contains(error.Rule));
@@ -182,11 +185,12 @@ internal sealed class RunResults
 
     private RunResult ResultOf(ActionStory story, ClusterResults cluster)
     {
-        var verdict = story.Judgement?.Verdict ?? Verdict.Open;
+        var verdict = story.Verdict;
         return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, story.End)
         {
             HasGoneWrong = verdict == Verdict.Weak
                 || (verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story)),
+            Summary = story.Summary,
             Story = story,
             Duration = DurationOf(story, cluster),
             Exported = story.Sequence,
