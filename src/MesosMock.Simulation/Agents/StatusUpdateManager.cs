@@ -48,7 +48,12 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     {
         if (task.Updates is not { } updates || updates.InFlight.Uuid != uuid)
         {
-            PendingStatuses.OnWrongAcknowledgement(task.Updates?.Resend);
+            // A slow framework gets an update again, and rightly acknowledges both copies.
+            if (uuid != task.AcknowledgedUuid)
+            {
+                PendingStatuses.OnWrongAcknowledgement(task.Updates?.Resend);
+            }
+
             return;
         }
 
@@ -57,6 +62,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
             simulator.Metrics.AcknowledgementLatency.Count(simulator.Now - sentAt);
         }
 
+        task.AcknowledgedUuid = uuid;
         Hold(task);
         if (updates.MoveNext())
         {
@@ -169,14 +175,9 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// status update.</summary>
     private static ResendTimer? FindResendTimer(Framework framework, Event message)
     {
-        if (message.Update?.Status is not { } status
-            || !framework.Tasks.TryGet(status.TaskId, out var task)
-            || task.Updates is not { } updates)
-        {
-            return null;
-        }
-
-        return updates.InFlight.Uuid == status.Uuid ? updates.Resend : null;
+        var status = message.Update?.Status;
+        var updates = status is null ? null : framework.Tasks.Find(status.TaskId)?.Updates;
+        return updates?.InFlight.Uuid == status?.Uuid ? updates?.Resend : null;
     }
 
     private void SendInFlight(ClusterTask task, StatusUpdateStream updates)

@@ -197,6 +197,9 @@ internal sealed class ClusterTask
     /// queue and timer while the task just runs or is listed as completed.</summary>
     public StatusUpdateStream? Updates { get; set; }
 
+    /// <summary>The uuid of the update that was acknowledged last; empty before.</summary>
+    public Bytes AcknowledgedUuid { get; set; }
+
     /// <summary>Whether a real executor has finished the task after the mock had ended
     /// it.</summary>
     public bool HasFinishedAnyway { get; set; }
