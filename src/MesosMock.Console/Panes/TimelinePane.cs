@@ -254,28 +254,10 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
             var entries = _page.AsSpan(0, count);
             lastReadSequence = entries[^1].Sequence;
-            var unreadCount = end - lastReadSequence;
-            var isFarBehind = unreadCount >= EntriesAtOnceMax;
-            feed.Add(TakeUpTo(end, entries), withoutFrequent: isFarBehind);
+            var tooNewCount = (int)Math.Clamp(lastReadSequence - end, 0, count);
+            var isFarBehind = end - lastReadSequence >= EntriesAtOnceMax;
+            feed.Add(entries[..^tooNewCount], withoutFrequent: isFarBehind);
         }
-    }
-
-    /// <summary>Leaves out the entries that are newer than requested.</summary>
-    private static ReadOnlySpan<JournalEntry> TakeUpTo(long end, ReadOnlySpan<JournalEntry> entries)
-    {
-        var tooNewCount = entries[^1].Sequence - end;
-        if (tooNewCount <= 0)
-        {
-            return entries;
-        }
-
-        if (tooNewCount >= entries.Length)
-        {
-            return [];
-        }
-
-        var wantedCount = entries.Length - (int)tooNewCount;
-        return entries[..wantedCount];
     }
 
     protected override string IdOf(TimelineRow row) => row.Id;
@@ -378,10 +360,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private void ToggleAll(ConsoleContext context)
     {
-        _feed.Begin(!_feed.IsAll);
-        Read(_feed, after: 0, _lastShownSequence);
-        ShowFeed();
-        ReleaseRow();
+        ReadAgain(!_feed.IsAll);
         context.Notify(_feed.IsAll
             ? "every entry of the journal"
             : "actions, faults, findings, and changes of frameworks, agents and tasks");
@@ -390,32 +369,30 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private void ToggleOutput(ConsoleContext context)
     {
         _feed.IsBesideOutput = !_feed.IsBesideOutput;
-        _feed.Begin(_feed.IsAll);
-        Read(_feed, after: 0, _lastShownSequence);
-        ShowFeed();
-        ReleaseRow();
+        ReadAgain(_feed.IsAll);
         context.Notify(_feed.IsBesideOutput
             ? "the framework's output stands between its calls and events"
             : "the framework's output is hidden");
+    }
+
+    private void ReadAgain(bool isAll)
+    {
+        _feed.Begin(isAll);
+        Read(_feed, after: 0, _lastShownSequence);
+        ShowFeed();
+        ReleaseRow();
     }
 
     /// <summary>Selects the nearest cause of the row's journal entry that the timeline
     /// shows.</summary>
     private void ShowCause(TimelineRow row, ConsoleContext context)
     {
-        IEnumerable<TimelineRow> causes = sources.Journal is { } journal
-            ? CausesOf(row, journal)
-            : [];
-        foreach (var cause in causes)
+        var causes = sources.Journal is { } journal ? CausesOf(row, journal) : [];
+        var ids = Enumerable.Range(0, Model.Count).Select(place => Model.RowAt(place).Id).ToList();
+        if (causes.FirstOrDefault(cause => ids.Contains(cause.Id)) is { } shown)
         {
-            for (var i = 0; i < Model.Count; i++)
-            {
-                if (Model.RowAt(i).Id == cause.Id)
-                {
-                    Model.Select(i);
-                    return;
-                }
-            }
+            Model.Select(ids.IndexOf(shown.Id));
+            return;
         }
 
         context.Notify(row.Entry.Cause == 0

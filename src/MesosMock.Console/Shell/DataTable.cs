@@ -135,11 +135,10 @@ internal sealed class DataTable : View
 
     protected override bool OnMouseEvent(Mouse mouse)
     {
-        if (mouse.Flags.HasFlag(MouseFlags.WheeledUp)
-            || mouse.Flags.HasFlag(MouseFlags.WheeledDown))
+        var isWheeledUp = mouse.Flags.HasFlag(MouseFlags.WheeledUp);
+        if (isWheeledUp || mouse.Flags.HasFlag(MouseFlags.WheeledDown))
         {
-            var step = mouse.Flags.HasFlag(MouseFlags.WheeledUp) ? -WheelRows : WheelRows;
-            _model.Select(_model.Selected + step);
+            _model.Select(_model.Selected + (isWheeledUp ? -WheelRows : WheelRows));
             Show();
             return true;
         }
@@ -149,12 +148,7 @@ internal sealed class DataTable : View
             : MouseFlags.LeftButtonPressed;
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
         var isClick = isRight || mouse.Flags.HasFlag(leftClick);
-        if (!isClick)
-        {
-            return false;
-        }
-
-        if (mouse.Position is not { } place)
+        if (!isClick || mouse.Position is not { } place)
         {
             return false;
         }
@@ -282,7 +276,10 @@ internal sealed class DataTable : View
         var cells = new ToneText[_widths.Length + 1];
         var problemTone = _model.ProblemToneOf(place);
         cells[SignColumn] = new(sign, Colour(Plain, problemTone));
-        for (var column = 0; column < _widths.Length; column++)
+
+        // A wide cell may also use the empty cells that follow it, so those are built first.
+        var emptyAfter = 0;
+        for (var column = _widths.Length - 1; column >= 0; column--)
         {
             var width = _widths[column];
             _line.Room = width;
@@ -294,7 +291,13 @@ internal sealed class DataTable : View
             }
 
             var isId = _columns[column] is { IsId: true } or { HasShortNames: true, IsWide: false };
-            var text = ToneDrawing.Fit(isId ? IdText.Fit(cell.Text, width) : cell.Text, width);
+            var room = _columns[column].IsWide ? width + emptyAfter : width;
+            var text = ToneDrawing.Fit(isId ? IdText.Fit(cell.Text, room) : cell.Text, room);
+            if (width > 0)
+            {
+                emptyAfter = text is "" ? emptyAfter + width + 1 : 0;
+            }
+
             var runs = cell.Runs.Length > 0 ? cell.Runs : Plain;
             cells[ScreenColumnOf(column)] = new(text, Colour(runs, problemTone));
         }
@@ -354,7 +357,8 @@ internal sealed class DataTable : View
             return;
         }
 
-        foreach (var (column, x, width, gap) in ColumnPositions())
+        // From the right, so that an empty cell does not erase the text that reaches into it.
+        foreach (var (column, x, width, gap) in ColumnPositions().Reverse())
         {
             var cell = shown.Cells[column];
             var (text, start) = Pad(cell.Text, column, width, gap);
@@ -399,12 +403,7 @@ internal sealed class DataTable : View
             return _model.ProblemToneOf(place) == Tone.Text ? RowLook.Selected : RowLook.Alarm;
         }
 
-        if (_model.IsMarked(place))
-        {
-            return RowLook.Marked;
-        }
-
-        return RowLook.Normal;
+        return _model.IsMarked(place) ? RowLook.Marked : RowLook.Normal;
     }
 
     /// <summary>A row as it was drawn.</summary>

@@ -27,6 +27,18 @@ public sealed class OutputTests
     }
 
     [Fact]
+    public void A_line_of_output_in_the_timeline_also_uses_the_empty_column_beside_it()
+    {
+        const string Line = "[2026-12-30 22:53:27,820] {mesos_executor.py:284} INFO - task failed";
+        Print(Line, new string('x', 200));
+
+        var screen = _console.Wait(0).Press("8 z o").Screen;
+
+        Assert.Contains($"│ {Line} ", screen);
+        Assert.Matches("│ x{68,}…", screen);
+    }
+
+    [Fact]
     public void A_marked_line_of_output_is_not_taken_for_the_action_before_it()
     {
         _console.Run.Act("agents add 1", 0);
