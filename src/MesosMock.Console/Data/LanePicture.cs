@@ -18,7 +18,7 @@ internal sealed class LanePicture(
     private const int FrameRows = 2;
     private const int LabelWidthMin = 8;
     private const int LabelWidthMax = 28;
-    private const int LabelShare = 5;
+    private const int LabelShare = 4;
     private const int NoteWidth = 22;
 
     // A narrower picture has no notes.

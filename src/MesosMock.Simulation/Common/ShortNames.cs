@@ -78,6 +78,11 @@ internal static partial class ShortNames
         bool HasWord(string text) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
 
+    /// <summary>Where an id's longest number, such as a UUID's digits, begins; null if it has none,
+    /// or is cut already.</summary>
+    public static int? FindUncutNumber(string id) =>
+        id.Contains('…') ? null : LongNumber().Matches(id).MaxBy(match => match.Length)?.Index;
+
     private static string ShortenUuids(string text, Func<string, string> shorten)
     {
         if (!AnyUuid().IsMatch(text))

@@ -32,6 +32,16 @@ public sealed class LanePictureTests
         Assert.Contains('▼', screen.Split('\n')[3]);
     }
 
+    [Theory]
+    [InlineData("executor-train.3f2a9c6c-retry3", 24, "executor-train.…c-retry3")]
+    [InlineData("executor-train.3f2a9c6c-retry3", 19, "executor-train…try3")]
+    [InlineData("3f2a9c6c-nightly-report", 19, "3f2a…nightly-report")]
+    [InlineData("nightly-report-of-sales", 11, "night…sales")]
+    [InlineData("shop-checkou…43781398-1…EFAULT", 18, "shop-chec…1…EFAULT")]
+    [InlineData("executor-train.3f2a9c6c", 5, "ex…6c")]
+    public void A_long_name_loses_its_random_part_before_its_words(
+        string name, int width, string expected) => Assert.Equal(expected, IdText.Fit(name, width));
+
     [Fact]
     public void A_correct_framework_leaves_neither_a_gap_nor_two_copies_at_the_end()
     {
