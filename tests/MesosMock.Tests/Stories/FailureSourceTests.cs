@@ -133,7 +133,19 @@ public sealed class FailureSourceTests
         var story = Assert.Single(run.Stories);
 
         Assert.Equal("configuration: ratio_agent_killed = 0.5", story.Title);
-        Assert.Equal("nothing was hit yet", story.End);
+        Assert.Equal("no task was hit yet", story.End);
+    }
+
+    [Fact]
+    public void A_story_that_lists_the_agents_that_a_ratio_has_hit_does_not_deny_it()
+    {
+        var idle = new FrameworkTraits(Purpose: Purpose.OnDemand);
+        var run = Start(Quick + "ratio_agent_partitioned = 1", idle, seconds: 40);
+
+        var story = Assert.Single(run.Stories);
+
+        Assert.Contains(story.Steps, step => step.Text.Contains(" hits "));
+        Assert.Equal("no task was hit yet", story.End);
     }
 
     [Fact]

@@ -91,18 +91,8 @@ internal sealed class StoryCause(Simulator simulator)
     public bool IsInEffect(SettingValue ratio) =>
         ratio.Key.Read(simulator.SettingOverrides.Active) == ratio.Value;
 
-    public bool HasActiveRatio(Func<EmulationSetting, bool> isMeant)
-    {
-        foreach (var ratio in Ratios)
-        {
-            if (isMeant(ratio.Key) && IsInEffect(ratio))
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
+    public bool HasActiveRatio(Func<EmulationSetting, bool> isMeant) =>
+        Ratios.Any(ratio => isMeant(ratio.Key) && IsInEffect(ratio));
 
     /// <summary>Whether an earlier action has set ratios, and this one sets all of them again.
     /// </summary>
@@ -156,9 +146,11 @@ internal sealed class StoryCause(Simulator simulator)
             return null;
         }
 
+        // The story may list agents that were hit, but had no task.
+        var unhit = NeedsTask ? "no task" : "nothing";
         return !HasReachedTask && FindWhyRatiosMiss() is { } why
             ? $"nothing can be hit: {why}"
-            : "nothing was hit yet";
+            : $"{unhit} was hit yet";
     }
 
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
