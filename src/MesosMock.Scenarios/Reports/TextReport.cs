@@ -112,7 +112,10 @@ internal static class TextReport
         if (framework is { Replicas: int replicas and > 0, HasStatedHealth: false })
         {
             var tasks = Counts.Of(replicas, "task");
-            text += $"; {framework.Name} kept {tasks} running, compared by {framework.Naming}";
+
+            // What is not verified may be just this comparison.
+            var naming = result.Unverified is [] ? $", compared by {framework.Naming}" : "";
+            text += $"; {framework.Name} kept {tasks} running{naming}";
         }
 
         return text + JudgementText.NotVerified(result.Unverified);

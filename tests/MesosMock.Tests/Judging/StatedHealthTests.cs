@@ -161,7 +161,7 @@ public sealed class StatedHealthTests
 
         var story = run.Wait(60);
 
-        Assert.Contains("that it meant to run work-0 again", story.End);
+        Assert.Contains("that it meant to run jobs such as work-0 again", story.End);
 
         string Rename(string work)
         {
@@ -206,7 +206,21 @@ public sealed class StatedHealthTests
         var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
         run.AwaitRunningTask();
 
-        Assert.Matches("not verified: that work-[0-9]+ ran again$", run.Act(Fail, 30).End);
+        Assert.Matches(
+            "not verified: that lost jobs such as work-[0-9]+ ran again$", run.Act(Fail, 30).End);
+    }
+
+    [Fact]
+    public void A_verdict_has_one_clause_for_all_the_jobs_that_one_ratio_has_failed()
+    {
+        var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
+        run.AwaitRunningTask();
+        run.Act("ratio set ratio_task_failed=0.5", 0);
+
+        var ends = Enumerable.Range(0, 120).Select(_ => run.Wait(1).End).ToList();
+
+        Assert.Contains(ends, end => end.Contains("ran again"));
+        Assert.All(ends, end => Assert.DoesNotMatch("ran again.*ran again", end));
     }
 
     [Theory]

@@ -32,6 +32,10 @@ internal sealed class ExpectedWork(
     /// run.</summary>
     public bool TakesCensus { get; set; } = true;
 
+    /// <summary>The jobs that stand for all unverified ones until the next action. A verdict joins
+    /// the clauses of many polls, so a clause must not change with each further job.</summary>
+    public (string? Lost, string? Repeated) Examples { get; set; }
+
     public IEnumerable<ClusterTask> Lost => baseline.Lost.Union(_jobs.NotRetried);
 
     /// <summary>Compares the number of running service tasks with an expected number.</summary>
@@ -50,6 +54,7 @@ internal sealed class ExpectedWork(
     public void OnAction(TaskSurvey tasks, Instant now)
     {
         _doubled = [];
+        Examples = default;
         _repeated.OnAction(tasks, now);
         _jobs.OnAction();
     }
@@ -127,21 +132,23 @@ internal sealed class ExpectedWork(
             yield return "that no work runs twice (too many tasks)";
         }
 
+        var lost = Examples.Lost ?? _jobs.Unverified.Min;
+        var repeated = Examples.Repeated ?? _repeated.Unverified.Min;
+        Examples = (lost, repeated);
         if (_doubled is [var job, _] && _doubled.All(task => task.State == TaskState.Finished))
         {
             yield return $"that {job.Info.Name} may finish twice";
         }
         else if (_repeated.Unverified.Count > 0)
         {
-            var repeated = JudgementText.List([.. _repeated.Unverified], 3);
-            yield return $"that it meant to run {repeated} again";
+            yield return $"that it meant to run jobs such as {repeated} again";
         }
 
         var followsJobs = design.RetriesJobs is true;
         var areJobsVerified = health is not null || (followsJobs && hasLaunched);
         if (_jobs.Unverified.Count > 0 && (health is null || followsJobs))
         {
-            yield return $"that {JudgementText.List([.. _jobs.Unverified], countMax: 3)} ran again";
+            yield return $"that lost jobs such as {lost} ran again";
         }
         else if (hasOnlyJobs && !areJobsVerified)
         {

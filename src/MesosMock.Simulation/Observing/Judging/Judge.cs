@@ -336,7 +336,10 @@ internal sealed class Judge
         var baseline = new WorkComparison(_presence, _simulator, _tasks, IsService, learnsWork);
         baseline.Replicas = Design.Replicas ?? baseline.Replicas;
         var health = HasStatedHealth ? _health : null;
-        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
+        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now)
+        {
+            Examples = _workload?.Examples ?? default,
+        };
         OnSteady();
         return baseline;
     }
