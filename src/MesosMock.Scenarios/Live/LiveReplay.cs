@@ -86,20 +86,11 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             return result.AbortReason ?? "";
         }
 
-        var newest = result.Findings.Select(proven => proven.Finding)
-            .Where(finding => finding.Severity >= Severity.Warning)
-            .MaxBy(finding => finding.Last);
-        if (step is { Step.Verb: Verb.Never, Because: null } && newest is not null)
-        {
-            return $"{step.Text}; the linter's last finding: {newest.Message}";
-        }
-
         if (step is { Verdict: Verdict.Unclear, Doubt: { } doubt })
         {
             return step.Problem is { } problem ? $"{doubt.Text}; {problem.Text}" : doubt.Text;
         }
 
-        var details = string.Join("; ", step.Details.Prepend(step.Text));
-        return step.Problem?.Text ?? step.Because ?? details;
+        return step.Reason ?? string.Join("; ", step.Details.Prepend(step.Text));
     }
 }

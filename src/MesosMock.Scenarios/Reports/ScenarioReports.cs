@@ -134,12 +134,7 @@ internal sealed class ScenarioReports(
     private static string Why(StepResult step)
     {
         var details = string.Join("; ", step.Details);
-        if (step.Verdict == Verdict.Unclear)
-        {
-            return details;
-        }
-
-        return step.Because ?? details;
+        return step.Verdict == Verdict.Unclear ? details : step.Because ?? details;
     }
 
     private static string NoteOf(StepResult step)

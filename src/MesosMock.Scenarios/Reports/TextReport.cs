@@ -106,7 +106,7 @@ internal static class TextReport
         var failed = result.Steps.FirstOrDefault(step => step.Verdict == Verdict.Fail);
         if (failed is not null)
         {
-            return $"{text}; {failed.Problem?.Text ?? failed.Because ?? failed.Text}";
+            return $"{text}; {failed.Reason ?? failed.Text}";
         }
 
         if (framework is { Replicas: int replicas and > 0, HasStatedHealth: false })

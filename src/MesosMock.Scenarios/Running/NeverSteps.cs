@@ -9,25 +9,14 @@ internal sealed class NeverSteps(ScenarioRun run)
 
     public void Begin(Step step)
     {
-        if (IsActive(step))
-        {
-            return;
-        }
-
-        if (run.StartWatch(step) is { } watch)
+        if (!IsActive(step) && run.StartWatch(step) is { } watch)
         {
             _watches.Add(watch);
             FailIfMet(watch);
         }
     }
 
-    public void CheckAll()
-    {
-        foreach (var never in _watches.ToArray())
-        {
-            FailIfMet(never);
-        }
-    }
+    public void CheckAll() => Array.ForEach([.. _watches], FailIfMet);
 
     /// <summary>Passes all active <c>never</c> steps, because the scenario has reached its
     /// end.</summary>
@@ -47,9 +36,12 @@ internal sealed class NeverSteps(ScenarioRun run)
 
         _watches.Remove(never);
         var step = never.Step;
+        var violation = never.DescribeViolation(run.Variables.Fill(step.Expression ?? ""));
+        var time = Watch.Text(run.Now - never.Began);
         run.Results.Record(run.ResultOf(step, step.Otherwise, never.Began) with
         {
-            Details = [$"it happened {Watch.Text(run.Now - never.Began)} after the step began"],
+            Violation = violation,
+            Details = [violation, $"it happened {time} after the step began"],
             Evidence = run.Results.EvidenceSince(Math.Max(never.Since, run.NewestDo)),
         });
         if (step.Otherwise == Verdict.Fail)

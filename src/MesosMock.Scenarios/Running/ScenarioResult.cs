@@ -196,6 +196,12 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     /// <summary>The explanation in the step's <c>because</c> key; null if it has none.</summary>
     public string? Because { get; init; }
 
+    /// <summary>What has happened against a <c>never</c> step; null for nothing.</summary>
+    public string? Violation { get; init; }
+
+    /// <summary>Why the step did not pass, in a sentence; null if only its details tell.</summary>
+    public string? Reason => Problem?.Text ?? Because ?? Violation;
+
     /// <summary>Whether the step is optional and could not be run.</summary>
     public bool IsLeftOut { get; init; }
 

@@ -91,6 +91,19 @@ internal sealed class Watch(
     public IReadOnlyList<string> FindUnmatched(Simulator simulator) =>
         expression.FindUnmatched(simulator, isNever: step.Verb == Verb.Never);
 
+    /// <summary>Says what has made the expression of a <c>never</c> step true.</summary>
+    /// <param name="text">The expression, with its variables filled in.</param>
+    public string DescribeViolation(string text)
+    {
+        var met = expression.Counters.Where(counter => !counter.FindUnmet().Any());
+        return met.Select(counter => counter.Last).MaxBy(entry => entry?.Sequence) switch
+        {
+            { Kind: JournalKind.Lint } found => $"{found.Detail} (lint {found.State} {found.Type})",
+            { } entry => $"{ShortId.Shorten(entry.Text)}; the scenario forbids {text}",
+            null => $"{text} became true, which the scenario forbids",
+        };
+    }
+
     /// <summary>Chooses the history from which the step gets its verdict.</summary>
     /// <returns>The present on the time scale of that history.</returns>
     public TimeSpan Start(ScenarioRun run)
@@ -180,20 +193,13 @@ internal sealed class Watch(
         return End(ChooseUnmetVerdict(), [reason, .. Unmet, .. notes]);
     }
 
-    private Verdict ChooseUnmetVerdict()
+    private Verdict ChooseUnmetVerdict() => step.Verb switch
     {
-        if (IsForgotten)
-        {
-            return Verdict.Unclear;
-        }
-
-        return step.Verb switch
-        {
-            Verb.Expect when Doubt is null => step.Otherwise,
-            Verb.Need => Verdict.NotApplicable,
-            _ => Verdict.Unclear,
-        };
-    }
+        _ when IsForgotten => Verdict.Unclear,
+        Verb.Expect when Doubt is null => step.Otherwise,
+        Verb.Need => Verdict.NotApplicable,
+        _ => Verdict.Unclear,
+    };
 
     private bool EndsAtExit(TestedFramework subject) =>
         subject.Assumptions.EndsAtFailure || step.IsOptional

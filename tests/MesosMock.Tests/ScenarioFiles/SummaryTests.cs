@@ -1,3 +1,4 @@
+using MesosMock.Scenarios.Live;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 
@@ -8,6 +9,26 @@ public sealed class SummaryTests
 {
     private const string Failure =
         "{ wait = 'steady' }, { do = 'tasks force task(work-0) FAILED' }, { expect = 'steady' }";
+
+    [Theory]
+    [InlineData("lint(warning)", @"flawed .* \(lint (warning|error) [A-Z-]+\)")]
+    [InlineData(
+        "call(KILL) or event(UPDATE, state=FAILED)", "UPDATE work-0.* TASK_FAILED .* forbids .*")]
+    [InlineData("count(task(state=RUNNING)) < 3", "count.* < 3 became true, which .* forbids")]
+    public async Task A_failed_never_step_says_first_what_has_happened(string never, string what)
+    {
+        var text = $$"""
+            step = [{ wait = 'steady' }, { never = '{{never}}' }, {{Failure}},
+              { do = 'restart' }, { expect = 'steady' }]
+            """;
+
+        var result = await HandRun.PlayAsync(text, Bug.ForgetsItsId);
+
+        Assert.Matches($"^{what}$", LiveReplay.Conclude(result).Sentence);
+        Assert.Matches($"fail after [0-9.]+ s; {what}$", TextReport.Summarize(result));
+        Assert.Matches($"^{what}$", result.Steps[1].Details[0]);
+        Assert.Equal($"never {never}", result.Steps[1].Text);
+    }
 
     [Fact]
     public async Task A_pass_does_not_claim_two_ways_of_comparing_the_work()

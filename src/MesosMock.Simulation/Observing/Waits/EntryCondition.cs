@@ -55,8 +55,8 @@ internal sealed class EntryCondition(
     /// </summary>
     public string? Subject { get; set; }
 
-    /// <summary>The last linter finding that the condition has counted; null for none.</summary>
-    public string? LastFinding { get; private set; }
+    /// <summary>The last entry that the condition has counted; null for none.</summary>
+    public JournalEntry? Last { get; private set; }
 
     public void Reset() => Count = 0;
 
@@ -102,7 +102,7 @@ internal sealed class EntryCondition(
         if (matches == fields.Count)
         {
             Count++;
-            LastFinding = kind == JournalKind.Lint ? entry.Text : null;
+            Last = entry;
             return;
         }
 
@@ -211,23 +211,19 @@ internal sealed class EntryCondition(
         Name => glob.Matches(entry.TaskName)
             || entry.LaunchedNames.Any(name => glob.Matches(name)),
         State => IsState(entry.State, glob),
-        Reason =>
-            glob.Matches(entry.Reason, ignoreCase: true)
-            || glob.Matches(Without("REASON_", entry.Reason), ignoreCase: true),
+        Reason => MatchesName(entry.Reason, "REASON_", glob),
         Operation => entry.Operations.Matches(glob),
         "subject" => glob.Matches(entry.Subject),
         _ => glob.Matches(entry.Detail),
     };
 
     /// <summary>Whether a state matches a pattern, with or without <c>TASK_</c>.</summary>
-    public static bool IsState(string? state, Glob glob) =>
-        glob.Matches(state, ignoreCase: true)
-        || glob.Matches(Without("TASK_", state), ignoreCase: true);
+    public static bool IsState(string? state, Glob glob) => MatchesName(state, "TASK_", glob);
 
     private static string? ShortIdOf(string? id) => id is null ? null : SelectorMatcher.Suffix(id);
 
-    private static string? Without(string prefix, string? text) =>
-        text is not null && text.StartsWith(prefix, StringComparison.Ordinal)
-            ? text[prefix.Length..]
-            : text;
+    private static bool MatchesName(string? name, string prefix, Glob glob) =>
+        glob.Matches(name, ignoreCase: true)
+        || (name is not null && name.StartsWith(prefix, StringComparison.Ordinal)
+            && glob.Matches(name[prefix.Length..], ignoreCase: true));
 }

@@ -119,7 +119,8 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 
     public override IEnumerable<Unmet> FindUnmet() => _truthOfPart switch
     {
-        Truth.True when Parts[0] is EntryCondition { LastFinding: { } found } => [new(found)],
+        Truth.True when Parts[0] is EntryCondition { Last: { Kind: JournalKind.Lint } found } =>
+            [new(found.Text)],
         Truth.True => [new Unmet($"{text}: it does")],
         Truth.Unknown => Parts[0].FindUnmet(),
         _ => [],
