@@ -132,14 +132,6 @@ internal static class CommandEntries
         return new() { Kind = JournalKind.Operator, Type = command.GetType().Name };
     }
 
-    /// <summary>The name of a framework, or its id if the master does not know it.</summary>
-    private static string? NameOf(FrameworkId? frameworkId, Simulator simulator)
-    {
-        if (frameworkId is not { } id || id.Value is null)
-        {
-            return null;
-        }
-
-        return simulator.FrameworkTable.TryFind(id, out var known) ? known.Info.Name : id.Value;
-    }
+    private static string? NameOf(FrameworkId? frameworkId, Simulator simulator) =>
+        frameworkId is { Value: not null } id ? simulator.FrameworkTable.NameOf(id) : null;
 }

@@ -10,6 +10,11 @@ internal sealed class FrameworkTable(int completedMax)
     // alone has more. Differs from Mesos, which only counts them.
     private const long CompletedBytesMax = 16L << 20;
 
+    private const int FormerNamesMax = 1000;
+    private const int NameLengthMax = 200;
+
+    // Only for our own texts: a framework may go on calling a master that has forgotten it.
+    private readonly Dictionary<FrameworkId, string> _formerNames = [];
     private readonly Dictionary<string, Framework> _byStream = [];
     private readonly Dictionary<FrameworkId, Framework> _unrecovered = [];
     private readonly Queue<Framework> _completed = new();
@@ -37,6 +42,10 @@ internal sealed class FrameworkTable(int completedMax)
 
     public bool TryFind(FrameworkId id, [NotNullWhen(true)] out Framework? framework) =>
         Known.TryGet(id, out framework);
+
+    /// <summary>The name of a present or former framework; else the id itself.</summary>
+    public string NameOf(FrameworkId id) =>
+        Known.Find(id)?.Info.Name ?? _formerNames.GetValueOrDefault(id, id.Value);
 
     public Framework? FindByStream(string streamId) => _byStream.GetValueOrDefault(streamId);
 
@@ -69,12 +78,18 @@ internal sealed class FrameworkTable(int completedMax)
         framework.StreamId = null;
     }
 
-    /// <summary>Forgets a framework that a new master will never recover.</summary>
+    /// <summary>Forgets a framework that is removed, or that a new master does not know.</summary>
     public void Forget(Framework framework)
     {
         Unbind(framework);
         Known.Remove(framework.Id);
         _unrecovered.Remove(framework.Id);
+        if (_formerNames.Count == FormerNamesMax)
+        {
+            _formerNames.Clear();
+        }
+
+        _formerNames[framework.Id] = TextLengths.Clip(framework.Info.Name, NameLengthMax);
     }
 
     /// <summary>Forgets a framework until a new master recovers it.</summary>
@@ -107,8 +122,7 @@ internal sealed class FrameworkTable(int completedMax)
 
     public void Complete(Framework framework)
     {
-        Unbind(framework);
-        Known.Remove(framework.Id);
+        Forget(framework);
         if (completedMax == 0)
         {
             return;
