@@ -161,6 +161,7 @@ public sealed class CheckTests
     [InlineData(Bug.NeedsOptionalFields, "update-sparse", "dead", "exited with code 1")]
     [InlineData(Bug.GivesUpAtFailure, "task-failed", "pass", "gave up or crashed, with exit")]
     [InlineData(Bug.None, "scheduler-restart", "pass", "its work was done")]
+    [InlineData(Bug.KeepsReplacedTasks, "agent-returns", "pass", "finished twice, which is")]
     [InlineData(Bug.ForgetsItsId, "scheduler-restart", "twice", "finished twice")]
     [InlineData(Bug.ForgetsItsId, "crash-accept", "n/a", "recover from scheduler-restart")]
     [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "does not recover from task-failed")]

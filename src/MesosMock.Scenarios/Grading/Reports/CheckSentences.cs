@@ -130,7 +130,11 @@ internal sealed class CheckSentences(
             var began = result.Timeline.FirstFailure?.At ?? 0;
             var secondsOfWork = result.Timeline.Seconds - began - calm.TotalSeconds;
             var workTime = TimeSpan.FromSeconds(Math.Max(0, secondsOfWork));
-            return $"its work was done {Watch.Text(workTime)} after the failure began";
+            var done = $"its work was done {Watch.Text(workTime)} after the failure began";
+            var repeats = Framework.Job.WithoutExcuses().CompareWith(facts.Seen.Job, "");
+            return repeats is { Kind: ProblemKind.WorkFinishedTwice }
+                ? $"{done}; {repeats.Text}, which is allowed after a task was lost"
+                : done;
         }
 
         var time = step.Duration - calm;

@@ -16,14 +16,9 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
     /// </summary>
     public bool IsByNumber(JobOutcome usual)
     {
-        if (usual.Names == JobNames.None)
+        if (usual.Names != JobNames.Seen)
         {
-            return true;
-        }
-
-        if (usual.Names == JobNames.Written)
-        {
-            return false;
+            return usual.Names == JobNames.None;
         }
 
         // Compare only task counts if names change between runs of the batch job. But one new plain
@@ -46,6 +41,10 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return extendsKnownName || name.Any(char.IsAsciiDigit);
         }
     }
+
+    /// <summary>This run as if no loss excused a task that has finished twice.</summary>
+    public JobOutcome WithoutExcuses() =>
+        new([.. Finished.Select(task => task with { WasLost = false })], ExitCode);
 
     /// <summary>Compares this run of the batch job with one without faults.</summary>
     /// <returns>Null if the same work has finished, each piece once.</returns>
@@ -80,12 +79,9 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return CreateProblem(ProblemKind.WorkUnfinished, lost);
         }
 
-        if (repeats > RepeatsAllowed)
-        {
-            return CreateProblem(ProblemKind.WorkFinishedTwice, twice) with { IsFinal = true };
-        }
-
-        return null;
+        return repeats > RepeatsAllowed
+            ? CreateProblem(ProblemKind.WorkFinishedTwice, twice) with { IsFinal = true }
+            : null;
 
         Problem CreateProblem(ProblemKind kind, List<string> names) => new(kind, framework)
         {
