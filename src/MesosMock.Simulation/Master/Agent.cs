@@ -111,6 +111,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// executors and their recovery here; <see cref="Info"/> has what it registered.</summary>
     public required AgentGroupOptions Flags { get; set; }
 
+    /// <summary>The first registration, which no failover or return changes.</summary>
+    public required Instant JoinedAt { get; init; }
+
     public Instant RegisteredAt
     {
         get;

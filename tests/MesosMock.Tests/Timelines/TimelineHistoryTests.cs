@@ -28,6 +28,18 @@ public sealed class TimelineHistoryTests
     }
 
     [Fact]
+    public void The_lane_of_an_agent_shows_that_it_was_there_before_a_master_failover()
+    {
+        var run = new HandRun();
+        run.Act("master failover", 60);
+
+        run.Act("agents kill agent({agent})", 10);
+
+        var lane = Assert.Single(TimelineOf(run.Cluster).Lanes, one => one.Kind == LaneKind.Agent);
+        Assert.Equal((0, Phase.Well), (lane.Stretches[0].From, lane.Stretches[0].Phase));
+    }
+
+    [Fact]
     public void A_framework_that_returns_without_its_id_keeps_its_lane_which_says_so()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1), new KeptJournal());

@@ -122,7 +122,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
         lane ??= new Lane(LaneKind.Agent, name, Work: "")
         {
-            Stretches = [new(SecondsOf(agent.RegisteredAt), Phase.Well, LaneStates.Registered)],
+            Stretches = [new(SecondsOf(agent.JoinedAt), Phase.Well, LaneStates.Registered)],
         };
         var phase = state == LaneStates.Registered ? Phase.Well : Phase.Away;
         _agents.Remove(name);
