@@ -25,8 +25,11 @@ public sealed class BoardTests
 
             // After a partition the story shows the sign for an open verdict, since the agent is
             // not back yet.
-            var sign = keys == "c" ? "◐" : "✓";
-            Assert.Matches(@$"{sign} recovered after \d\.\d s, 3 of 3 running", console.Screen);
+            var verdict = keys == "c"
+                ? "◐ open: recovered so far; S0 has yet to return"
+                : "✓ pass: recovered, 3 of 3 running";
+            Assert.Contains(verdict, console.Screen);
+            Assert.Matches(@"recovered after \d\.\d s, 3 of 3", console.Press("W").Screen);
         }
     }
 

@@ -75,11 +75,11 @@ public sealed class CheckListTests
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Pass);
 
-        var ending = $@"(?s)FAILED.*✓ check task-failed, pass: {Recovered}\W+"
-            + "X Enter plays the next check, stream-closed";
-        Assert.Matches(ending, console.Screen);
+        const string Next = @"\W+X Enter plays the next check, stream-closed";
+        const string Pass = "(?s)FAILED.*✓ check task-failed, pass: ";
+        Assert.Matches($@"{Pass}A task fails. \(more in W\){Next}", console.Screen);
         Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
-        Assert.Matches(ending, console.Press("W").Screen);
+        Assert.Matches(Pass + Recovered + Next, console.Press("W").Screen);
     }
 
     [Fact]

@@ -17,10 +17,10 @@ public sealed class StoryToneTests
         var before = console.Wait(0).Screen;
         var late = console.Run.Wait(110);
 
-        Assert.Matches("◐ 1 task still missing after 20 s.*; 1:4[56] left", before);
+        Assert.Matches(@"◐ open: 1 task still missing: work-\d; fails in 1:4[56]", before);
         Assert.DoesNotContain("fix your code", before);
-        Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(StoryText.ToneOf));
-        Assert.Matches("(?s)✖ 1 task still missing[^;]*\n.*fix your code", console.Wait(0).Screen);
+        Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(ToneOf));
+        Assert.Matches("✖ fail: 1 task still missing[^;]*\n.*fix your", console.Wait(0).Screen);
     }
 
     [Fact]
@@ -92,4 +92,6 @@ public sealed class StoryToneTests
         Assert.Contains("This share of the jobs ends as FAILED", first);
         Assert.Matches("resources +resources lost(.*\n){3}.*competitors.*\n.*CPUs", last);
     }
+
+    private static Tone ToneOf(ActionStory story) => StoryText.VerdictOf(story).Runs[0].Tone;
 }

@@ -92,7 +92,7 @@ public sealed class StoryComparisonTests
 
         var lastPass = stories.Last(story => story.Judgement?.Verdict == Verdict.Pass);
         var lastOpen = stories.Last(story => story.Outcome == StoryOutcome.Open);
-        Assert.Contains("that it mends the newest failure", lastPass.Judgement!.Unverified);
+        Assert.Contains("still missing", lastPass.End);
         Assert.Contains("3 tasks still missing", lastOpen.End);
         Assert.Equal(StoryOutcome.Failed, stories[^1].Outcome);
     }

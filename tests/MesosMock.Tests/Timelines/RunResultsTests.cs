@@ -61,7 +61,19 @@ public sealed class RunResultsTests
 
         Update(run);
 
-        Assert.Matches("^open #.*still missing after 20 s", _results.Describe(listed: []).Last());
+        Assert.Matches("^open #.*: 1 task still missing", _results.Describe(listed: []).Last());
+    }
+
+    [Fact]
+    public void An_unclear_verdict_is_listed_with_its_reason()
+    {
+        var run = new HandRun();
+        run.Act("agents kill all", 30);
+
+        Update(run);
+
+        var line = _results.Describe(listed: []).Last();
+        Assert.Matches(@"^unclear #\d+ kill [^:]*: no agent is alive and active$", line);
     }
 
     [Fact]

@@ -1,0 +1,66 @@
+using MesosMock.Simulation.Lint;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A verdict is one plain line, with the word that the results use.</summary>
+public sealed class VerdictLineTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+
+    [Theory]
+    [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
+    [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
+    [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0 (more in W)")]
+    [InlineData(Bug.None, "agents kill all", 30, "◐ unclear: no agent is alive and active")]
+    [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running (more in W)")]
+    public void The_screen_and_the_results_have_the_same_word_and_reason(
+        Bug bug, string action, int seconds, string line)
+    {
+        var console = new PlayedConsole(bug: bug);
+        var story = console.Run.Act(action, seconds);
+        var results = new RunResults();
+
+        results.Update(new(Instant.Epoch, [story], Checks: [], LintView.Off));
+
+        var result = Assert.Single(results.All);
+        Assert.Contains(line, console.Wait(0).Screen);
+        Assert.Contains($" {result.Word}: {result.Summary}", line);
+    }
+
+    [Fact]
+    public void What_a_pass_has_not_verified_stands_only_in_the_whole_story()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("master failover", 40);
+
+        var panel = console.Wait(0).Screen;
+        var page = console.Press("W").Screen;
+
+        Assert.DoesNotContain("verified", panel);
+        Assert.Matches("(?s)recovered after .* not verified:", page);
+    }
+
+    [Fact]
+    public void A_long_reason_is_cut_at_a_word_and_points_to_the_rest()
+    {
+        var reason = string.Join(' ', Enumerable.Repeat("reason", 30));
+
+        var line = CheckText.FitLine(CheckState.Fail, reason, hasMore: false).Text;
+
+        Assert.InRange(line.Length, 60, 76);
+        Assert.EndsWith(" reason… (more in W)", line);
+    }
+
+    [Fact]
+    public void A_framework_that_has_launched_since_the_failure_may_leave_its_offers_unanswered()
+    {
+        var run = new HandRun(Bug.HoldsOffers);
+
+        var story = run.Act(Fail, 20);
+
+        Assert.Equal(Verdict.Pass, story.Verdict);
+        Assert.Empty(story.Judgement!.Unverified);
+    }
+}
