@@ -22,7 +22,7 @@ public sealed class TutorialTests
         await screen.StartMockAsync(startMock.ReplaceOnce("mesosmock", "--seed 7"));
         await screen.WaitForMatchAsync("(?s)3 running.*▸● web");
         await screen.PressAsync("f", "d");
-        await screen.WaitForAsync("✖ 1 task still missing");
+        await screen.WaitForAsync("✖ fail: 1 task still missing");
 
         await RunAsync(fixBug, screen.Folder);
         await screen.PressAsync(".");

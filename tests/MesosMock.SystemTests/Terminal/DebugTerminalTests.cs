@@ -85,7 +85,7 @@ public sealed class DebugTerminalTests
         await screen.WaitForAsync("types a command");
         await screen.EnterAsync("oc");
 
-        await screen.WaitForAsync("recovered after");
+        await screen.WaitForAsync("pass: recovered");
     }
 
     [FactWith("tmux", "python3")]

@@ -1,51 +1,124 @@
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
 using MesosMock.SystemTests.Packages;
 
 namespace MesosMock.SystemTests.Terminal;
 
-/// <summary>Tests the README's first command, with the key presses that the README
-/// suggests.</summary>
+/// <summary>
+/// Plays the README's tour with its first command, and runs its pytest test. The README's picture
+/// is made of the tour's screens, and written to the file that MESOSMOCK_PICTURE names.
+/// </summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class FirstCommandTests
 {
+    // For each row of the tour: what offers its keys, and what shows that they have worked.
+    private static readonly (string Offer, string Result)[] Screens =
+    [
+        ("Press P to plant a bug", "The demo crashes at TASK_DROPPED"),
+        ("Press f d to drop a task", "✖ fail: the process has exited with code 1"),
+        ("o shows its output", "crashed: unknown state TASK_DROPPED"),
+        ("P 0 removes the bug", "The demo has no bug now"),
+        ("Press . to play the failure again", "✓ replay, pass"),
+        ("E keeps it as a test", "keep as a test: force DROPPED"),
+    ];
+
+    private static readonly CodeBlock[] Blocks =
+        [.. Pages.Blocks.Where(block => block.OtherTest == nameof(FirstCommandTests))];
+
     [FactWith("tmux")]
-    public async Task The_first_readme_command_opens_a_console_that_shows_a_framework_recover()
+    public async Task The_tour_of_the_readme_ends_with_a_test_that_fails_only_with_the_bug()
     {
-        await using var screen = await TmuxScreen.OpenAsync(width: 116, height: 26);
-        var command = Pages.Blocks.Single(block => block.OtherTest == nameof(FirstCommandTests))
-            .Lines[0].Replace(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
-        await screen.EnterAsync($"cd {Checkout.Root}; {command} --port 0 --seed 7 --color true");
-        var port = await screen.WaitForMatchAsync(@"MesosMock  http://127\.0\.0\.1:(\d+)\s");
-        using var control = new RawControl(int.Parse(port.Groups[1].Value));
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        var command = Blocks[0].Lines[0];
+        var here = command
+            .ReplaceOnce("src/", $"{Checkout.Root}/src/")
+            .ReplaceOnce(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
+        await screen.EnterAsync($"cd {screen.Folder}; {here} --port 0 --seed 7 --color true");
+        await screen.WaitForMatchAsync("(?s)8 running.*▸● (web|api|db)");
+        List<(string Screen, string Caption)> scenes = [(await screen.CaptureAsync(), command)];
+        var tour = ReadTour();
+        Assert.Equal(Screens.Length, tour.Length);
 
-        await WaitAsync(control, "count(task(web-*,api,db,state=RUNNING)) == 5");
-        await CutOffAgentAsync(screen);
-        await screen.PressAsync("q");
-        await screen.WaitForAsync("loses its master");
-        await screen.PressAsync("y");
-        await screen.WaitForPromptAsync();
-    }
+        foreach (var ((purpose, keys), (offer, result)) in tour.Zip(Screens))
+        {
+            await screen.WaitForAsync(offer);
+            await screen.PressAsync([.. keys.Except(["Enter"])]);
+            await screen.WaitForAsync(result);
+            scenes.Add((await screen.CaptureAsync(), $"{string.Join(' ', keys)}: {purpose}"));
+        }
 
-    private static async Task WaitAsync(RawControl control, string expression)
-    {
-        var (status, body) = await control.PostAsync(
-            "wait", $$"""{"expr":"{{expression}}","after":0,"timeout":"2m"}""");
-        Assert.True(status == 200, $"{expression}: {body}");
-    }
-
-    /// <summary>Partitions the agent of the oldest task, on which the console's cursor starts,
-    /// whichever agent that is.</summary>
-    private static async Task CutOffAgentAsync(TmuxScreen screen)
-    {
-        await screen.WaitForMatchAsync(@"(?s)▸● (web|api|db).*offer \d");
-        await screen.PressAsync("c");
-        await screen.WaitForAsync("CUT OFF");
-        await screen.WaitForAsync("✓ recovered after");
-
-        // The panel has room for only the newest steps, and for fewer if the verdict has a remark,
-        // as on a busy machine. The page of all stories keeps them.
-        await screen.PressAsync("u", "W");
-        await screen.WaitForMatchAsync("(?s)told demo: .*UNREACHABLE.*demo launched");
-        await screen.WaitForMatchAsync("(?s)demo killed.*✓ recovered after");
         await screen.PressAsync("Enter");
+        await screen.WaitForAsync("Exported from the console");
+        await screen.PressAsync("Escape");
+        await screen.WaitForAsync("E keeps it as a test");
+        await screen.PressAsync("q", "Enter");
+        await screen.WaitForMatchAsync("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of");
+        var file = Path.Combine(screen.Folder, "scenario.toml");
+        var printed = File.ReadLines(file).ElementAt(1).TrimStart('#');
+        var runs = await Task.WhenAll(new[] { printed, $"{printed} --bug crashes" }.Select(line =>
+            Programs.RunAsync(new("sh", ["-c", line]) { WorkingDirectory = screen.Folder })));
+        Assert.Equal([0, 1], runs.Select(run => run.ExitCode));
+        var picture = ScreenPicture.Draw(scenes);
+        Assert.Equal(CaptionsOf(picture), CaptionsOf(await File.ReadAllTextAsync(PathOf(picture))));
     }
+
+    [FactWith("python3", "pytest")]
+    public async Task The_pytest_test_of_the_readme_passes_the_sample_without_a_warning()
+    {
+        var sample = Recipe.TextOf("samples/python/framework.py");
+        var forgetsId =
+            sample.ReplaceOnce("""call["framework_id"] = info["id"] = self.id""", "pass");
+
+        var runs = await Task.WhenAll(RunPytestAsync(sample), RunPytestAsync(forgetsId));
+
+        Assert.Matches(@"(?m)^1 passed in ", runs[0]);
+        Assert.Matches(@"(?s)new id.*\n1 failed in ", runs[1]);
+    }
+
+    private static async Task<string> RunPytestAsync(string framework)
+    {
+        using var folder = new TemporaryFolder();
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "framework.py"), framework);
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "test_a.py"), Blocks[1].Text);
+        var run = await Programs.RunAsync(
+            new("pytest", "-q -p mesosmock.pytest_plugin")
+            {
+                WorkingDirectory = folder.Path,
+                Environment =
+                {
+                    ["PATH"] = MockProgram.SearchPath,
+                    ["PYTHONDONTWRITEBYTECODE"] = "1",
+                    ["PYTHONPATH"] = Path.Combine(Checkout.Root, "bindings", "python"),
+                },
+            },
+            timeMax: TimeSpan.FromMinutes(5));
+        return run.Output + run.Errors;
+    }
+
+    /// <summary>The rows of the README's first table.</summary>
+    private static (string Purpose, string[] Keys)[] ReadTour()
+    {
+        var rows = File.ReadLines(Path.Combine(Checkout.Root, "README.md"))
+            .SkipWhile(line => !line.StartsWith("|---", StringComparison.Ordinal))
+            .Skip(1)
+            .TakeWhile(line => line.Length > 0)
+            .Select(line => line.Split('|', StringSplitOptions.TrimEntries));
+        return [.. rows.Select(cells => (cells[1], Regex.Split(cells[2].Trim('`'), "` `")))];
+    }
+
+    /// <summary>The README's picture, regenerated first if that was requested.</summary>
+    private static string PathOf(string picture)
+    {
+        if (Environment.GetEnvironmentVariable("MESOSMOCK_PICTURE") is not { Length: > 0 } path)
+        {
+            return Path.Combine(Checkout.Root, "docs", "console.svg");
+        }
+
+        File.WriteAllText(path, picture);
+        return path;
+    }
+
+    private static IEnumerable<string> CaptionsOf(string picture) =>
+        XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
+            .Select(scene => scene.Elements().Last().Value);
 }
