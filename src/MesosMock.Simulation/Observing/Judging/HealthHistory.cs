@@ -76,7 +76,11 @@ internal sealed class HealthHistory
             }
 
             var justBefore = Durations.Max(before.At, poll.At - TimeSpan.FromTicks(1));
-            yield return before.HeldUntil(justBefore, poll.Lost) with { Stall = poll.Stall };
+            var held = before.HeldUntil(justBefore, poll.Lost) with { Stall = poll.Stall };
+
+            // The judge looks for a flood only once the calm time is over, so it began earlier.
+            var isFlood = poll.Problem is { Kind: ProblemKind.CallFlood };
+            yield return isFlood ? held with { Calm = before.Calm } : held;
             before = poll;
             yield return poll with { Lost = TimeSpan.Zero, Stall = TimeSpan.Zero };
         }
