@@ -5,6 +5,8 @@ namespace MesosMock.Tests.Console;
 /// <summary>Tests the console of a mock that runs the framework.</summary>
 public sealed class SchedulerConsoleTests
 {
+    private const string Frame = "at com.example.scheduler.tasks.TaskTracker.onStatusUpdate()";
+
     private const string Fail = "tasks force task({task}) FAILED";
 
     internal static readonly SchedulerView Running = new("./fw '{url}'")
@@ -17,7 +19,7 @@ public sealed class SchedulerConsoleTests
     {
         State = SchedulerState.Exited,
         ExitCode = 1,
-        LastLines = ["KeyError: 'TASK_FAILED'"],
+        LastLines = [Frame, "KeyError: 'TASK_FAILED'"],
     };
 
     private readonly PlayedConsole _console = new(bug: Bug.GivesUpAtFailure);
@@ -32,6 +34,7 @@ public sealed class SchedulerConsoleTests
         var story = Assert.Single(_console.Run.Stories);
         Assert.Equal(StoryOutcome.Failed, story.Outcome);
         Assert.Equal("KeyError: 'TASK_FAILED'", story.Steps[^1].Text);
+        Assert.Equal(Frame, story.Steps[^2].Text);
         Assert.Contains("│ KeyError: 'TASK_FAILED'", _console.Screen);
         Assert.Contains("the process has exited with code 1", _console.Screen);
         Assert.Contains(". plays this again", _console.Screen);

@@ -312,7 +312,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {
-            var clipped = StorySteps.Clip($"probe: {text}");
+            var clipped = StorySteps.ClipOutput($"probe: {text}");
             yield return new(after, StoryStepKind.Output, clipped, IsCaused: false);
         }
 
@@ -343,7 +343,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var after = simulator.Now - head.Time;
         foreach (var line in simulator.Observers.Scheduler.View?.LastLines ?? [])
         {
-            var text = StorySteps.Clip(line);
+            var text = StorySteps.ClipOutput(line);
             _output.Add(new StoryStep(after, StoryStepKind.Output, text, IsCaused: false));
         }
     }

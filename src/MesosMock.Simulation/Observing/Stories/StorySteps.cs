@@ -31,16 +31,14 @@ internal sealed class StorySteps(Instant start)
     /// <summary>Truncates text from a user or a framework to fit one line of a story.</summary>
     public static string Clip(string text)
     {
-        var beginning = text[..Math.Min(text.Length, ReadCharactersMax)];
-        var shortened = ShortId.Words(beginning);
-        if (text.Length <= ReadCharactersMax && shortened.Length <= CharactersMax)
-        {
-            return shortened;
-        }
-
-        var kept = shortened.EnumerateRunes().Take(CharactersMax - 1);
-        return $"{string.Concat(kept)}…";
+        var shortened = ShortId.Words(text[..Math.Min(text.Length, ReadCharactersMax)]);
+        return ClipOutput(text.Length > ReadCharactersMax ? $"{shortened}…" : shortened);
     }
+
+    /// <summary>Truncates a program's output, whose long words are no ids.</summary>
+    public static string ClipOutput(string text) => text.Length <= CharactersMax
+        ? text
+        : $"{string.Concat(text.EnumerateRunes().Take(CharactersMax - 1))}…";
 
     public void Add(Instant time, StepText text, bool isCaused)
     {
