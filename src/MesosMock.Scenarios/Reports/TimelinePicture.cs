@@ -78,7 +78,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
             <text x="794" y="16">what was broken or healed</text>
             <rect class="damage" x="1" y="30" width="30" height="16"/>
             <text x="38" y="42">damage: work that is lost or runs twice, or a framework that is
-            gone</text>
+            gone or in a hot loop</text>
             """);
         if (hasCalls)
         {

@@ -81,9 +81,14 @@ internal sealed record Timeline(
         };
     }
 
-    private bool ShowsProblem(Lane lane, Problem problem) => problem.Damage == Damage.Dead
-        ? lane.Kind == LaneKind.Stream && (!HasSeveralStreams || lane.Name == problem.Framework)
-        : problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work);
+    private bool ShowsProblem(Lane lane, Problem problem) => problem switch
+    {
+        { Damage: Damage.Dead } =>
+            lane.Kind == LaneKind.Stream && (!HasSeveralStreams || lane.Name == problem.Framework),
+        { Kind: ProblemKind.CallFlood } =>
+            lane is { Kind: LaneKind.Stream, Stretches: [.., { Phase: Phase.Changing }] },
+        _ => problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work),
+    };
 
     private static Lane Crop(Lane lane, TimeWindow part)
     {
