@@ -63,14 +63,17 @@ internal static class DemoKeys
             return null;
         }
 
-        var replay = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
-        return demo.Bug is null
-            ? Hint("The demo has no bug now. Press ", replay, " to play the failure again.")
-            : SchedulerKeys.Hint(
-                context,
-                (SchedulerKeys.Output, "shows its output"),
-                ("pane-8", "shows what ran when"),
-                (SchedulerKeys.Process, $"{Remove} removes the bug"));
+        if (demo.Bug is null)
+        {
+            var replay = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
+            return Hint("The demo has no bug now. Press ", replay, " to play the failure again.");
+        }
+
+        var remove = $"{context.KeyOf(SchedulerKeys.Process, context.Everywhere)} {Remove}";
+        var look = SchedulerKeys.Hint(
+            context, (SchedulerKeys.Output, "shows its output"), ("pane-8", "shows what ran when"));
+        return new TextLine().Add(look).Add(Tone.Key, remove).Add(Tone.Dim, " removes the bug")
+            .Finish();
     }
 
     public static ToneText Welcome(ConsoleContext context) => Hint(
