@@ -44,8 +44,6 @@ internal abstract record TableColumn(string Title, int Width)
 internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, TextLine> Write)
     : TableColumn(Title, Width)
 {
-    private readonly Comparison<TRow>? _compare;
-
     /// <summary>Writes the cell on the screen, if that differs from what filters and files get.
     /// </summary>
     public Action<TRow, TextLine>? WriteShown { get; init; }
@@ -55,15 +53,15 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     {
         get
         {
-            if (_compare is null && Number is { } number)
+            if (field is null && Number is { } number)
             {
                 return (left, right) => number(left).CompareTo(number(right));
             }
 
-            return _compare;
+            return field;
         }
 
-        init => _compare = value;
+        init;
     }
 
     /// <summary>The number behind the text, for filters such as <c>size:&gt;10k</c>; null for

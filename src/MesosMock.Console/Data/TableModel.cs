@@ -56,8 +56,6 @@ internal sealed class TableModel<TRow>(
     private TargetKey? _markedLast;
     private TimeSpan _cost;
 
-    public IReadOnlyList<TableColumn<TRow>> Columns => columns;
-
     /// <summary>Other columns to show temporarily; filter and sorting still use the normal
     /// ones.</summary>
     public IReadOnlyList<TableColumn<TRow>>? OtherColumns { get; set; }

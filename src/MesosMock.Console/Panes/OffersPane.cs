@@ -99,8 +99,6 @@ internal sealed class OffersPane : TablePane<OfferRow>
     protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<OfferRow> rows) =>
         [.. rows.Select(row => KeyOf(FindNewest(row))).Distinct()];
 
-    protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
-
     protected override string IdOf(OfferRow row) => row.Offer.Id.Value;
 
     protected override void Explain(OfferRow row, ClusterView view, ConsoleContext context) =>

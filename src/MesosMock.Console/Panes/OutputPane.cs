@@ -110,8 +110,6 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
     protected override IReadOnlyList<OutputRow> WithoutRepeats(IReadOnlyList<OutputRow> rows) =>
         [.. rows.DistinctBy(row => row.Line.Number)];
 
-    protected override IEnumerable<KeyBinding> CreateOwnBindings() => [];
-
     protected override bool WriteDetail(OutputRow row, int index, TextLine line) => false;
 
     protected override void Describe(OutputRow row, ConsoleContext context) =>

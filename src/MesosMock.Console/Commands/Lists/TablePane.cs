@@ -147,14 +147,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     private void Sort(int column)
     {
         var query = Model.Query;
-        if (column == query.SortColumn)
-        {
-            Model.Ask(query with { IsDescending = !query.IsDescending });
-        }
-        else
-        {
-            Model.Ask(query with { SortColumn = column, IsDescending = false });
-        }
+        var isDescending = column == query.SortColumn && !query.IsDescending;
+        Model.Ask(query with { SortColumn = column, IsDescending = isDescending });
     }
 
     protected string NameOf(FrameworkId framework) =>
@@ -194,7 +188,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     /// <summary>The keys specific to this pane. They come before the keys that all lists
     /// share.</summary>
-    protected abstract IEnumerable<KeyBinding> CreateOwnBindings();
+    protected virtual IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
     /// <summary>The pane's keys that give way to the shared ones in the classic key map.</summary>
     protected virtual IEnumerable<KeyBinding> CreateLastBindings() => [];
@@ -251,10 +245,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     }
 
     /// <summary>Runs a handler on the selected row, or reports that the list is empty.</summary>
-    protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) =>
-        context => RunOnRow(run, context);
-
-    private void RunOnRow(Action<TRow, ConsoleContext> run, ConsoleContext context)
+    protected Action<ConsoleContext> OnRow(Action<TRow, ConsoleContext> run) => context =>
     {
         if (Model.TrySelected(out var row))
         {
@@ -264,21 +255,17 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         {
             context.Notify("no row is selected: the list is empty", Tone.Lost);
         }
-    }
+    };
 
     /// <summary>Runs a handler on the marked rows, or else on the selected row.</summary>
     protected Action<ConsoleContext> OnTargets(
-        Action<IReadOnlyList<TargetKey>, ConsoleContext> run) =>
-        context => RunOnTargets(run, context);
-
-    private void RunOnTargets(
-        Action<IReadOnlyList<TargetKey>, ConsoleContext> run, ConsoleContext context)
+        Action<IReadOnlyList<TargetKey>, ConsoleContext> run) => context =>
     {
         if (!RefusesAction(context))
         {
             run(TargetKeys(), context);
         }
-    }
+    };
 
     /// <summary>Whether an action has no rows to act on; if so, notifies the user.</summary>
     private bool RefusesAction(ConsoleContext context)
