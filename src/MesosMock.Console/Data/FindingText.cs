@@ -75,18 +75,12 @@ internal static class FindingText
     }
 
     /// <summary>A paragraph with the worst findings and their remedies; empty for none.</summary>
-    public static string ListOf(IEnumerable<Finding> findings)
+    public static string ListOf(Finding[] all)
     {
-        Finding[] all = [.. findings];
-        if (all.Length == 0)
-        {
-            return "";
-        }
-
         var listed = all.Take(ListedMax).Select(
             finding => $"{TitleOf(finding)}: {MessageOf(finding)}\n  remedy: {finding.Remedy}\n");
         var more = all.Length > ListedMax ? $"and {all.Length - ListedMax:N0} more; " : "";
-        return $"{string.Concat(listed)}{more}pane 9 has the evidence\n\n";
+        return $"{string.Concat(listed)}{more}pane 9 has the evidence";
     }
 
     /// <summary>The findings for all frameworks with this framework's name.</summary>

@@ -165,15 +165,12 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
             && entry.Framework == row.Framework
             && entry.Detail == row.Message;
 
-        if (row.Evidence is [.., var last] && timeline.TryReveal(entry => entry.Sequence == last))
-        {
-            context.Goto("timeline");
-            return;
-        }
+        var isRevealed = row.Evidence is [.., var last]
+            && timeline.TryReveal(entry => entry.Sequence == last);
 
         // Fall back to the lint finding's own timeline entry, which is kept longer than calls and
         // events.
-        if (timeline.TryReveal(IsOwnEntry))
+        if (isRevealed || timeline.TryReveal(IsOwnEntry))
         {
             context.Goto("timeline");
         }

@@ -36,7 +36,7 @@ internal static class Explanations
     {
         if (findings.Length > 0)
         {
-            page.AddSection("Findings", FindingText.ListOf(findings).TrimEnd().Split('\n'));
+            page.AddSection("Findings", FindingText.ListOf(findings).Split('\n'));
             page.ShowFindings = () => ShowFindings(findings, view, context);
         }
     }
