@@ -105,29 +105,17 @@ internal sealed class JsonTree
         var opening = isObject ? "{" : "[";
         var closing = isObject ? "}" : "]";
         _all.Add(new Line(name + opening, depth, End: start, Children: count));
-        var left = count;
-        if (isObject)
+        var children = isObject
+            ? element.EnumerateObject().Select(member => ($"\"{member.Name}\": ", member.Value))
+            : element.EnumerateArray().Select(item => ("", item));
+        foreach (var (place, (label, child)) in children.Index())
         {
-            foreach (var property in element.EnumerateObject())
-            {
-                left--;
-                Add($"\"{property.Name}\": ", property.Value, depth + 1, CommaBefore(left));
-            }
-        }
-        else
-        {
-            foreach (var item in element.EnumerateArray())
-            {
-                left--;
-                Add("", item, depth + 1, CommaBefore(left));
-            }
+            Add(label, child, depth + 1, comma: place < count - 1 ? "," : "");
         }
 
         _all[start] = _all[start] with { End = _all.Count };
         _all.Add(new Line(closing + comma, depth, End: _all.Count, Children: 0));
     }
-
-    private static string CommaBefore(int siblings) => siblings > 0 ? "," : "";
 
     /// <summary>If a line opens an object or an array, <c>End</c> is the index of the line that
     /// closes it. For other lines it is their own index.</summary>
