@@ -264,9 +264,6 @@ internal sealed class RatioValues(TimeProvider time)
 
     private static RatioValue.Share ToShare(int value) => new(value / (double)Whole);
 
-    private static RatioValue.Delay Constant(long ticks) =>
-        new(DurationDistribution.Constant(TimeSpan.FromTicks(ticks)));
-
     private RatioValue BeforeOf(RatioRow row) =>
         _valuesBeforeEdit.GetValueOrDefault(row.Key, _values[row.Key]);
 
@@ -278,7 +275,8 @@ internal sealed class RatioValues(TimeProvider time)
             return;
         }
 
-        SetValue(row, Constant(ticks), context);
+        var delay = DurationDistribution.Constant(TimeSpan.FromTicks(ticks));
+        SetValue(row, new RatioValue.Delay(delay), context);
     }
 
     private void SetValue(RatioRow row, RatioValue value, ConsoleContext context)

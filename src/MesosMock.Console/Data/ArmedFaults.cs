@@ -20,24 +20,15 @@ internal sealed class ArmedFaults<TRow>(
         ];
     }
 
-    private bool HasFault(TRow row)
+    public void WriteMark(TRow row, TextLine line)
     {
         foreach (var fault in _faults)
         {
             if (IsTarget(row, fault))
             {
-                return true;
+                line.Add(Tone.Failed, " · fault");
+                return;
             }
-        }
-
-        return false;
-    }
-
-    public void WriteMark(TRow row, TextLine line)
-    {
-        if (HasFault(row))
-        {
-            line.Add(Tone.Failed, " · fault");
         }
     }
 

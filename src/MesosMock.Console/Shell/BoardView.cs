@@ -6,10 +6,8 @@ using Rectangle = System.Drawing.Rectangle;
 namespace MesosMock.Console.Shell;
 
 /// <summary>The widget that draws the board, the console's overview of the cluster.</summary>
-internal sealed class BoardView : FramedView
+internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look) : FramedView(look)
 {
-    private readonly BoardPane _pane;
-    private readonly ConsoleApp _app;
     private readonly TextLine _line = new();
 
     // The texts are kept, since a key press may change the board before the UI library draws it.
@@ -21,19 +19,12 @@ internal sealed class BoardView : FramedView
     private int[] _changedRows = [];
     private bool _drawsAllRows = true;
 
-    public BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
-        : base(look)
-    {
-        _pane = pane;
-        _app = app;
-    }
-
     public void Show(Rectangle area)
     {
-        var isFocused = _app.Pane == _pane;
+        var isFocused = app.Pane == pane;
         Arrange(area, isFocused);
 
-        var picture = _pane.Draw(new(area.Width - 2, area.Height - 2));
+        var picture = pane.Draw(new(area.Width - 2, area.Height - 2));
         var texts = isFocused ? picture.Texts : picture.Texts.Select(WithoutSelection);
         _rows = texts.ToLookup(text => text.Y);
         int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
@@ -49,7 +40,7 @@ internal sealed class BoardView : FramedView
             SetNeedsDraw();
         }
 
-        Title = Caption(_pane, _line, area.Width);
+        Title = Caption(pane, _line, area.Width);
     }
 
     /// <summary>Redraws everything next time, because a dialog covered the board.</summary>
@@ -99,11 +90,11 @@ internal sealed class BoardView : FramedView
             return false;
         }
 
-        _app.Show(_pane);
-        var hasHitTarget = _pane.TryMoveCursorTo(place.X, place.Y);
+        app.Show(pane);
+        var hasHitTarget = pane.TryMoveCursorTo(place.X, place.Y);
         if (hasHitTarget && isRight)
         {
-            _app.Run("chaos");
+            app.Run("chaos");
         }
 
         return true;

@@ -279,11 +279,7 @@ internal sealed class ConsoleHost : IDisposable
     private void Post(Action call) => _calls.Enqueue(call);
 
     /// <summary>Wraps a callback, so that any thread may call it.</summary>
-    private Action<T> OnConsoleThread<T>(Action<T> callback)
-    {
-        void PostCallback(T value) => Post(() => callback(value));
-        return PostCallback;
-    }
+    private Action<T> OnConsoleThread<T>(Action<T> use) => value => Post(() => use(value));
 
     /// <summary>Ends the UI library's main loop; it starts again after a suspension or at
     /// once.</summary>

@@ -67,11 +67,7 @@ internal sealed class ConsoleScreen : IDisposable
         _app.Context.Sources.Theme = look.IsAscii
             ? look.Theme with { Symbols = GraphSymbols.Ascii }
             : look.Theme;
-        if (_gui.Driver is { } driver)
-        {
-            driver.Force16Colors = look.HasFewColors;
-        }
-
+        _gui.Driver?.Force16Colors = look.HasFewColors;
         _output.Use(look);
         IsStale = true;
     }

@@ -28,8 +28,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     private readonly List<(int End, Action Click)> _keys = [];
     private int _undoStart = NoUndo;
 
-    public bool WriteFacts(TextLine line) => StatusLine.Write(app, line);
-
     public bool WriteTabs(TextLine line)
     {
         foreach (var style in TabStyles)
@@ -180,7 +178,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         var room = width + 1;
         foreach (var hint in mostUsefulFirst)
         {
-            var needed = WidthOf(hint.Key, hint.Word);
+            var needed = $" {hint.Key} {hint.Word} ".Length;
             if (needed <= room)
             {
                 room -= needed;
@@ -198,8 +196,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     /// line of its own.</summary>
     private static bool NeedsOwnLine(Toast note, int room) =>
         !note.IsEcho || note.Text.Length > room / 2;
-
-    private static int WidthOf(string key, string word) => $" {key} {word} ".Length;
 
     private void WriteKey(string key, string word, Action click, TextLine line)
     {

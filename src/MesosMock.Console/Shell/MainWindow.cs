@@ -44,7 +44,7 @@ internal sealed class MainWindow : Runnable
         _stories = new(look, () => app.Run(GlobalKeys.Stories));
         _active = new(look, () => app.Run(GlobalKeys.ActiveChanges));
         _status = new LineView(
-            look, (_, line) => IsTiny ? WriteSize(line) : _header.WriteFacts(line));
+            look, (_, line) => IsTiny ? WriteSize(line) : StatusLine.Write(app, line));
         _tabs = new LineView(
             look, (_, line) => _header.WriteTabs(line), (x, _) => _header.ClickTab(x))
         {

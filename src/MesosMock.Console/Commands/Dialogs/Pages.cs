@@ -64,7 +64,7 @@ internal abstract class Page : ListDialog
         var line = new TextLine();
         for (var i = 0; i < Count; i++)
         {
-            var place = WrapAround(from + (i * step));
+            var place = (from + (i * step) + Count) % Count;
             Write(place, line.Clear());
             if (line.Span.Contains(Wanted, StringComparison.OrdinalIgnoreCase))
             {
@@ -73,12 +73,6 @@ internal abstract class Page : ListDialog
                 return;
             }
         }
-    }
-
-    private int WrapAround(int place)
-    {
-        var remainder = place % Count;
-        return remainder < 0 ? remainder + Count : remainder;
     }
 }
 

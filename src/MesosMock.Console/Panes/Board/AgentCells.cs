@@ -17,7 +17,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
         var labelWidth = Math.Min(widest, Math.Min(LabelWidthMax, area.Width / 2));
         var cellsPerRow = Math.Max(1, area.Width - labelWidth);
         var perCell = Math.Max(1, data.Agents.Count / (cellsPerRow * rows));
-        while (CountRows(shown, agentsPerRow: perCell * cellsPerRow) > rows)
+        while (shown.Sum(group => RowsOf(group, perCell * cellsPerRow)) > rows)
         {
             perCell++;
         }
@@ -50,9 +50,6 @@ internal sealed class AgentCells(BoardPicture picture, BoardData data)
 
         picture.Put(area.X, area.Bottom - 1, area.Width, Describe(selected).Finish());
     }
-
-    private static int CountRows(IEnumerable<BoardGroup> groups, int agentsPerRow) =>
-        groups.Sum(group => RowsOf(group, agentsPerRow));
 
     private static int RowsOf(BoardGroup group, int perRow) =>
         (group.Agents.Count + perRow - 1) / perRow;
