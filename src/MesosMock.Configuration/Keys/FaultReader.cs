@@ -37,7 +37,7 @@ internal static class FaultReader
         var fault = ReadKeys(section, defaults);
         var parameters = section.Section("parameters");
         fault = fault with { Parameters = parameters.ReadAll(fallback: "", Parameter) };
-        if (!parameters.HasProblem)
+        if (id.Length > 0 && !parameters.HasProblem)
         {
             Check(fault, section, parameters);
         }
@@ -111,12 +111,6 @@ internal static class FaultReader
     private static void Check(
         FaultOptions fault, SectionReader section, SectionReader parameters)
     {
-        var hasValidId = fault.Fault.Length > 0;
-        if (!hasValidId)
-        {
-            return;
-        }
-
         foreach (var problem in FaultCatalogue.Check(fault))
         {
             var message = problem.Message;

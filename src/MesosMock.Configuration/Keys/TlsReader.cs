@@ -161,12 +161,7 @@ internal static class TlsReader
         var chain = certFile is null ? null : ReadText(section, CertFile, certFile);
         var certificates = chain is null ? null : ReadPem(section, CertFile, chain);
         var key = keyFile is null ? null : ReadText(section, KeyFile, keyFile);
-        if (key is null || !CheckPrivateKey(section, key))
-        {
-            return null;
-        }
-
-        if (chain is null || certificates is null)
+        if (key is null || !CheckPrivateKey(section, key) || chain is null || certificates is null)
         {
             return null;
         }

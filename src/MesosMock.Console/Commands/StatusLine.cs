@@ -75,12 +75,7 @@ internal static class StatusLine
             new(Rank: 5, ToneText.Of(Tone.Title, "MesosMock")),
             ConnectionOf(context.Sources),
         ];
-        if (context.Sources.Problem.Length > 0)
-        {
-            return parts;
-        }
-
-        if (context.View is not { } view)
+        if (context.Sources.Problem.Length > 0 || context.View is not { } view)
         {
             return parts;
         }

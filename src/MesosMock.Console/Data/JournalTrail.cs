@@ -21,12 +21,9 @@ internal static class JournalTrail
     public static IReadOnlyList<JournalEntry> CausesOf(JournalEntry entry, IClusterJournal journal)
     {
         List<JournalEntry> chain = [entry];
-        while (chain.Count < DepthMax && chain[^1].Cause > 0)
+        while (chain.Count < DepthMax && chain[^1].Cause > 0
+            && FindEntry(chain[^1].Cause, journal) is { } found)
         {
-            if (FindEntry(chain[^1].Cause, journal) is not { } found)
-            {
-                break;
-            }
             chain.Add(found);
         }
 

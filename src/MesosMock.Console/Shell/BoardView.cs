@@ -80,12 +80,7 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
     {
         var isRight = mouse.Flags.HasFlag(MouseFlags.RightButtonClicked);
         var isClick = isRight || mouse.Flags.HasFlag(MouseFlags.LeftButtonPressed);
-        if (!isClick)
-        {
-            return false;
-        }
-
-        if (mouse.Position is not { } place)
+        if (!isClick || mouse.Position is not { } place)
         {
             return false;
         }

@@ -37,12 +37,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     public void Write(IDriver driver)
     {
         var buffer = driver.GetOutputBuffer();
-        if (driver.IsLegacyConsole)
-        {
-            return;
-        }
-
-        if (buffer.Contents is not { } cells)
+        if (driver.IsLegacyConsole || buffer.Contents is not { } cells)
         {
             return;
         }

@@ -87,12 +87,8 @@ internal sealed class PastRun
     /// carried out.</summary>
     private void ObserveNote(in JournalEntry entry)
     {
-        if (_pendingAction is not { } action)
-        {
-            return;
-        }
-
-        if (ActionSummary.Find(action, entry) is not { } summary)
+        if (_pendingAction is not { } action
+            || ActionSummary.Find(action, entry) is not { } summary)
         {
             return;
         }

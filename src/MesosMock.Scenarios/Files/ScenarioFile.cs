@@ -45,15 +45,8 @@ internal sealed class ScenarioTable(ScenarioFile file, TomlTable table, string p
     private readonly ScenarioFile _file = file;
 
     /// <summary>Reads a duration; null if it is missing or invalid.</summary>
-    public TimeSpan? ReadDuration(string key)
-    {
-        if (!RequireUnit(key))
-        {
-            return null;
-        }
-
-        return TryRead(key, OptionTypes.Duration, out var value) ? value : null;
-    }
+    public TimeSpan? ReadDuration(string key) =>
+        RequireUnit(key) && TryRead(key, OptionTypes.Duration, out var value) ? value : null;
 
     /// <summary>Reports a bare number, which could mean seconds or milliseconds.</summary>
     /// <returns>False if a bare number was reported.</returns>

@@ -160,15 +160,10 @@ internal sealed class StepReader(
         Otherwise = table.TryRead("otherwise", Otherwise, out var worst) ? worst : Verdict.Fail,
     };
 
-    private static DurationDistribution? ReadInterval(ScenarioTable table)
-    {
-        if (!table.RequireUnit("every"))
-        {
-            return null;
-        }
-
-        return table.TryRead("every", OptionTypes.Distribution, out var every) ? every : null;
-    }
+    private static DurationDistribution? ReadInterval(ScenarioTable table) =>
+        table.RequireUnit("every") && table.TryRead("every", OptionTypes.Distribution, out var time)
+            ? time
+            : null;
 
     private static int? ReadRounds(ScenarioTable table, Verb verb)
     {

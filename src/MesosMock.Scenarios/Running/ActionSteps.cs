@@ -24,12 +24,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return turn;
         }
 
-        if (run.IsOver)
-        {
-            yield break;
-        }
-
-        if (_firstLineEntry is not { } sequence)
+        if (run.IsOver || _firstLineEntry is not { } sequence)
         {
             yield break;
         }

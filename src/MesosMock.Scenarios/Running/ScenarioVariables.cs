@@ -40,15 +40,8 @@ internal sealed partial class ScenarioVariables(
     /// <summary>Resolves a built-in variable, which then keeps its value for the rest of the
     /// scenario.</summary>
     /// <returns>Whether this call gave the variable a value.</returns>
-    public bool TryResolve(string name)
-    {
-        if (subject.Find(name) is not { } value)
-        {
-            return false;
-        }
-
-        return _values.TryAdd(name, value);
-    }
+    public bool TryResolve(string name) =>
+        subject.Find(name) is { } value && _values.TryAdd(name, value);
 
     public string Fill(string text) => Template.Fill(text, _values.GetValueOrDefault);
 

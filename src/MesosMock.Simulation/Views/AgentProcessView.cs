@@ -372,13 +372,8 @@ public sealed class AgentTaskView
     private Repeated<TaskStatusInfo> ReadStatuses()
     {
         var atMaster = Task.Statuses.Where(status => status.Uuid is not null).ToArray();
-        if (_lastStatus is null)
-        {
-            return [.. atMaster];
-        }
-
-        var isMasterUpToDate = atMaster.Length > 0 && atMaster[^1].Uuid == _lastStatus.Uuid;
-        if (isMasterUpToDate)
+        var isMasterUpToDate = atMaster is [.., var newest] && newest.Uuid == _lastStatus?.Uuid;
+        if (_lastStatus is null || isMasterUpToDate)
         {
             return [.. atMaster];
         }

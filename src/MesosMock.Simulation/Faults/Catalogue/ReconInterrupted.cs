@@ -35,12 +35,8 @@ internal sealed class ReconInterrupted : Fault, ICallFault
     public CallVerdict OnCall(Framework framework, Call call)
     {
         var count = _interruptions.GetValueOrDefault(framework.Id);
-        if (call.Reconcile is not { } reconcile || count >= Value(Times))
-        {
-            return CallVerdict.Pass;
-        }
-
-        if (!TryFire(FaultSubject.Of(framework)))
+        if (call.Reconcile is not { } reconcile || count >= Value(Times)
+            || !TryFire(FaultSubject.Of(framework)))
         {
             return CallVerdict.Pass;
         }

@@ -98,12 +98,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         var isCopy = status.Uuid is { } uuid && _repeated.ContainsKey(uuid);
         var isExcluded = Value(TerminalOnly) && !status.State.IsTerminal();
         var subject = SubjectOf(framework, status);
-        if (isSentOnce || isCopy || isExcluded)
-        {
-            return EventVerdict.Pass(message);
-        }
-
-        if (!TryFire(subject))
+        if (isSentOnce || isCopy || isExcluded || !TryFire(subject))
         {
             return EventVerdict.Pass(message);
         }

@@ -35,13 +35,8 @@ internal sealed class StreamFaults(Simulator simulator)
     /// <summary>Removes the change that a fault rule made to a stream.</summary>
     public void Clear(string streamId, FaultRule rule)
     {
-        if (!_changes.TryGetValue(streamId, out var changes))
-        {
-            return;
-        }
-
-        var removedCount = changes.RemoveAll(existing => existing.Rule == rule);
-        if (removedCount > 0)
+        if (_changes.TryGetValue(streamId, out var changes)
+            && changes.RemoveAll(existing => existing.Rule == rule) > 0)
         {
             Send(streamId, changes);
         }

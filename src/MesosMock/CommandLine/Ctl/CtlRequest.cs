@@ -114,12 +114,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         }
 
         var expression = $"{request.Body?["expr"]}";
-        if (!WaitExpression.TryParse(expression, out _, out var error))
-        {
-            return Refused(error);
-        }
-
-        return request;
+        return WaitExpression.TryParse(expression, out _, out var error) ? request : Refused(error);
     }
 
     /// <summary>Whether the words are a query such as "tasks list", which users try by analogy with

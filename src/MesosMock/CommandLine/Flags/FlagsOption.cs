@@ -35,13 +35,9 @@ internal sealed class FlagsOption
             return load([]);
         }
 
-        if (_flags is null)
+        if (_flags is null && ImportFlags(path) is { } problem)
         {
-            var problem = ImportFlags(path);
-            if (problem is not null)
-            {
-                return LoadWithKeys([], load).WithProblems($"{Name}: {problem}");
-            }
+            return LoadWithKeys([], load).WithProblems($"{Name}: {problem}");
         }
 
         var flags = _flags!; // an import without a problem has set them
