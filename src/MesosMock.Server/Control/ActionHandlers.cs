@@ -7,11 +7,8 @@ namespace MesosMock.Server.Control;
 /// actions.</summary>
 internal sealed class ActionHandlers(EndpointServices services)
 {
-    public static Task<ControlAnswer?> ListAsync(HttpContext context)
-    {
-        var answer = ControlAnswer.Create(WriteCatalogue);
-        return Task.FromResult<ControlAnswer?>(answer);
-    }
+    public static Task<ControlAnswer?> ListAsync(HttpContext context) =>
+        Task.FromResult<ControlAnswer?>(ControlAnswer.Create(WriteCatalogue));
 
     public async Task<ControlAnswer?> ActAsync(HttpContext context, JsonElement request)
     {

@@ -99,16 +99,8 @@ internal sealed class CheckHandlers(EndpointServices services)
     /// <summary>Waits for the component that runs the <c>grade</c> checks, which is ready a moment
     /// after the server.</summary>
     /// <returns>Null if this mock cannot run checks.</returns>
-    private async Task<ICheckHost?> FindHostAsync()
-    {
-        var hostReady = services.Options.Checks;
-        if (hostReady is null)
-        {
-            return null;
-        }
-
-        return await hostReady.WaitAsync(services.Stopping);
-    }
+    private async Task<ICheckHost?> FindHostAsync() =>
+        services.Options.Checks is { } ready ? await ready.WaitAsync(services.Stopping) : null;
 
     private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
     {

@@ -56,7 +56,8 @@ internal sealed class ConsoleHandler(EndpointServices services)
 
         // Reuse the connection's console state only if the request names the snapshot part sent
         // last, since a proxy may carry several consoles over one connection.
-        if (found is ConsoleConnection connection && connection.Part == LastPartReceived(context))
+        var lastReceived = RequestQuery.Of(context)["after"];
+        if (found is ConsoleConnection connection && connection.Part == lastReceived)
         {
             return connection;
         }
@@ -66,9 +67,6 @@ internal sealed class ConsoleHandler(EndpointServices services)
         items[Key] = newConnection;
         return newConnection;
     }
-
-    private static string? LastPartReceived(HttpContext context) =>
-        RequestQuery.Of(context)["after"];
 
     /// <summary>Counts a remote console as attached until its connection closes; fails if there are
     /// too many.</summary>

@@ -48,8 +48,12 @@ internal sealed class ControlEndpoint(EndpointServices services)
     ];
 
     private readonly ControlAccess _access = services.ControlAccess;
+
+    // The handlers by path, then by method.
     private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes =
-        CreateHandlers(services);
+        Routes.GroupBy(route => route.Path).ToDictionary(
+            routes => routes.Key,
+            routes => routes.ToDictionary(route => route.Method, route => route.Create(services)));
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -71,20 +75,6 @@ internal sealed class ControlEndpoint(EndpointServices services)
                 return refusal ?? await handle(context, body);
             };
         });
-
-    /// <summary>Creates the handlers, by path and then by method.</summary>
-    private static Dictionary<string, Dictionary<string, ControlHandler>> CreateHandlers(
-        EndpointServices services)
-    {
-        var handlers = new Dictionary<string, Dictionary<string, ControlHandler>>();
-        foreach (var routes in Routes.GroupBy(route => route.Path))
-        {
-            handlers[routes.Key] =
-                routes.ToDictionary(route => route.Method, route => route.Create(services));
-        }
-
-        return handlers;
-    }
 
     /// <returns>The answer; null if it was sent already, or the client is gone.</returns>
     private Task<ControlAnswer?> AnswerAsync(HttpContext context)

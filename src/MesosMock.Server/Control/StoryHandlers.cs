@@ -40,11 +40,9 @@ internal sealed class StoryHandlers(EndpointServices services)
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)
     {
-        var text = RequestQuery.Of(context)["seq"];
-        if (text is null)
+        if (RequestQuery.Of(context)["seq"] is not { } text)
         {
-            var cluster = await services.Loop.TakeViewAsync();
-            return ControlAnswer.Create(json => WriteAll([.. cluster.Stories], json));
+            return AnswerOf((await services.Loop.TakeViewAsync()).Stories);
         }
 
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seq))
@@ -63,11 +61,11 @@ internal sealed class StoryHandlers(EndpointServices services)
                     + "except those on time and on files");
         }
 
-        return ControlAnswer.Create(json => WriteAll(stories, json));
+        return AnswerOf(stories);
     }
 
-    private static void WriteAll(ActionStory[] stories, Utf8JsonWriter json) =>
-        json.WriteObjects("stories", stories, story => Write(story, json));
+    private static ControlAnswer AnswerOf(IEnumerable<ActionStory> stories) => ControlAnswer.Create(
+        json => json.WriteObjects("stories", stories, story => Write(story, json)));
 
     private static double SecondsOf(TimeSpan span) => Math.Round(span.TotalSeconds, 3);
 }
