@@ -66,9 +66,6 @@ internal static class DockerInspect
             ? _status.NetworkInfos[0].IpAddresses[0].IpAddress ?? ""
             : "";
 
-        private IEnumerable<ContainerInfoDockerInfoPortMapping> Ports =>
-            container.Docker?.PortMappings ?? [];
-
         public void Write(Utf8JsonWriter json)
         {
             var started = TextOf(simulator.Now);
@@ -76,7 +73,7 @@ internal static class DockerInspect
             json.WriteString("Id", Digest("docker_id"));
             json.WriteString("Created", started);
             json.WriteString("Path", _command.FirstOrDefault() ?? "");
-            WriteTexts("Args", _command.Skip(1), json);
+            json.WriteStrings("Args", _command.Skip(1));
             WriteState(started, json);
             json.WriteString("Image", $"sha256:{Digest("docker_image")}");
             json.WriteString("Name", $"/{ContainerName}");
@@ -110,7 +107,7 @@ internal static class DockerInspect
         private void WriteHostConfig(Utf8JsonWriter json)
         {
             json.WriteStartObject("HostConfig");
-            WriteTexts("Binds", Binds(), json);
+            json.WriteStrings("Binds", Binds());
             json.WriteString("NetworkMode", _network);
             WritePorts("PortBindings", hostIp: "", json);
             json.WriteBoolean("AutoRemove", false);
@@ -158,8 +155,8 @@ internal static class DockerInspect
             json.WriteStartObject("Config");
             json.WriteString("Hostname", hostname);
             json.WriteString("User", "");
-            WriteTexts("Env", environment, json);
-            WriteTexts("Cmd", _command, json);
+            json.WriteStrings("Env", environment);
+            json.WriteStrings("Cmd", _command);
             json.WriteString("Image", container.Docker?.Image ?? "");
             json.WriteStartObject("Labels");
             json.WriteEndObject();
@@ -202,7 +199,7 @@ internal static class DockerInspect
         private void WritePorts(string name, string hostIp, Utf8JsonWriter json)
         {
             json.WriteStartObject(name);
-            foreach (var ports in Ports.GroupBy(
+            foreach (var ports in (container.Docker?.PortMappings ?? []).GroupBy(
                 port => $"{port.ContainerPort}/{port.Protocol ?? "tcp"}"))
             {
                 json.WriteStartArray(ports.Key);
@@ -218,17 +215,6 @@ internal static class DockerInspect
             }
 
             json.WriteEndObject();
-        }
-
-        private static void WriteTexts(string name, IEnumerable<string> texts, Utf8JsonWriter json)
-        {
-            json.WriteStartArray(name);
-            foreach (var text in texts)
-            {
-                json.WriteStringValue(text);
-            }
-
-            json.WriteEndArray();
         }
 
         /// <summary>A timestamp with nanoseconds, as Docker writes it.</summary>

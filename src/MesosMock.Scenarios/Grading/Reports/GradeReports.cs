@@ -1,5 +1,4 @@
 using System.Text.Json;
-using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Grading;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 
-namespace MesosMock.Server.Control;
+namespace MesosMock.Simulation.Common;
 
-/// <summary>Writes the members that answers of the control API have in common.</summary>
+/// <summary>Writes the members that many JSON documents have in common.</summary>
 internal static class JsonWriterExtensions
 {
     /// <summary>Writes a list with one object for each item.</summary>
