@@ -24,13 +24,8 @@ internal sealed class HelpEndpoint
             var parts = row.Path.Split('/', 3);
             var process = parts[1];
             var name = $"/{parts.ElementAtOrDefault(2)}";
-            if (!_helps.TryGetValue(process, out var names))
-            {
-                names = new(StringComparer.Ordinal);
-                _helps.Add(process, names);
-            }
-
-            names.Add(name, Document(process, name, row));
+            _helps.TryAdd(process, new(StringComparer.Ordinal));
+            _helps[process].Add(name, Document(process, name, row));
         }
     }
 

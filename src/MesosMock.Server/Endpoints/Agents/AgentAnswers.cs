@@ -21,7 +21,8 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         {
             { Type: CallType.ListFiles, ListFiles: { } list } => List(FilesOf(agent), list),
             { Type: CallType.ReadFile, ReadFile: { } read } => Read(FilesOf(agent), read),
-            _ => Query(call, agent),
+            _ when Respond(call, agent) is { } known => (CallReply.Done, known),
+            _ => (CallReply.NotImplemented(), null),
         };
 
         if (response is null)
@@ -32,13 +33,6 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
         // A response type has the same name as the call type that it answers.
         var type = Enum.Parse<ResponseType>($"{call.Type}");
         return (reply, response with { Type = type });
-    }
-
-    private (CallReply, Response?) Query(Call call, AgentProcessView agent)
-    {
-        var response = Respond(call, agent);
-        var reply = response is null ? CallReply.NotImplemented() : CallReply.Done;
-        return (reply, response);
     }
 
     private Response? Respond(Call call, AgentProcessView agent) => call.Type switch

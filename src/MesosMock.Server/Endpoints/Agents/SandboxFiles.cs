@@ -84,7 +84,7 @@ internal sealed class SandboxFiles : IFiles
             return new GeneratedFile(name, makeText);
         }
 
-        return sandbox.IsDirectory(rest) ? GeneratedFile.ForDirectory(name) : null;
+        return sandbox.IsDirectory(rest) ? new GeneratedFile(name, MakeText: null) : null;
     }
 
     /// <summary>Finds the sandbox at the longest prefix of a path.</summary>
@@ -107,8 +107,6 @@ internal sealed class SandboxFiles : IFiles
     private sealed record GeneratedFile(string Name, Func<string>? MakeText)
         : FoundFile(Name, IsDirectory: MakeText is null)
     {
-        public static GeneratedFile ForDirectory(string name) => new(name, MakeText: null);
-
         public override Stream Open()
         {
             var text = MakeText!.Invoke(); // callers never open a directory

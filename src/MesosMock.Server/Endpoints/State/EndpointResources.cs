@@ -62,11 +62,7 @@ internal static class EndpointResources
         };
     }
 
-    private static IEnumerable<Resource> ConvertAllocated(RoleResourcesView allocated)
-    {
-        return allocated.Resources.ToWire().Select(ConvertWithRole);
-
-        Resource ConvertWithRole(Resource resource) =>
-            Convert(resource) with { AllocationInfo = new() { Role = allocated.Role } };
-    }
+    private static IEnumerable<Resource> ConvertAllocated(RoleResourcesView allocated) =>
+        allocated.Resources.ToWire().Select(resource =>
+            Convert(resource) with { AllocationInfo = new() { Role = allocated.Role } });
 }
