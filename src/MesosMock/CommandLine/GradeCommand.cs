@@ -71,7 +71,9 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         List<string> warnings = [];
 
         // Reads the inputs on another thread, so that Ctrl-C works even if a pipe blocks.
-        var reading = Task.Run(() => ReadInputs(line, problems, warnings), CancellationToken.None);
+        var reading = Task.Run(
+            () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
+            CancellationToken.None);
         var (plan, baseline) = await reading.WaitAsync(cancellationToken);
         var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
         var idToShow = line.GetValue(_show) is { } id ? CheckIds.Current(id) : null;
@@ -225,14 +227,6 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             Duration = time.GetElapsedTime(start),
             Again = check => [.. _options.RerunCommandOf(line, plan, check, framework)],
         };
-    }
-
-    private (GradePlan Plan, Baseline Baseline) ReadInputs(
-        ParseResult line, List<string> problems, List<string> warnings)
-    {
-        var plan = _options.Read(line, problems, warnings);
-        var baseline = ReadBaseline(line, problems);
-        return (plan, baseline);
     }
 
     /// <summary>Reads the baseline file of accepted failures, and also the file of

@@ -21,12 +21,7 @@ internal static class CtlLint
         var findings = answer.GetProperty("findings");
         var count = findings.GetArrayLength();
         var dropped = answer.GetProperty("dropped").GetInt64();
-        var summary = count switch
-        {
-            0 => "no findings",
-            1 => "1 finding",
-            _ => $"{count} findings",
-        };
+        var summary = count == 0 ? "no findings" : Counts.Of(count, "finding");
         if (dropped > 0)
         {
             summary += $"; {dropped} more were not kept";

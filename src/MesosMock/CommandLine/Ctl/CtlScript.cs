@@ -118,20 +118,12 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 
     private async Task<int> RunFileAsync(string path, CancellationToken cancellationToken)
     {
-        string text;
-        try
+        // Reads on another thread, so that Ctrl-C works even if a pipe blocks.
+        var problem = "";
+        var reading = Task.Run(() => ScenarioReader.ReadText(path, out problem));
+        if (await reading.WaitAsync(cancellationToken) is not { } text)
         {
-            // Reads the script on another thread, so that Ctrl-C works even if a pipe blocks.
-            var bytes = await Task.Run(() => InputFile.Read(path)).WaitAsync(cancellationToken);
-            text = TextFile.Decode(bytes);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            return Refuse($"{path}: {InputFile.DescribeError(path, error)}");
-        }
-        catch (FormatException error)
-        {
-            return Refuse($"{path}: {error.Message}");
+            return Refuse(problem);
         }
 
         var lines = text.Split('\n')

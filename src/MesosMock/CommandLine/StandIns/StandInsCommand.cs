@@ -38,11 +38,9 @@ internal sealed class StandInsCommand
         Description = "The folder for the scripts; it is made if it is missing.",
     };
 
-    private readonly Option<string?> _config = new("--config", "-c")
-    {
-        Description = "Configuration file (TOML) for the master; the flags of Mesos override it.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _config = TextOptions.Create(
+        "--config", "FILE",
+        "Configuration file (TOML) for the master; the flags of Mesos override it.", "-c");
 
     private readonly RealTaskFlags _realTasks = new();
 
