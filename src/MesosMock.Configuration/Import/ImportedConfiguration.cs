@@ -33,7 +33,7 @@ internal static class ImportedConfiguration
     public static string Write(SavedState state, string source)
     {
         var groups = AgentGroups.Of(state.Agents);
-        var printableSource = string.Concat(source.Where(IsPrintable));
+        var printableSource = string.Concat(source.Where(letter => !char.IsControl(letter)));
         var text = new StringBuilder($"# From {printableSource}.\n");
         if (KeysOf(state) is { Count: > 0 } keys)
         {
@@ -60,8 +60,6 @@ internal static class ImportedConfiguration
 
         return text.ToString();
     }
-
-    private static bool IsPrintable(char character) => !char.IsControl(character);
 
     /// <summary>Writes names or addresses on several lines; none has a character to escape.
     /// </summary>

@@ -174,13 +174,8 @@ internal sealed class ImportedFlags
 
     private void NoteUnusable(SavedFlag[] flags)
     {
-        foreach (var flag in flags)
-        {
-            if (RealClusterFlags.Contains(flag.Name) && !_leftOut.Contains(flag.Name))
-            {
-                _leftOut.Add(flag.Name);
-            }
-        }
+        var ofRealCluster = flags.Select(flag => flag.Name).Intersect(RealClusterFlags);
+        _leftOut.AddRange([.. ofRealCluster.Except(_leftOut)]);
 
         var others = flags.Where(flag => !RealClusterFlags.Contains(flag.Name));
         foreach (var group in others.GroupBy(flag => flag.Obstacle))

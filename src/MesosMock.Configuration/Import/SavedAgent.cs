@@ -47,7 +47,8 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
         "resources", "used_resources", "offered_resources", "reserved_resources",
         "unreserved_resources", "reserved_resources_full", "unreserved_resources_full",
         "used_resources_full", "offered_resources_full", "total_resources",
-        "allocated_resources", "framework_ids", "webui_hostname", "webui_port",
+        "allocated_resources", "framework_ids", "webui_hostname", "webui_port", "active",
+        "deactivated",
     };
 
     private readonly SavedResources _resources = new(notes, Noun, isForRun);
@@ -148,8 +149,6 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
                 break;
             case "version":
                 Versions.Add(value.Text());
-                break;
-            case "active" or "deactivated":
                 break;
             case "resource_providers" when value.ValueKind == JsonValueKind.Array:
                 if (value.GetArrayLength() > 0)

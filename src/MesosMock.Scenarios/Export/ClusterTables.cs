@@ -97,13 +97,7 @@ internal static class ClusterTables
         var report = new ConfigurationReport(fileName: null, document: null, flags: []);
         var emptySection = new SectionReader(report, "mesos", table: null);
         var usual = AgentGroupReader.ReadSingle(emptySection, options with { Agents = [] });
-        if (options.Agents is not [var only])
-        {
-            return false;
-        }
-
-        var usualWithSameCount = usual with { Count = only.Count };
-        return only == usualWithSameCount;
+        return options.Agents is [var only] && only == usual with { Count = only.Count };
     }
 
     private static KeyValuePair<string, string>[] KeysOfAgentCount(int count)

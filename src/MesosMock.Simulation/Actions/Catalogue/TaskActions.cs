@@ -292,10 +292,8 @@ internal static class TaskForecast
         var parts = new List<string>();
         if (groups.Length <= GroupsMax)
         {
-            foreach (var group in groups)
-            {
-                parts.Add(Describe(group.Count(), group.Key.Framework.Info.Name, group.Key.State));
-            }
+            parts.AddRange(groups.Select(
+                group => Describe(group.Count(), group.Key.Framework.Info.Name, group.Key.State)));
         }
         else
         {

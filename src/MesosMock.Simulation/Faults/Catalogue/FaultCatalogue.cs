@@ -155,13 +155,9 @@ public static class FaultCatalogue
         FaultDefinition definition, KeyValuePair<string, string> given)
     {
         var key = $"parameters.{given.Key}";
-        foreach (var parameter in definition.Parameters)
+        if (definition.Parameters.FirstOrDefault(own => own.Name == given.Key) is { } found)
         {
-            if (parameter.Name == given.Key)
-            {
-                var error = parameter.Check(given.Value);
-                return error is null ? null : new FaultProblem(key, error);
-            }
+            return found.Check(given.Value) is { } error ? new FaultProblem(key, error) : null;
         }
 
         string[] known = [.. definition.Parameters.Select(parameter => parameter.Name)];

@@ -33,16 +33,10 @@ internal static class MaintenanceValidation
             }
         }
 
-        foreach (var id in down)
-        {
-            if (!seen.Contains(MachineKey.Of(id)))
-            {
-                return $"Machine '{WireCodec.ToJson(id)}' is deactivated and cannot be removed "
-                    + "from the schedule";
-            }
-        }
-
-        return null;
+        return down.FirstOrDefault(id => !seen.Contains(MachineKey.Of(id))) is { } missing
+            ? $"Machine '{WireCodec.ToJson(missing)}' is deactivated and cannot be removed "
+                + "from the schedule"
+            : null;
     }
 
     /// <summary>Checks the form of a list of machines that are to go down or to come up.</summary>

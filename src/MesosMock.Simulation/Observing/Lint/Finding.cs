@@ -26,18 +26,10 @@ public static class Severities
     public static string NameOf(Severity severity) => Names[(int)severity];
 
     /// <summary>Parses a lint severity's name, ignoring case; null if it is unknown.</summary>
-    public static Severity? Find(string? name)
-    {
-        foreach (var severity in Enum.GetValues<Severity>())
-        {
-            if (NameOf(severity).Equals(name, StringComparison.OrdinalIgnoreCase))
-            {
-                return severity;
-            }
-        }
-
-        return null;
-    }
+    public static Severity? Find(string? name) => Enum.GetValues<Severity>()
+        .Where(severity => NameOf(severity).Equals(name, StringComparison.OrdinalIgnoreCase))
+        .Cast<Severity?>()
+        .FirstOrDefault();
 
     /// <summary>The error message for a word that is no lint severity.</summary>
     public static string Explain(string name) =>
