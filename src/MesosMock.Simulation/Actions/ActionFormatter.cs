@@ -12,11 +12,7 @@ internal static class ActionFormatter
     public static string WithSelectors(ParsedAction parsed, IEnumerable<string> selectors)
     {
         var info = parsed.Action.Info;
-        var line = new StringBuilder(info.Name);
-        foreach (var selector in selectors)
-        {
-            line.Append(' ').Append(selector);
-        }
+        var line = new StringBuilder().AppendJoin(' ', selectors.Prepend(info.Name));
 
         var positional = info.Parameters.Where(parameter => parameter.IsPositional);
         AppendGiven(line, parsed, positional.Where(parameter => !parameter.IsRest));

@@ -68,8 +68,4 @@ internal static class Counts
     public static string Names<T>(
         IReadOnlyList<T> targets, Func<T, string> nameOf, string noun) =>
         targets.Count == 1 ? nameOf(targets[0]) : Of(targets.Count, noun);
-
-    /// <summary>Chooses a verb's singular or plural form to match the number of targets.</summary>
-    public static string Verb<T>(IReadOnlyList<T> targets, string one, string more) =>
-        targets.Count == 1 ? one : more;
 }

@@ -54,15 +54,9 @@ internal sealed class MaintenancePlan(Simulator simulator)
             foreach (var id in window.MachineIds)
             {
                 var key = MachineKey.Of(id);
-                if (formerMachines.TryGetValue(key, out var machine))
-                {
-                    _machines.Add(key, machine with { Window = window.Unavailability });
-                }
-                else
-                {
-                    _machines.Add(key, new Machine(id, window.Unavailability, IsDown: false));
-                }
-
+                var machine = formerMachines.GetValueOrDefault(
+                    key, new Machine(id, window.Unavailability, IsDown: false));
+                _machines.Add(key, machine with { Window = window.Unavailability });
                 _everScheduled.Add(key);
             }
         }

@@ -132,7 +132,7 @@ internal sealed class TaskAction(ActionInfo info)
             return null;
         }
 
-        var verb = Counts.Verb(tasks, "is", "are");
+        var verb = tasks.Count == 1 ? "is" : "are";
         var delay = comesFromAgent ? DescribeDelay(tasks) : "";
         return $"tells that {Names(tasks)} {verb} {EnumNames<TaskState>.Name(state)}{delay}";
     }

@@ -166,12 +166,7 @@ public static class FaultText
 
         options = options with { Parameters = parameters };
         var problems = FaultCatalogue.Check(options);
-        if (problems.Count > 0)
-        {
-            return (null, problems[0]);
-        }
-
-        return (options, null);
+        return problems is [var first, ..] ? (null, first) : (options, null);
     }
 }
 

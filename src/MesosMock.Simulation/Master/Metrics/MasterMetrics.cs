@@ -271,7 +271,8 @@ internal static class AllocatorMetrics
 
         yield return ("allocator/mesos/allocation_runs", simulator.Metrics.AllocationRuns);
         var roles = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var subscription in Subscriptions(simulator))
+        var frameworks = simulator.FrameworkTable.Known;
+        foreach (var subscription in frameworks.SelectMany(framework => framework.Roles))
         {
             roles[subscription.Role] =
                 roles.GetValueOrDefault(subscription.Role) + subscription.Slots.FilterCount;
@@ -282,7 +283,4 @@ internal static class AllocatorMetrics
             yield return ($"allocator/mesos/offer_filters/roles/{role}/active", filters);
         }
     }
-
-    private static IEnumerable<RoleSubscription> Subscriptions(Simulator simulator) =>
-        simulator.FrameworkTable.Known.SelectMany(framework => framework.Roles);
 }

@@ -390,7 +390,7 @@ internal static class ResourceOperation
         if (OperationValidation.Validate(operation, ContextOf(grant)) is { } invalid)
         {
             simulator.Operations.RefuseInvalid(
-                grant.Framework, operation, invalid + OnAgent(grant.Agent));
+                grant.Framework, operation, $"{invalid}; on agent {grant.Agent.Description}");
             return;
         }
 
@@ -424,9 +424,6 @@ internal static class ResourceOperation
         Checkpointed = grant.Agent.Total.Reserved,
         Used = [.. grant.Agent.Used],
     };
-
-    private static string OnAgent(Agent agent) =>
-        $"; on agent {agent.Description}";
 
     private static string? Refuse(OfferOperation operation, OfferedResources grant)
     {
