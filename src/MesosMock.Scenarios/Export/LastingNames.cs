@@ -18,7 +18,6 @@ internal sealed partial class LastingNames
     private readonly ClusterView _view;
     private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
-    private readonly FrameworkView? _tested;
     private readonly ILookup<string, TaskView> _finishedJobs;
     private readonly Instant _firstActionAt;
     private readonly long? _subscriptionSequence;
@@ -47,7 +46,7 @@ internal sealed partial class LastingNames
             .OrderBy(framework => framework.RegisteredAt)
             .ToList();
         var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
-        _tested = oldestPresent ?? oldestFirst.FirstOrDefault();
+        Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
         var endsByItself = view.DrawnEnds.Any(end => end.Value > 0) || view.Options.RunsTasks;
         _finishedJobs = _frameworks.SelectMany(PastRun.AllTasksOf)
             .Where(task => endsByItself && task.State == TaskState.Finished)
@@ -56,9 +55,9 @@ internal sealed partial class LastingNames
     }
 
     /// <summary>The framework under test; null without one.</summary>
-    public FrameworkView? Tested => _tested;
+    public FrameworkView? Tested { get; }
 
-    private string? Framework => _tested?.Info.Name;
+    private string? Framework => Tested?.Info.Name;
 
     /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
     /// <param name="step">The step.</param>
@@ -401,7 +400,7 @@ internal sealed partial class LastingNames
 
         // {framework} stands for the first id of the framework under test. A framework with a later
         // id is selected by name.
-        var hasFirstId = framework is null || framework == _tested;
+        var hasFirstId = framework is null || framework == Tested;
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
 

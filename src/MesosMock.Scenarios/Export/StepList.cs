@@ -27,10 +27,6 @@ internal sealed class StepList
     private readonly Dictionary<int, int> _newRuleNumbers = [];
     private int _newRules;
     private int _lastRule;
-    private double _lowestSpeed;
-
-    // The simulated time at which the newest exported step ends.
-    private Instant? _lastStepEnd;
 
     // The last time at which a fault of the steps so far starts or ends by itself.
     private Instant _lastPlannedChange;
@@ -67,7 +63,7 @@ internal sealed class StepList
             _stories[end.Sequence] = end;
         }
 
-        _lowestSpeed = view.Options.Speed;
+        Speed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
         var actions = repeated.Actions.Concat(run.Actions)
             .OrderBy(action => action.Entry.Time)
@@ -98,10 +94,10 @@ internal sealed class StepList
 
     /// <summary>The simulated time at which the newest exported step ends; null without
     /// steps.</summary>
-    public Instant? End => _lastStepEnd;
+    public Instant? End { get; private set; }
 
     /// <summary>The lowest speed of simulated time in the steps.</summary>
-    public double Speed => _lowestSpeed;
+    public double Speed { get; private set; }
 
     /// <summary>Whether an action on a held event or call is left out of the exported
     /// scenario.</summary>
@@ -346,10 +342,10 @@ internal sealed class StepList
     private void AdvanceTime(WrittenStep step)
     {
         var action = step.Action;
-        var gap = (action.Entry.Time - _lastStepEnd) ?? TimeSpan.Zero;
+        var gap = (action.Entry.Time - End) ?? TimeSpan.Zero;
         var longest = FindLongestPause(step) ?? gap;
         step.After = Durations.Max(Durations.Min(gap, longest), TimeSpan.Zero);
-        RealTime += (step.AwaitsJob ? gap : step.After) / _lowestSpeed;
+        RealTime += (step.AwaitsJob ? gap : step.After) / Speed;
 
         var sequence = action.Entry.Sequence;
         var recovery =
@@ -358,17 +354,17 @@ internal sealed class StepList
         _recoveredAt = recoveries.Max();
         _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();
         _followsPreparation = _scope.IsPreparation(sequence) && _stop is null;
-        _lastStepEnd = action.Entry.Time + action.Facts.TimeJump;
+        End = action.Entry.Time + action.Facts.TimeJump;
 
         // Estimate the scenario's real time with the lowest clock speed so far, since an undo may
         // restore that speed.
         if (action.Name == "time speed")
         {
-            _lowestSpeed = Math.Min(_lowestSpeed, action.Parsed.Arguments.Number("x"));
+            Speed = Math.Min(Speed, action.Parsed.Arguments.Number("x"));
         }
         else if (action.Parsed.Action is HealAllAction)
         {
-            _lowestSpeed = Math.Min(_lowestSpeed, 1);
+            Speed = Math.Min(Speed, 1);
         }
     }
 
@@ -382,7 +378,7 @@ internal sealed class StepList
         if (action.HitsStart || (keepsJobTimes && action.Entry.Time < action.Hit?.Time))
         {
             // The step waits for its task's start, which it must not miss.
-            return keepsJobTimes ? TimeSpan.Zero : _lastPlannedChange - _lastStepEnd;
+            return keepsJobTimes ? TimeSpan.Zero : _lastPlannedChange - End;
         }
 
         Instant[] ends = [_recoveredAt, _lastPlannedChange];
@@ -391,7 +387,7 @@ internal sealed class StepList
         // A job may be over soon.
         var isOfJob = action.IsRepeated && step.Targets is [{ IsService: false }];
         var settling = isOfJob ? TimeSpan.Zero : SettlingTime;
-        return mayShorten ? ends.Max() + settling - _lastStepEnd : null;
+        return mayShorten ? ends.Max() + settling - End : null;
     }
 
     /// <summary>A duration, or the 99th percentile of a distribution.</summary>

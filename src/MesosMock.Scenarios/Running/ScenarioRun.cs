@@ -223,9 +223,7 @@ internal sealed class ScenarioRun(
 /// <summary>Further details for the result of a step. Only some are about failures.</summary>
 internal sealed class StepNotes
 {
-    private readonly List<string> _texts = [];
-
-    public IReadOnlyList<string> Texts => _texts;
+    public List<string> Texts { get; } = [];
 
     /// <inheritdoc cref="Judgement.Unverified"/>
     public List<string> Unverified { get; } = [];
@@ -237,11 +235,11 @@ internal sealed class StepNotes
     /// given up.</summary>
     public int FailureCount { get; private set; }
 
-    public void Add(string text) => _texts.Add(text);
+    public void Add(string text) => Texts.Add(text);
 
     public void AddFailure(string text)
     {
-        _texts.Add(text);
+        Texts.Add(text);
         FailureCount++;
     }
 }
