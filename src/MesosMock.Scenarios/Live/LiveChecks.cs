@@ -16,7 +16,8 @@ internal sealed record LiveChecks(
         .. CheckCatalogue.All
             .OrderBy(MayEndFramework)
             .ThenBy(check => check.Profile)
-            .ThenBy(PlaceInProfile),
+            .ThenByDescending(check => check == CheckCatalogue.TaskFailed)
+            .ThenBy(check => check == CheckCatalogue.Baseline),
     ];
 
     /// <summary>Takes requests to replay on a fresh cluster; null if this cluster cannot be
@@ -73,19 +74,6 @@ internal sealed record LiveChecks(
 
         string? ObstacleOf(Check check) =>
             framework.IsKnown ? FindObstacle(check, framework) : "the framework has been removed";
-    }
-
-    private static int PlaceInProfile(Check check)
-    {
-        const int First = 0;
-        const int Middle = 1;
-        const int Last = 2;
-        if (check == CheckCatalogue.TaskFailed)
-        {
-            return First;
-        }
-
-        return check == CheckCatalogue.Baseline ? Last : Middle;
     }
 
     private static bool NeedsProcess(Check check) =>
