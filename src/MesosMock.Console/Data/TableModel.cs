@@ -166,12 +166,7 @@ internal sealed class TableModel<TRow>(
             return [.. _rows.Where(row => _marks.Contains(keyOf(row)))];
         }
 
-        if (TrySelected(out var row))
-        {
-            return [row];
-        }
-
-        return [];
+        return TrySelected(out var row) ? [row] : [];
     }
 
     /// <summary>Replaces the table's rows. Passing the same list object means that they are

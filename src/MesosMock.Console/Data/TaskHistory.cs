@@ -72,14 +72,8 @@ internal static class TaskHistory
 
         if (status.Healthy is { } isHealthy)
         {
-            if (isHealthy)
-            {
-                line.Add(Tone.Running, "  healthy");
-            }
-            else
-            {
-                line.Add(Tone.Failed, "  unhealthy");
-            }
+            line.In(isHealthy ? Tone.Running : Tone.Failed)
+                .Add(isHealthy ? "  healthy" : "  unhealthy");
         }
 
         return true;

@@ -210,22 +210,15 @@ internal sealed class TimelineFeed(int rowsMax)
     private static bool IsDrawnProblem(in JournalEntry entry) =>
         entry is { Kind: JournalKind.Draw, TaskState: not TaskState.Finished };
 
-    private static bool IsImportant(in JournalEntry entry)
+    private static bool IsImportant(in JournalEntry entry) => entry.Kind switch
     {
-        switch (entry.Kind)
-        {
-            case JournalKind.Action or JournalKind.Fault or JournalKind.Operator
-                or JournalKind.Stream or JournalKind.End or JournalKind.Refusal or JournalKind.Lint:
-                return true;
-            case JournalKind.Note when entry.Type != ProcessEntries.Type:
-                return entry.Framework is not null || entry.Agent is not null
-                    || entry.Type == JournalEntry.OfMaster;
-            case JournalKind.Draw:
-                return IsDrawnProblem(entry);
-            default:
-                return entry is { EventType: EventType.Error };
-        }
-    }
+        JournalKind.Action or JournalKind.Fault or JournalKind.Operator or JournalKind.Stream
+            or JournalKind.End or JournalKind.Refusal or JournalKind.Lint => true,
+        JournalKind.Note when entry.Type != ProcessEntries.Type => entry.Framework is not null
+            || entry.Agent is not null || entry.Type == JournalEntry.OfMaster,
+        JournalKind.Draw => IsDrawnProblem(entry),
+        _ => entry is { EventType: EventType.Error },
+    };
 
     /// <summary>Whether there may be thousands of such entries per second: task updates, and calls
     /// of a faulty framework.</summary>

@@ -41,16 +41,10 @@ internal static class ScenarioReader
     /// <summary>Reads a scenario file.</summary>
     /// <param name="path">The file.</param>
     /// <param name="overrides">Overrides from the command line.</param>
-    public static LoadedScenario Load(string path, ScenarioOverrides overrides)
-    {
-        var text = ReadText(path, out var problem);
-        if (text is null)
-        {
-            return new LoadedScenario(Scenario: null, [problem]);
-        }
-
-        return Read(path, text, overrides);
-    }
+    public static LoadedScenario Load(string path, ScenarioOverrides overrides) =>
+        ReadText(path, out var problem) is { } text
+            ? Read(path, text, overrides)
+            : new LoadedScenario(Scenario: null, [problem]);
 
     /// <summary>The text of a file; null if it cannot be read.</summary>
     /// <param name="path">The file.</param>

@@ -51,14 +51,9 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     {
         var head = new Response { Type = Enum.Parse<ResponseType>(asked.ToString()) };
         return ChunkedResponse.SendAsync(context, MediaType.Of(format), pieces =>
-        {
-            if (format == WireFormat.Json)
-            {
-                return LargeJsonWriter.WriteAsync(head, body, pieces);
-            }
-
-            return new LargeProtobufWriter().WriteAsync(head, body, pieces);
-        });
+            format == WireFormat.Json
+                ? LargeJsonWriter.WriteAsync(head, body, pieces)
+                : new LargeProtobufWriter().WriteAsync(head, body, pieces));
     }
 
     private async Task SubscribeAsync(HttpContext context, Call call, WireFormat format)

@@ -100,14 +100,7 @@ public sealed class Linter
             && Simulator.FrameworkTable.Known.Any(AwaitsFirstOffer);
         foreach (var stream in _streams.Values)
         {
-            if (isStalled(stream.Id))
-            {
-                stream.StalledSince ??= Now;
-            }
-            else
-            {
-                stream.StalledSince = null;
-            }
+            stream.StalledSince = isStalled(stream.Id) ? stream.StalledSince ?? Now : null;
 
             if (stream is { Framework: { } framework, EndedAt: null })
             {
@@ -264,14 +257,8 @@ public sealed class Linter
             stream.SilenceEntry = entry;
         }
 
-        if (shape.IsSilent && !shape.KeepsHeartbeats)
-        {
-            stream.SilentSince ??= Now;
-        }
-        else
-        {
-            stream.SilentSince = null;
-        }
+        var isSilent = shape.IsSilent && !shape.KeepsHeartbeats;
+        stream.SilentSince = isSilent ? stream.SilentSince ?? Now : null;
 
         stream.Shape = shape;
         stream.WasDisturbed = true;
