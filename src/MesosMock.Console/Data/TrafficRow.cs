@@ -9,14 +9,11 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 {
     private const string TaskPrefix = "TASK_";
 
-    private ParsedMessage? _parsed;
-    private string? _id;
-
     public TrafficRecord Record => record;
 
     public JournalEntry Entry => Parsed.Entry;
 
-    public string Id => _id ??= $"{record.Sequence}";
+    public string Id => field ??= $"{record.Sequence}";
 
     /// <summary>The call or event type, or a description of an unreadable body.</summary>
     public string Type => Parsed.Type;
@@ -39,7 +36,7 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
     /// <summary>Whether the message was neither refused nor hit by a fault.</summary>
     public bool IsUndisturbed => record is { Interference: null, Status: < 300 };
 
-    private ParsedMessage Parsed => _parsed ??= Read();
+    private ParsedMessage Parsed => field ??= Read();
 
     private ParsedMessage Read()
     {

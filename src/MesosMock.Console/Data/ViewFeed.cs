@@ -29,8 +29,7 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     public void Rest(TimeSpan cost)
     {
         var work = cost + time.GetElapsedTime(_requestedAt, _receivedAt);
-        var pause = work * PauseFactor;
-        _pause = pause < PauseMax ? pause : PauseMax;
+        _pause = Durations.Min(work * PauseFactor, PauseMax);
         _isPending = false;
     }
 

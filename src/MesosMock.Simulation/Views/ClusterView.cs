@@ -319,9 +319,7 @@ public sealed partial class ClusterView
 
     private TaskView[] FindUnknownTasks()
     {
-        var unknown = AllAgents.Where(agent => agent.UnknownTaskCount > 0)
-            .SelectMany(agent => agent.UnknownTasks)
-            .ToArray();
+        var unknown = AgentsWithUnknownTasks.SelectMany(agent => agent.UnknownTasks).ToArray();
         if (unknown.Length == 0)
         {
             return [];
