@@ -24,7 +24,9 @@ internal static class TaskOutputs
             return null;
         }
 
-        return Read(loop.Processes.Directory, sandbox);
+        var stdout = loop.Processes.Directory.Resolve($"{sandbox}/stdout");
+        var stderr = loop.Processes.Directory.Resolve($"{sandbox}/stderr");
+        return new TaskOutput(sandbox, ReadEnd(stdout), ReadEnd(stderr));
     }
 
     /// <summary>The last line of a sandbox's stderr, for the log; empty if there is none.</summary>
@@ -35,11 +37,6 @@ internal static class TaskOutputs
         var line = TaskOutput.LinesOf(errors).LastOrDefault("").Trim();
         return string.Concat(line.EnumerateRunes().Take(LengthMax));
     }
-
-    private static TaskOutput Read(WorkDirectory directory, string sandbox) => new(
-        sandbox,
-        ReadEnd(directory.Resolve($"{sandbox}/stdout")),
-        ReadEnd(directory.Resolve($"{sandbox}/stderr")));
 
     private static string ReadEnd(string? path)
     {

@@ -25,8 +25,6 @@ internal sealed class CheckVerdict(
     private bool HasDied =>
         Framework is { HasExited: true, Problem: not null } && !HasExitedAsUsual;
 
-    private Moment? FirstFailure => result.Timeline.FirstFailure;
-
     private bool HasExitedAsUsual => IsJob && Framework.ExitCode == facts.Seen.ExitCode;
 
     /// <summary>The lint findings about the framework under test that are not ignored.</summary>
@@ -111,7 +109,7 @@ internal sealed class CheckVerdict(
             return JudgeFailedStart(check, result);
         }
 
-        if (IsJob && plain.HasRecovered && FirstFailure is null)
+        if (IsJob && plain.HasRecovered && result.Timeline.FirstFailure is null)
         {
             return JudgeEarlyEnd(plain);
         }

@@ -35,7 +35,8 @@ internal sealed class ServerCertificates
         _authority = authority;
         _hosts = HostsOf(options);
         _agentNames = new(() => AgentNamesOf(options.Cluster));
-        _key = new(() => CertificateAuthority.CreateKey(TlsCiphers.NeedRsa(options.Tls.Ciphers)));
+        var needsRsa = options.Tls.Ciphers.Any(TlsCiphers.IsForRsa);
+        _key = new(() => CertificateAuthority.CreateKey(needsRsa));
         if (options.Tls.Certificate is { } own)
         {
             X509Certificate2Collection chain = [];

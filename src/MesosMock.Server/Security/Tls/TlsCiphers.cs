@@ -48,9 +48,6 @@ public static class TlsCiphers
         return !isElliptic;
     }
 
-    /// <summary>Whether the mock's certificate gets an RSA key.</summary>
-    internal static bool NeedRsa(IReadOnlyList<TlsCipherSuite> suites) => suites.Any(IsForRsa);
-
     /// <summary>The ciphers that a handshake may negotiate; null for the default of .NET.</summary>
     /// <exception cref="IOException">This operating system does not let programs choose
     /// ciphers.</exception>
