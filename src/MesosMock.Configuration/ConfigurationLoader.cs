@@ -1,6 +1,5 @@
 namespace MesosMock.Configuration;
 
-/// <summary>Loads the configuration that the mock starts with.</summary>
 internal static class ConfigurationLoader
 {
     /// <summary>The path that stands for standard input.</summary>

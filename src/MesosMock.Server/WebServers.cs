@@ -25,7 +25,6 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
         ? new(services.Options, services.Logger, services.Streams.Time)
         : null;
 
-    /// <summary>Starts a web server that listens at a bound socket.</summary>
     public Task StartAsync(Socket socket, MasterApplication application, TlsServer? tls)
     {
         var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);

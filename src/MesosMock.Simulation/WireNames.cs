@@ -26,7 +26,6 @@ internal static class WireNames
 
     public const string RecoveredAgents = "recovered_slaves";
 
-    /// <summary>The beginning of the names of an agent's metrics.</summary>
     public const string AgentMetrics = "slave/";
 
     /// <summary>The path of an agent's log in its <c>/files</c> endpoints.</summary>

@@ -29,7 +29,6 @@ internal static partial class MockAddress
             ? url
             : OfPort("5050");
 
-    /// <summary>Address for a port on this machine.</summary>
     public static string OfPort(string port) => $"127.0.0.1:{port}";
 
     /// <summary>Error message for an invalid port; null if the port is valid.</summary>

@@ -10,7 +10,6 @@ namespace MesosMock.Configuration.Import;
 /// </summary>
 internal static class AgentFlagsReader
 {
-    /// <summary>The flags that this class reads.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
         "attributes", "default_role", Domain, "executor_registration_timeout",

@@ -18,7 +18,6 @@ internal sealed class JsonPuller(Stream file)
     private bool _hasFileEnded;
     private JsonReaderState _state;
 
-    /// <summary>The number of JSON bytes consumed so far.</summary>
     public long BytesConsumed { get; private set; }
 
     /// <summary>Reads a JSON object; a value of another kind is skipped.</summary>
@@ -55,10 +54,8 @@ internal sealed class JsonPuller(Stream file)
         }
     }
 
-    /// <summary>Reads a list item by item.</summary>
     public void ReadItems(Action<JsonElement> item) => ReadArray(() => ReadValue(item));
 
-    /// <summary>Counts the items of a list, and skips them.</summary>
     public int SkipAndCountItems()
     {
         var count = 0;

@@ -129,7 +129,6 @@ internal sealed class SavedTasks(ImportNotes notes)
         });
     }
 
-    /// <summary>Imports an executor from the saved state.</summary>
     public void AddExecutor(JsonElement executor)
     {
         if (executor.Find("executor_info") is not null)

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads the groups of agents.</summary>
 internal static partial class AgentGroupReader
 {
     /// <summary>Keys of <c>[mesos]</c> that have no effect if there are agent groups.</summary>

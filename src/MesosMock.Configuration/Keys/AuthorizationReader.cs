@@ -3,7 +3,6 @@ using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Keys;
 
-/// <summary>Reads the authorization settings.</summary>
 internal static class AuthorizationReader
 {
     private const string Acls = "acls";

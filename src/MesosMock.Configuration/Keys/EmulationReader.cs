@@ -57,7 +57,6 @@ internal static class EmulationReader
         }
     }
 
-    /// <summary>Reads the basic settings of a table.</summary>
     private static EmulationValues ReadSettings(
         SectionReader section, EmulationValues values, bool isOfAgents)
     {

@@ -5,7 +5,6 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>The mock's configuration, from file and flags.</summary>
 internal sealed record Settings
 {
-    /// <summary>The options for the server and its cluster.</summary>
     public MasterServerOptions Server { get; init; } = new();
 
     public ClusterOptions Cluster

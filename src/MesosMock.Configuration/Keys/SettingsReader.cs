@@ -77,7 +77,6 @@ internal static class SettingsReader
         Format = value => value is null ? "\"\"" : "\"***\"",
     };
 
-    /// <summary>The names of the log levels.</summary>
     public static IEnumerable<string> LevelNames => Levels.Select(level => level.Word);
 
     /// <summary>Reads the settings.</summary>

@@ -126,7 +126,6 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         Report(key, $"{key}: {message}");
     }
 
-    /// <summary>Warns about the value of a key.</summary>
     public void Warning(string key, string message)
     {
         if (FlagOf(key) is { } flag)

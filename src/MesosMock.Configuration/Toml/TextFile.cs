@@ -58,7 +58,6 @@ internal static class TextFile
     public static string[] SplitAtWhiteSpace(string text) =>
         text.Split(Array.Empty<char>(), StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Reads a file that is embedded in the assembly of a type.</summary>
     public static byte[] ReadEmbedded(Type owner, string name)
     {
         using var stream = owner.Assembly.GetManifestResourceStream(name)

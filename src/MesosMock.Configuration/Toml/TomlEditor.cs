@@ -231,7 +231,6 @@ internal static partial class TomlEditor
     private static int StartOfPreviousLine(string text, int lineStart) =>
         StartOfLine(text, lineStart - 1);
 
-    /// <summary>End of a line or of the text.</summary>
     private static int EndOfLine(string text, int offset)
     {
         var newline = text.IndexOf('\n', offset);

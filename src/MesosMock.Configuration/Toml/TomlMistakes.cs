@@ -9,7 +9,6 @@ internal static partial class TomlMistakes
 {
     private const string UseToml = "write TOML: lines such as port = 5050";
 
-    /// <summary>Error message for a number that is too large.</summary>
     public const string TooLarge = "the number does not fit into 64 bits";
 
     private static readonly SearchValues<char> TypographicQuotes = SearchValues.Create("“”„‟‘’‚«»");

@@ -8,7 +8,6 @@ using Tomlyn.Syntax;
 
 namespace MesosMock.Configuration.Toml;
 
-/// <summary>Formats values as TOML.</summary>
 internal static class TomlText
 {
     /// <summary>Formats a string on one line.</summary>

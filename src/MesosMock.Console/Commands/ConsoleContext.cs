@@ -49,7 +49,6 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public ConsoleSources Sources { get; } = new() { Time = time };
 
-    /// <summary>The key bindings that work in every pane.</summary>
     public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];
 
     public bool IsReadOnly { get; set; }

@@ -1,6 +1,5 @@
 namespace MesosMock.Console.Data;
 
-/// <summary>The leader and the states of the masters, as text.</summary>
 internal static class MasterText
 {
     /// <summary>The leader's description for the header; empty while a single master
@@ -22,7 +21,6 @@ internal static class MasterText
         return ToneText.Of(Tone.Running, all.Count > 1 ? $"leader :{leader.Info.Port}" : "");
     }
 
-    /// <summary>Writes a master's state and port.</summary>
     public static void WriteState(MasterStatus master, TextLine line)
     {
         var (tone, words) = master switch

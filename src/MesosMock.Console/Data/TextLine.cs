@@ -12,7 +12,6 @@ internal readonly record struct TextRun(int Start, Tone Tone, float Heat = -1)
     public RowLook? RowLook { get; init; }
 }
 
-/// <summary>An immutable line of coloured text.</summary>
 internal sealed record ToneText(string Text, TextRun[] Runs)
 {
     public static ToneText Of(Tone tone, string text) => new TextLine().Add(tone, text).Finish();

@@ -8,7 +8,6 @@ namespace MesosMock.Console.Remote;
 /// returns.</summary>
 internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
 {
-    /// <summary>The names of the mock's actions.</summary>
     public IReadOnlyList<string> Known { get; set; } = [];
 
     /// <summary>Runs an action line on the remote mock. If the mock does not answer, the action

@@ -406,6 +406,5 @@ internal sealed class DataTable : View
         return _model.IsMarked(place) ? RowLook.Marked : RowLook.Normal;
     }
 
-    /// <summary>A row as it was drawn.</summary>
     private sealed record Row(RowLook Look, ToneText[] Cells);
 }

@@ -162,7 +162,6 @@ internal static class CSharpTypes
         return isAlwaysSet ? element : element + "?";
     }
 
-    /// <summary>Whether one value of the field is a struct in C#.</summary>
     public static bool IsStruct(WireField field) =>
         field.Type is WireMessage message ? message.IsValue : field.Kind != FieldKind.String;
 

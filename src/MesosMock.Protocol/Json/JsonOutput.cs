@@ -58,7 +58,6 @@ internal ref struct JsonOutput
 
     public void StartObject() => Start((byte)'{');
 
-    /// <summary>Starts an object that is a property.</summary>
     public void StartObject(ReadOnlySpan<byte> name)
     {
         Name(name);
@@ -69,7 +68,6 @@ internal ref struct JsonOutput
 
     public void StartArray() => Start((byte)'[');
 
-    /// <summary>Starts an array that is a property.</summary>
     public void StartArray(ReadOnlySpan<byte> name)
     {
         Name(name);

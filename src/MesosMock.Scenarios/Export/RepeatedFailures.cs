@@ -51,7 +51,6 @@ internal sealed class RepeatedFailures
             ?? true;
     }
 
-    /// <summary>The failures as actions.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
 
     /// <summary>The last failure of a fault that stays in the cluster; null for none.</summary>
@@ -61,7 +60,6 @@ internal sealed class RepeatedFailures
     /// scenario states the number of replicas.</summary>
     public bool OnlyAwaitsFault { get; }
 
-    /// <summary>The exported cluster's options.</summary>
     public ClusterOptions Options => field ??= FindOptions();
 
     /// <summary>Whether the export repeats the failures of this action's ratios, and not the

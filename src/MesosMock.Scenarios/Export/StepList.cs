@@ -407,7 +407,6 @@ internal sealed class StepList
     }
 }
 
-/// <summary>An action as a step of a scenario.</summary>
 internal sealed class WrittenStep(DoneAction action)
 {
     public DoneAction Action => action;

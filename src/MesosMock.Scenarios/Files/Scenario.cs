@@ -32,7 +32,6 @@ internal sealed record Scenario
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 
-    /// <summary>Whether a step needs the framework's process.</summary>
     public bool NeedsProcess =>
         AllSteps.Any(step => step.NeedsProcess) || Assumptions.Job?.ExitCode is not null;
 
@@ -160,7 +159,6 @@ internal sealed record Step(Verb Verb)
 
     public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
 
-    /// <summary>The scenario step as text: its verb and operand.</summary>
     public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
 
     private string? Operand => Verb switch

@@ -318,7 +318,6 @@ internal sealed record HtmlScenario(string Note, ScenarioText? File);
 /// <param name="Sentence">The reason for the verdict.</param>
 internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, string Sentence)
 {
-    /// <summary>A description of the test.</summary>
     public string Description { get; init; } = "";
 
     /// <summary>The failure cause under which this report section is grouped; null for

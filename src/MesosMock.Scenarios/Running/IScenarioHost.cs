@@ -35,7 +35,6 @@ internal interface IScenarioHost
     /// <summary>Starts the killed process again, or resumes the paused one.</summary>
     Task ContinueAsync();
 
-    /// <summary>Reports the verdict of a scenario step.</summary>
     void Report(StepResult result);
 }
 

@@ -88,7 +88,6 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
     }
 
-    /// <summary>The word that reports use for a verdict.</summary>
     public static string WordOf(Verdict verdict) => verdict switch
     {
         Verdict.NotApplicable => "n/a",

@@ -33,7 +33,6 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     private string? _firstId;
     private bool _hasCalled;
 
-    /// <summary>The assumptions of the current scenario.</summary>
     public Assumptions Assumptions { get; private set; } = new();
 
     /// <summary>The FrameworkInfo that the framework subscribed with; null until it

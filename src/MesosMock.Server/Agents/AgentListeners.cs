@@ -101,7 +101,6 @@ internal sealed class AgentListeners(ILogger logger)
     }
 }
 
-/// <summary>The socket of one agent, and its connections.</summary>
 internal sealed class AgentListener : IDisposable
 {
     private readonly ConcurrentDictionary<ConnectionContext, bool> _connections = new();

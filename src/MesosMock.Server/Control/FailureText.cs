@@ -127,7 +127,6 @@ internal static partial class FailureText
 
     public static string OfExit(int code) => $"the framework exited with code {code}";
 
-    /// <summary>The full report.</summary>
     public static string Format(FailedExpectation failed, ReportedCluster state)
     {
         var text = new StringBuilder();

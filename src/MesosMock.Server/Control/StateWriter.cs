@@ -3,7 +3,6 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>Writes parts of a cluster as JSON.</summary>
 internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int offset, int limit)
 {
     public const string NoOffers = "no_offers";

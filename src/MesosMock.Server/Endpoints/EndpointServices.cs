@@ -38,7 +38,6 @@ internal sealed record EndpointServices
 
     public required PendingWaits Waits { get; init; }
 
-    /// <summary>Cancelled when the server stops.</summary>
     public required CancellationToken Stopping { get; init; }
 
     public required MasterServerOptions Options { get; init; }
@@ -48,7 +47,6 @@ internal sealed record EndpointServices
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
     public int Master { get; private init; } = 1;
 
-    /// <summary>The current status of this master.</summary>
     public MasterStatus OwnStatus => Loop.Masters.All[Master - 1];
 
     /// <summary>The Mesos version that the master reports.</summary>

@@ -32,7 +32,6 @@ internal static class PlainResponse
             ? SendEmpty(context, status)
             : SendAsync(context, status, Text, Encoding.UTF8.GetBytes(text));
 
-    /// <summary>Answers with the status and the text of a reply.</summary>
     public static Task SendReply(HttpContext context, CallReply reply) =>
         SendText(context, reply.Status, reply.Body);
 
@@ -92,7 +91,6 @@ internal static class PlainResponse
     }
 }
 
-/// <summary>Sends responses that a fault has corrupted.</summary>
 internal static class CorruptedResponse
 {
     /// <summary>Applies an injected fault to a response: sends it late or in another format, or

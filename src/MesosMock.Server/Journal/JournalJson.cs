@@ -17,7 +17,6 @@ internal static class JournalJson
     public static string NameOf<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 
-    /// <summary>Formats a timestamp for the journal's JSON.</summary>
     public static string TimeOf(Instant moment)
     {
         // The limit keeps a time in the far future within the range of DateTime.

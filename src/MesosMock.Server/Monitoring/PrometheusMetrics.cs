@@ -139,7 +139,6 @@ internal sealed class PrometheusText
         Begin(name, type, help);
     }
 
-    /// <summary>Writes a metric with one value.</summary>
     public void Metric(string name, string help, double value)
     {
         Metric(name, help);

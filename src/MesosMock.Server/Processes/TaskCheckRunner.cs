@@ -3,7 +3,6 @@ using System.Net.Sockets;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>Runs the checks and health checks of real tasks.</summary>
 internal sealed class TaskCheckRunner(ProcessTrees trees) : IDisposable
 {
     // The results of a TCP check.

@@ -519,7 +519,6 @@ internal sealed record StreamContext(
     public TimeProvider HoldClock { get; init; } = TimeProvider.System;
 }
 
-/// <summary>Why an event stream ended.</summary>
 internal enum StreamEnd
 {
     /// <summary>The stream is open.</summary>

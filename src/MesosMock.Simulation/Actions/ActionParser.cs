@@ -2,7 +2,6 @@ using System.Buffers;
 
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Parses one line of the action language.</summary>
 internal sealed class ActionLineParser(
     ClusterAction action, string line, IReadOnlyList<LineWord> words, int start)
 {

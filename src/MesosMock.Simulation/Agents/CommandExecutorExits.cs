@@ -23,7 +23,6 @@ internal sealed class CommandExecutorExits(Simulator simulator)
     private readonly HashSet<ExecutorKey> _lingering = [];
     private readonly Queue<(ExecutorKey Key, Instant Until)> _exits = new();
 
-    /// <summary>The executor has reported the end of its task.</summary>
     public void OnTaskEnded(ClusterTask task)
     {
         if (task.Agent.IsStoppedByOutage)

@@ -215,7 +215,6 @@ internal sealed class Containers(Simulator simulator)
     }
 }
 
-/// <summary>The names of Docker's network modes.</summary>
 internal static class DockerNetworks
 {
     public const string Host = "host";

@@ -128,7 +128,6 @@ internal sealed class FailureSources(Simulator simulator)
         });
     }
 
-    /// <summary>A fault is about to fire.</summary>
     public void BeforeFiring(FaultRule rule, IReadOnlyList<FaultSubject> targets)
     {
         if (!rule.IsConfigured || rule.Options.DryRun)

@@ -45,7 +45,6 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
-    /// <summary>Writes a refused scheduler call to the journal.</summary>
     public void Refuse(Call call, CallReply reply)
     {
         if (journal is not null)
@@ -80,7 +79,6 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
         }
     }
 
-    /// <summary>Writes a random draw that fails an agent to the journal.</summary>
     public void Draw(string rule, Agent agent, double value) => Cause = Add(new JournalEntry
     {
         Kind = JournalKind.Draw,

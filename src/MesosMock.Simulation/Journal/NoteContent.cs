@@ -59,7 +59,6 @@ internal sealed record ActionFacts
     /// loop's turn.</summary>
     public bool NeedsSupervisor { get; init; }
 
-    /// <summary>Whether the action replaces the cluster with a fresh one.</summary>
     public bool ReplacesCluster { get; init; }
 
     /// <summary>The simulated time that the action has skipped.</summary>

@@ -17,7 +17,6 @@ internal sealed class TaskNames
     private Dictionary<string, string> _older = [];
     private long _characters;
 
-    /// <summary>The names of the remembered tasks, by id.</summary>
     public IEnumerable<KeyValuePair<string, string>> Remembered => _newer.Concat(_older);
 
     public static IEnumerable<TaskInfo> LaunchedBy(AcceptCall accept) =>

@@ -21,7 +21,6 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// <summary>The last refused launch on the agent; null for none.</summary>
     public RefusedLaunch? RefusedLaunch { get; set; }
 
-    /// <summary>The agent's slot in the list of all agents.</summary>
     public PageSlot PageSlot { get; set; }
 
     public AgentId Id { get; } = id;
@@ -170,7 +169,6 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// </summary>
     public (ResourceSet? Unallocated, ResourceSet Resources) FreeCache { get; set; }
 
-    /// <summary>Whether an operator deactivated the agent.</summary>
     public bool IsDeactivated
     {
         get;

@@ -41,7 +41,6 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
         agent.PageSlot = _order.Add(agent);
     }
 
-    /// <summary>Removes the agents that are marked as forgotten.</summary>
     public void RemoveForgotten()
     {
         foreach (var agent in _agents.Where(agent => agent.IsForgotten))
@@ -73,7 +72,6 @@ internal sealed class AgentTable(IdGenerator ids, Action<Agent> onConditionChang
         return _inherited.Count > 0 && _inherited.TryGetValue(given, out agent);
     }
 
-    /// <summary>Finds an agent that the master lists as registered.</summary>
     public bool TryFindRegistered(AgentId? id, [NotNullWhen(true)] out Agent? agent) =>
         TryFind(id, out agent) && agent.IsRegistered;
 

@@ -139,7 +139,6 @@ internal sealed class ClusterTask
     /// </summary>
     public Instant? OverAt { get; set; }
 
-    /// <summary>Whether the task's framework has sent a KILL for it.</summary>
     public bool IsKillAsked { get; set; }
 
     /// <summary>The number of the task's replica; see <see cref="TaskSuccession"/>.</summary>

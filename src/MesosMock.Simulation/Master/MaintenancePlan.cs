@@ -86,7 +86,6 @@ internal sealed class MaintenancePlan(Simulator simulator)
     /// the registry has only the current one.</summary>
     public void ForgetFormerMachines() => _everScheduled.IntersectWith(_machines.Keys);
 
-    /// <summary>Whether a machine is part of the schedule, and down.</summary>
     public bool IsDown(MachineId id) =>
         _machines.TryGetValue(MachineKey.Of(id), out var machine) && machine.IsDown;
 

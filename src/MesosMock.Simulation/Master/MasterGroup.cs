@@ -163,7 +163,6 @@ internal sealed class MasterGroup
     }
 }
 
-/// <summary>The process of one master.</summary>
 internal sealed class MasterProcess
 {
     private readonly Simulator _simulator;

@@ -60,7 +60,6 @@ internal sealed partial record WorkKey(string Framework, string Text, bool IsNam
         return hasKnownForm || countsAnyId ? string.Concat(name, "\n", stem) : name;
     }
 
-    /// <summary>An id without its trailing counter.</summary>
     public static ReadOnlySpan<char> WithoutCounter(string id) => Before(Counter(), id);
 
     /// <summary>An id or a name without a trailing count of retries.</summary>

@@ -299,7 +299,6 @@ internal sealed class ResourceSet : IEquatable<ResourceSet>
     public ResourceSet ToUnreserved() =>
         Reserved.IsEmpty ? this : MapKeys(key => key.With([]));
 
-    /// <summary>All items as revocable resources.</summary>
     public ResourceSet ToRevocable() =>
         MapKeys(key => key.With(key.Details with { IsRevocable = true }));
 

@@ -131,7 +131,6 @@ internal static class TargetFields
         Named.First(named => named.Field == field).Name + key;
 }
 
-/// <summary>The words for states in selectors.</summary>
 internal static class TargetStates
 {
     private const string TaskPrefix = "TASK_";

@@ -19,7 +19,6 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>The condition of the affected agents, if the change is about agents.</summary>
     public AgentCondition Condition { get; init; }
 
-    /// <summary>Whether the change is the pause of simulated time.</summary>
     public bool IsPause { get; init; }
 
     /// <summary>The number of the change's fault rule; 0 for none.</summary>

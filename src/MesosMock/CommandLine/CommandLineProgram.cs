@@ -5,7 +5,6 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The command line of the executable.</summary>
 internal static class CommandLineProgram
 {
     public const string Name = OwnProgram.Name;
@@ -234,10 +233,8 @@ internal sealed record CommandContext(
 {
     private readonly Lazy<byte[]> _input = new(() => InputFile.ReadAll(OpenInput()));
 
-    /// <summary>Whether standard input is a terminal.</summary>
     public Func<bool> IsInputTerminal { get; init; } = () => false;
 
-    /// <summary>Whether standard output is a terminal.</summary>
     public Func<bool> IsOutputTerminal { get; init; } = () => false;
 
     /// <summary>All of standard input; the same bytes each time.</summary>

@@ -25,7 +25,6 @@ internal static class ConfigCommands
     /// <summary>Reads the embedded example configuration file, which lists all settings.</summary>
     public static byte[] ReadExample() => EmbeddedFiles.Read("config.example.toml");
 
-    /// <summary>Writes each message on one line.</summary>
     public static void WriteLines(TextWriter writer, IEnumerable<string> lines)
     {
         foreach (var line in lines)

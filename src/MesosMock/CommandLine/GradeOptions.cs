@@ -94,7 +94,6 @@ internal sealed class GradeOptions(string name, CommandContext context)
 
     public string OutputOf(ParseResult line) => line.GetValue(_output) ?? $"{name}-output";
 
-    /// <summary>Creates the launcher for the mocks and the framework.</summary>
     public MockLauncher CreateLauncher(
         ParseResult line, GradePlan plan, RunPlan run, TextWriter errors) =>
         new(plan, run, new FrameworkLogs(OutputOf(line), errors), TimeProvider.System);
@@ -177,7 +176,6 @@ internal sealed class GradeOptions(string name, CommandContext context)
         };
     }
 
-    /// <summary>The command line that reruns one check of <c>grade</c>.</summary>
     public IEnumerable<string> RerunCommandOf(
         ParseResult line, GradePlan plan, Check check, string[]? framework)
     {

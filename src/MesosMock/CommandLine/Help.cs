@@ -240,7 +240,6 @@ internal sealed record UsageError(string Problem, string Question = "")
         return empty is null ? null : new UsageError($"{empty.Argument.Name} is empty");
     }
 
-    /// <summary>Full name of a command, with its parent commands.</summary>
     public static string FullNameOf(Command command)
     {
         if (command is RootCommand)

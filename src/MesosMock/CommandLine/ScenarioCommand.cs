@@ -283,7 +283,6 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
     }
 
-    /// <summary>The command line that reruns one scenario.</summary>
     private string[] RerunCommandOf(ParseResult line, Scenario scenario)
     {
         const string Folder = $"{Name}-output";

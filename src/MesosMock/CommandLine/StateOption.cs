@@ -5,7 +5,6 @@ namespace MesosMock.CommandLine;
 /// <summary>The option that starts the mock from the saved state of a real cluster.</summary>
 internal sealed class StateOption
 {
-    /// <summary>The option's name.</summary>
     public const string Name = AgentGroupReader.StateFlag;
 
     /// <summary>The name of the option that also imports the running tasks of a saved

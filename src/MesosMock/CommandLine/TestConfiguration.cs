@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>The configuration of a mock that a test starts.</summary>
 internal static class TestConfiguration
 {
     private const string SeedKey = "seed";

@@ -1,6 +1,5 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The page that describes a task.</summary>
 internal static class TaskDescription
 {
     public static void Open(TaskView task, ClusterView view, ConsoleContext context)

@@ -41,7 +41,6 @@ internal sealed partial class TableText<TRow>(
         return new($"copy {what}", "to the clipboard, if the terminal supports it", entries);
     }
 
-    /// <summary>The form that asks for the file name.</summary>
     public Form FileFormOf(string title, ConsoleContext context)
     {
         var what = rows.Count == 1 ? "1 row" : $"{rows.Count:N0} rows";

@@ -16,7 +16,6 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     /// for none.</summary>
     public Cause? Alternative { get; init; }
 
-    /// <summary>Whether the framework is to blame.</summary>
     public bool IsBlamed => Simplest.Verdict is Verdict.Fail or Verdict.Weak;
 
     /// <summary>Groups the noteworthy <c>grade</c> checks by cause, the worst first. Each known

@@ -63,7 +63,6 @@ internal static class CheckCatalogue
     /// <summary>The check that shows whether a framework gives unused offers back.</summary>
     public static Check OfferShare { get; } = Find("offer-share");
 
-    /// <summary>The checks that a profile runs.</summary>
     public static IEnumerable<Check> Of(Profile profile) =>
         All.Where(check => check.Profile <= profile && !MergedInto.ContainsKey(check.Id));
 

@@ -37,10 +37,8 @@ internal sealed record CheckStep(Step Step)
     /// <summary>Whether the step waits for the first running task after a start.</summary>
     public bool AwaitsFirstTask { get; init; }
 
-    /// <summary>Whether the step is a <see cref="Recovery"/>.</summary>
     public bool AwaitsRecovery { get; private init; }
 
-    /// <summary>Whether this check step applies to a given framework.</summary>
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 
     public bool IsCrash => Step.Verb == Verb.Crash;

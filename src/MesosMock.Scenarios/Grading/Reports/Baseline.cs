@@ -99,7 +99,6 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return new(entries);
     }
 
-    /// <summary>The text of the baseline file.</summary>
     public string Write() =>
         "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
         + string.Concat(CheckCatalogue.All.Where(Has).Select(WriteEntry));

@@ -18,7 +18,6 @@ internal sealed record GradeResult(
     /// verdict.</summary>
     public IReadOnlyList<ProvenFinding> LateFindings { get; init; } = [];
 
-    /// <summary>Whether no framework subscribed.</summary>
     public bool HasNoFramework { get; init; }
 
     public TimeSpan Duration { get; init; }
@@ -149,7 +148,6 @@ internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence
         _ => [],
     };
 
-    /// <summary>The reason for a weak verdict.</summary>
     public WeakReason WeakReason { get; init; }
 
     public TimeSpan Duration { get; init; }

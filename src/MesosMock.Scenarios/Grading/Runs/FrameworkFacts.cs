@@ -144,7 +144,6 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public static TimeSpan KeepIfLong(TimeSpan wait) =>
         wait < LongWaitMin ? TimeSpan.Zero : Durations.RoundUpToSeconds(wait);
 
-    /// <summary>Adds the facts that the user has stated.</summary>
     public FrameworkFacts With(FrameworkDesign stated)
     {
         var facts = this with { KnownGangSize = stated.GangSize };

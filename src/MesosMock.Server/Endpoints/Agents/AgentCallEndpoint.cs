@@ -170,7 +170,6 @@ internal sealed class AgentCallEndpoint(EndpointServices services)
 /// agent::call::validate).</summary>
 internal static class AgentCallRules
 {
-    /// <summary>The prefix of every validation error.</summary>
     public const string Prefix = "Failed to validate agent::Call: ";
 
     public static string? Validate(Call call)

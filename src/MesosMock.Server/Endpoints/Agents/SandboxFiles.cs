@@ -143,13 +143,11 @@ internal sealed class Sandbox
         }
     }
 
-    /// <summary>The sandbox's path on the agent.</summary>
     public string Directory { get; }
 
     /// <summary>The sandbox's files by path, each with the function that makes its text.</summary>
     public SortedDictionary<string, Func<string>> Entries { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The paths that lead to the sandbox.</summary>
     public IEnumerable<string> Paths =>
     [
         Directory,

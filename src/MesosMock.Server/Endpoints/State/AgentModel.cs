@@ -46,7 +46,6 @@ internal static class AgentModel
         json.EndObject();
     }
 
-    /// <summary>Writes all of an agent's resources, one by one.</summary>
     public static void WriteFullResources(
         ResourcesView total, ref JsonOutput json, ViewRights? rights = null)
     {

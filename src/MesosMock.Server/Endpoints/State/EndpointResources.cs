@@ -37,7 +37,6 @@ internal static class EndpointResources
     public static Repeated<Resource> Convert(IEnumerable<RoleResourcesView> byRole) =>
         [.. byRole.SelectMany(ConvertAllocated)];
 
-    /// <summary>Converts one resource to the endpoint format.</summary>
     public static Resource Convert(Resource resource)
     {
         if (resource.Reservations.IsEmpty)

@@ -111,7 +111,6 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
             : issued.CopyWithPrivateKey((ECDsa)key);
     }
 
-    /// <summary>Issues a certificate for clients on the given hosts.</summary>
     public X509Certificate2 IssueForClients(X509Extension names)
     {
         using var key = CreateKey(isRsa: false);
@@ -139,7 +138,6 @@ internal sealed class CertificateAuthority(X509Certificate2 certificate)
     }
 }
 
-/// <summary>A certificate's validity period.</summary>
 internal sealed record Validity(DateTimeOffset From, DateTimeOffset Until)
 {
     // Browsers refuse certificates that are valid for more than 398 days.

@@ -1,6 +1,5 @@
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Actions on messages that are held in transit.</summary>
 internal static class MessageActions
 {
     private const int ListedMax = 50;

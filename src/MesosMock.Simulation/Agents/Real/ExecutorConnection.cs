@@ -76,7 +76,6 @@ internal sealed class ExecutorConnection(
     /// URIs.</summary>
     public void OnLaunched() => AwaitRegistration(Agent.Flags.ExecutorRegistrationTimeout);
 
-    /// <summary>Whether the agent has sent a task to the executor.</summary>
     public bool HasSent(ClusterTask task) => _tasks.Find(task.Id) is { IsSent: true };
 
     /// <summary>Whether the executor can get a task now; if not, the task waits for it.</summary>
@@ -546,7 +545,6 @@ internal sealed class ExecutorConnection(
         /// <summary>The journal entry that caused the task's KILL; null without a KILL.</summary>
         public long? KillCause { get; set; }
 
-        /// <summary>Whether the executor has reported the task's end.</summary>
         public bool HasEnded { get; set; }
 
         /// <summary>

@@ -7,9 +7,7 @@ namespace MesosMock.Simulation.Faults;
 /// <param name="Damage">How the event's bytes are corrupted; null for not at all.</param>
 internal readonly record struct EventVerdict(Event? Event, RecordDamage? Damage = null)
 {
-    /// <summary>The event is not sent.</summary>
     public static EventVerdict Drop => default;
 
-    /// <summary>The event is sent as usual.</summary>
     public static EventVerdict Pass(Event message) => new(message);
 }

@@ -5,7 +5,6 @@ internal static class FaultReplies
 {
     private const int InternalServerError = 500;
 
-    /// <summary>A reply that resets the connection at once.</summary>
     public static CallReply Reset =>
         new(InternalServerError, "", new ReplyContent.Spoilt(ReplySpoil.Reset));
 

@@ -192,7 +192,6 @@ internal sealed class HeldMessage(HeldMessageView view, Framework framework, Mes
     /// <summary>The journal entry that caused the message.</summary>
     public long Cause { get; init; }
 
-    /// <summary>The breakpoints that the message has hit.</summary>
     public IReadOnlyList<Breakpoint> Hits { get; set; } = [];
 
     /// <summary>How a fault corrupts the held event's RecordIO record; null for not at

@@ -7,7 +7,6 @@ namespace MesosMock.Simulation.Faults;
 /// something.</summary>
 internal interface IActiveFault
 {
-    /// <summary>Whether the fault can act on a target as it is now.</summary>
     bool CanAct(in FaultSubject target);
 
     /// <summary>How many targets the fault affects; null lets its fault rule's mode
@@ -104,7 +103,6 @@ internal interface ITaskStageFault
 /// <summary>A fault that keeps agents from being offered, or reacts to each new offer.</summary>
 internal interface IOfferFault
 {
-    /// <summary>Whether an agent is withheld from a framework now.</summary>
     bool Withholds(RoleSubscription subscription, Agent agent) => false;
 
     /// <summary>Called after an offer was created, before its OFFERS event is sent.</summary>

@@ -19,7 +19,6 @@ internal abstract class ReadFault : Fault, IReadFault
         return isAffected && TryFire(subject) ? Answer(subject) : null;
     }
 
-    /// <summary>Whether the fault applies to an endpoint at all.</summary>
     protected virtual bool AppliesTo(string endpoint, Agent? agent)
     {
         var selector = Value(Agents);

@@ -64,7 +64,6 @@ internal abstract class Allocator(Simulator simulator)
         ClearFilters(agent);
     }
 
-    /// <summary>Clears the filters of all frameworks for an agent.</summary>
     public void ClearFilters(Agent agent)
     {
         foreach (var framework in Simulator.FrameworkTable.Known)

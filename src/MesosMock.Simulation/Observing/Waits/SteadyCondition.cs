@@ -112,7 +112,6 @@ internal sealed class SteadyCondition : StateCondition
     }
 }
 
-/// <summary>The parameters of a wait for <c>steady</c>.</summary>
 internal sealed record SteadyQuestion
 {
     /// <summary>Whether <c>steady</c> is one of several conditions of the wait. Another one may

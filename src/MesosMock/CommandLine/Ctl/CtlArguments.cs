@@ -49,7 +49,6 @@ internal sealed class CtlArguments
     /// <summary>The error in ctl's arguments; null if there is none.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>The options of <c>ctl</c>, for its help.</summary>
     public static IEnumerable<Option> CreateOptions() =>
     [
         TextOptions.Create("--url", "url", MockAddress.UrlHelp),

@@ -3,7 +3,6 @@ using System.Text.Json;
 
 namespace MesosMock.CommandLine;
 
-/// <summary>Prints responses as JSON or as readable text.</summary>
 internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 {
     /// <summary>Maximum length of an unknown response that is printed.</summary>

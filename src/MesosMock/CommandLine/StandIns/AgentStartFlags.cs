@@ -71,7 +71,6 @@ internal sealed class AgentStartFlags
         }
         : new() { Token = MockAddress.Token };
 
-    /// <summary>The names of the flags that are ignored.</summary>
     public IEnumerable<string> FindIgnored()
     {
         string[] known = [.. LocalNames, .. AgentFlagsReader.Names];
