@@ -16,7 +16,13 @@ internal sealed class NeverSteps(ScenarioRun run)
         }
     }
 
-    public void CheckAll() => Array.ForEach([.. _watches], FailIfMet);
+    public void CheckAll()
+    {
+        foreach (var never in _watches.ToArray())
+        {
+            FailIfMet(never);
+        }
+    }
 
     /// <summary>Passes all active <c>never</c> steps, because the scenario has reached its
     /// end.</summary>

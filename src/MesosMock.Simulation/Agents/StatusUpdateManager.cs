@@ -175,9 +175,14 @@ internal sealed class StatusUpdateManager(Simulator simulator)
     /// status update.</summary>
     private static ResendTimer? FindResendTimer(Framework framework, Event message)
     {
-        var status = message.Update?.Status;
-        var updates = status is null ? null : framework.Tasks.Find(status.TaskId)?.Updates;
-        return updates?.InFlight.Uuid == status?.Uuid ? updates?.Resend : null;
+        if (message.Update?.Status is not { } status
+            || !framework.Tasks.TryGet(status.TaskId, out var task)
+            || task.Updates is not { } updates)
+        {
+            return null;
+        }
+
+        return updates.InFlight.Uuid == status.Uuid ? updates.Resend : null;
     }
 
     private void SendInFlight(ClusterTask task, StatusUpdateStream updates)
