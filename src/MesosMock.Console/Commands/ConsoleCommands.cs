@@ -168,8 +168,9 @@ internal sealed class ConsoleCommands(
         }
         else if (!context.RefusesChanges())
         {
-            demo.Start(isAlone: context.View?.Frameworks.Count == 0);
-            context.Notify("the demo framework runs; its tasks appear on the board");
+            context.Notify(demo.TryStart(isAlone: context.View?.Frameworks.Count == 0)
+                ? "the demo framework runs; its tasks appear on the board"
+                : "the demo framework was started already");
         }
     }
 

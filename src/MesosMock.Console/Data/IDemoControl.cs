@@ -18,11 +18,12 @@ internal interface IDemoControl
     /// <summary>The planted bug; null for none.</summary>
     BugChoice? Bug { get; }
 
-    /// <summary>The journal's newest entry when the bug was planted or removed.</summary>
-    long PlantedAfter { get; }
+    /// <summary>When the bug was planted or removed.</summary>
+    Instant PlantedAt { get; }
 
     /// <param name="isAlone">Whether the cluster has no other framework.</param>
-    void Start(bool isAlone);
+    /// <returns>False if it was started before.</returns>
+    bool TryStart(bool isAlone);
 
     /// <summary>Restarts the demo with a bug, or without one. It keeps its tasks.</summary>
     void Plant(BugChoice? bug);

@@ -32,7 +32,7 @@ internal sealed class ClusterSeries(
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
 
-    private DemoControl Demo => field ??= new(settings, this);
+    private DemoControl Demo => field ??= new(settings, this, loggers.CreateLogger("MesosMock"));
 
     /// <summary>Starts the frameworks and shows the cluster, until the mock stops.</summary>
     /// <param name="end">Completes when the user ends the run.</param>

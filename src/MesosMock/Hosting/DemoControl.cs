@@ -1,8 +1,11 @@
+using Microsoft.Extensions.Logging;
+
 namespace MesosMock.Hosting;
 
 /// <summary>Makes <c>mesosmock demo-framework</c> the framework's command, from the start of a demo
 /// or after a key press, and changes its <c>--bug</c>.</summary>
-internal sealed class DemoControl(Settings settings, ClusterSeries clusters) : IDemoControl
+internal sealed partial class DemoControl(Settings settings, ClusterSeries clusters, ILogger logger)
+    : IDemoControl
 {
     public const string Command = "demo-framework";
     public const string BugFlag = "--bug";
@@ -21,7 +24,7 @@ internal sealed class DemoControl(Settings settings, ClusterSeries clusters) : I
     public BugChoice? Bug { get; private set; } =
         DemoBugs.All.FirstOrDefault(bug => bug.Name == settings.DemoBug);
 
-    public long PlantedAfter { get; private set; }
+    public Instant PlantedAt { get; private set; }
 
     private HostedCluster Cluster => clusters.Current;
 
@@ -29,7 +32,7 @@ internal sealed class DemoControl(Settings settings, ClusterSeries clusters) : I
     /// framework.</summary>
     public async Task PrepareAsync()
     {
-        PlantedAfter = 0;
+        PlantedAt = default;
         if (Bug is not null)
         {
             await ConfigureAsync();
@@ -41,42 +44,36 @@ internal sealed class DemoControl(Settings settings, ClusterSeries clusters) : I
         }
     }
 
-    public void Start(bool isAlone)
+    public bool TryStart(bool isAlone)
     {
         if (IsFramework || _startedBeside == Cluster)
         {
-            return;
+            return false;
         }
 
         if (isAlone && Cluster.Supervisor.Process is null)
         {
             IsFramework = true;
             Plant(bug: null);
-            return;
+            return true;
         }
 
         // The state folder belongs to the other framework.
         _startedBeside = Cluster;
         var plan = CreatePlan(KeyValuePair.Create(StateVariable, ""));
-        AfterConfiguring(supervisor => supervisor.RunBeside(plan));
+        Cluster.Supervisor.RunInBackground(token => ConfigureAsync().WaitAsync(token));
+        Cluster.Supervisor.RunBeside(plan with { OnOutput = Log });
+        return true;
     }
 
     public void Plant(BugChoice? bug)
     {
         Bug = bug;
-        PlantedAfter = Cluster.Server.Journal.Last;
+        PlantedAt = Cluster.Server.FindMoment().Time;
+        var configuring = ConfigureAsync();
+        Cluster.Supervisor.RunInBackground(configuring.WaitAsync);
         Cluster.Supervisor.Use(CreatePlan());
-        AfterConfiguring(supervisor => supervisor.Change(SchedulerChange.Restart));
-    }
-
-    private void AfterConfiguring(Action<Supervisor> start)
-    {
-        var supervisor = Cluster.Supervisor;
-        supervisor.RunInBackground(async token =>
-        {
-            await ConfigureAsync().WaitAsync(token);
-            start(supervisor);
-        });
+        Cluster.Supervisor.Change(SchedulerChange.Restart);
     }
 
     /// <summary>A mock that has started as a demo has the demo's task rules already.</summary>
@@ -93,14 +90,29 @@ internal sealed class DemoControl(Settings settings, ClusterSeries clusters) : I
         const string Principal = DemoOptions.NameDefault;
         string[] flags = Bug is null ? [] : [BugFlag, Bug.Name];
         string[] command = [OwnProgram.Name, Command, "{url}", .. flags];
+
+        // With both, the framework would name the credential's principal, and not the token's.
+        var token = Cluster.Setup.SchedulerTokenOf(Principal);
+        var credential = token is null ? Cluster.Setup.CredentialOf(Principal) : null;
         return HostedCluster.PlanOf(command, FrameworkFlags.None) with
         {
             Variables =
             [
-                new("MESOSMOCK_TOKEN", Cluster.Setup.SchedulerTokenOf(Principal) ?? ""),
-                new("MESOSMOCK_CREDENTIAL", Cluster.Setup.CredentialOf(Principal) ?? ""),
+                new("MESOSMOCK_TOKEN", token ?? ""),
+                new("MESOSMOCK_CREDENTIAL", credential ?? ""),
                 .. variables,
             ],
         };
     }
+
+    private void Log(string output)
+    {
+        foreach (var line in output.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            Wrote(line);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "demo: {Text:l}")]
+    private partial void Wrote(string text);
 }

@@ -126,7 +126,8 @@ internal static class RunCommand
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
         var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var options = OptionsOf(settings, ratios, production, folder, loggers) with
+        var hasConsole = console is not null;
+        var options = OptionsOf(settings, ratios, production, folder, loggers, hasConsole) with
         {
             RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
         };
@@ -183,7 +184,8 @@ internal static class RunCommand
         RatioFile? ratios,
         ProductionDemo? production,
         PrivateFolder folder,
-        RunLoggers loggers)
+        RunLoggers loggers,
+        bool hasConsole)
     {
         var options = settings.Server with
         {
@@ -196,8 +198,8 @@ internal static class RunCommand
         };
 
         // Clients must also trust the TLS certificate of the fresh cluster that a story replay
-        // starts.
-        var mayReplay = settings.Framework is not null || settings.IsDemo;
+        // starts. In a console, a key may start the demo framework later.
+        var mayReplay = settings.Framework is not null || settings.IsDemo || hasConsole;
         if (mayReplay && options.Tls is { IsEnabled: true, AuthorityFile: null })
         {
             var tls = options.Tls with { AuthorityFile = folder.PathOf("ca.pem") };

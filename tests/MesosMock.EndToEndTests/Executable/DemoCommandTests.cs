@@ -36,7 +36,26 @@ public sealed class DemoCommandTests
         await mock.Control.DoAsync("scheduler restart");
 
         await mock.Control.WaitAsync("event(SUBSCRIBED) >= 2");
-        await mock.Control.WaitAsync("count(task(id=web-1.1,state=RUNNING)) == 1");
+        await mock.Control.WaitAsync("event(UPDATE, task=web-1.1, reason=RECONCILIATION)");
+        await mock.Control.WaitAsync($"steady and {ServicesRun} and count(framework(*)) == 1");
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_demo_uses_its_token_beside_the_credentials_of_others()
+    {
+        using var key = new TemporaryFile("a secret of the master");
+        using var credentials = new TemporaryFile("ann hush");
+        using var file = new TemporaryFile($"""
+            [master]
+            authenticate_http_frameworks = true
+            http_framework_authenticators = ["jwt"]
+            jwt_secret_key = "{key.Path}"
+            credentials = "{credentials.Path}"
+            """);
+
+        await using var mock = await MockProcess.StartAsync("demo", "-c", file.Path);
+
+        await mock.Control.WaitAsync(ServicesRun);
     }
 
     [LinuxFact(Linux.Processes)]

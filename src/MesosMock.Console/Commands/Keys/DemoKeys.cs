@@ -44,15 +44,15 @@ internal static class DemoKeys
         }
 
         var newest = context.View?.StoriesByLastAction is [.., var story] ? story : null;
-        if (newest?.LastAction > demo.PlantedAfter && newest.Judgement?.HasRecovered != true)
+        if (newest?.Time >= demo.PlantedAt && newest.Judgement?.HasRecovered != true)
         {
             return null;
         }
 
-        // A framework that is not subscribed would miss the failure.
-        return context.Checks.Framework is null
-            ? ToneText.Of(Tone.Dim, "the demo framework starts with the bug")
-            : Hint($"The demo {bug.Text}. Press ", bug.Keys, $" to {bug.Failure}.");
+        // A failure before the restarted framework has subscribed would miss the bug.
+        return context.Checks.Framework?.ReregisteredAt >= demo.PlantedAt
+            ? Hint($"The demo {bug.Text}. Press ", bug.Keys, $" to {bug.Failure}.")
+            : ToneText.Of(Tone.Dim, "the demo framework starts with the bug");
     }
 
     /// <summary>The next step after a story has failed; null for another framework.</summary>
