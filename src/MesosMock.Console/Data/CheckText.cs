@@ -8,6 +8,7 @@ internal static class CheckText
     private const int LineWidth = 76;
 
     private const string More = " (more in W)";
+    private const string ShortMore = " (see W)";
 
     public static Tone ToneOf(CheckState state) => state switch
     {
@@ -65,17 +66,20 @@ internal static class CheckText
     /// <param name="state">Gives the sign and the colour.</param>
     /// <param name="text">The verdict's word and its reason.</param>
     /// <param name="hasMore">Whether the page of stories has more to say.</param>
-    public static ToneText FitLine(CheckState state, string text, bool hasMore)
+    /// <param name="tail">Follows the text, and is never cut.</param>
+    public static ToneText FitLine(CheckState state, string text, bool hasMore, string tail = "")
     {
         var line = $"  {SignOf(state)} {ShortNames.Of(text)}";
-        if (line.Length > LineWidth)
+        var room = LineWidth - tail.Length;
+        var more = line.Length + More.Length <= room ? More : ShortMore;
+        if (line.Length + (hasMore ? more.Length : 0) > room)
         {
-            var end = line.LastIndexOf(' ', LineWidth - More.Length - 1);
-            line = $"{line[..end]}…";
+            var kept = string.Concat(line.EnumerateRunes().Take(room - ShortMore.Length - 1));
+            line = $"{kept.TrimEnd()}…";
             hasMore = true;
         }
 
-        var more = hasMore && line.Length + More.Length <= LineWidth ? More : "";
-        return new TextLine().Add(ToneOf(state), line).Add(Tone.Dim, more).Finish();
+        return new TextLine().Add(ToneOf(state), line + tail).Add(Tone.Dim, hasMore ? more : "")
+            .Finish();
     }
 }

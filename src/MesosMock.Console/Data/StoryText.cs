@@ -53,10 +53,10 @@ internal static class StoryText
             ? $"; fails in {SpanText.Countdown(time)}"
             : "";
         var hasMore = story.Judgement is { Unverified.Count: > 0 } or { Doubt.EndLine: not null }
-            || story.Overlaps.Count > 0
+            || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
-        var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}{left}";
-        return CheckText.FitLine(state, text, hasMore);
+        var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
+        return CheckText.FitLine(state, text, hasMore, tail: left);
     }
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>

@@ -43,14 +43,15 @@ public sealed class VerdictLineTests
     }
 
     [Fact]
-    public void A_long_reason_is_cut_at_a_word_and_points_to_the_rest()
+    public void A_line_of_any_length_fits_and_keeps_its_countdown_and_its_pointer_to_the_rest()
     {
-        var reason = string.Join(' ', Enumerable.Repeat("reason", 30));
+        var reason = string.Concat(Enumerable.Repeat("reason ", 20));
 
-        var line = CheckText.FitLine(CheckState.Fail, reason, hasMore: false).Text;
+        var lines = Enumerable.Range(1, reason.Length).Select(length =>
+            CheckText.FitLine(CheckState.Playing, reason[..length], true, "; fails in 1:00").Text);
 
-        Assert.InRange(line.Length, 60, 76);
-        Assert.EndsWith(" reason… (more in W)", line);
+        Assert.All(lines, line => Assert.InRange(line.Length, 1, 76));
+        Assert.All(lines, line => Assert.Matches(@"; fails in 1:00 \((more in|see) W\)$", line));
     }
 
     [Fact]
