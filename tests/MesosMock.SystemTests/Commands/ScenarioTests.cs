@@ -257,6 +257,6 @@ public sealed class ScenarioTests : IDisposable
         Programs.RunAsync(new ProcessStartInfo(MockProgram.Path, ["scenario", .. words])
         {
             WorkingDirectory = _folder.Path,
-            Environment = { ["GITHUB_ACTIONS"] = "" },
+            Environment = { ["GITHUB_ACTIONS"] = "", ["PATH"] = MockProgram.SearchPath },
         });
 }

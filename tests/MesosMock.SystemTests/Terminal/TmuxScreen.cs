@@ -57,6 +57,7 @@ internal sealed class TmuxScreen : IAsyncDisposable
         _settings = await SettingsAsync();
         await EnterAsync(
             $"bash -c 'echo $$ > {Path.Combine(Folder, "pid")}; "
+            + $"PATH={Path.GetDirectoryName(MockProgram.Path)}:$PATH; "
             + $"exec env {variables} {MockProgram.Path} --port 0 {options}'");
     }
 
