@@ -1,5 +1,3 @@
-using MesosMock.Tests.Simulation;
-
 namespace MesosMock.Tests.Journal;
 
 /// <summary>The journal names a caller that the master no longer knows.</summary>
