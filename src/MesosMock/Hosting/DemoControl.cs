@@ -11,9 +11,9 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
     public const string BugFlag = "--bug";
     public const string StateVariable = "MESOSMOCK_STATE_DIR";
 
-    // With the calm time, the story of a planted bug fails after 13 s. Without a bug the usual
+    // With the calm time, the story of a planted bug fails after 12 s. Without a bug the usual
     // limit holds, since the correct framework backs off for longer.
-    private static readonly TimeSpan BugTimeout = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan BugTimeout = TimeSpan.FromSeconds(7);
 
     private HostedCluster? _startedBeside;
 
