@@ -62,7 +62,8 @@ internal sealed class WaitSteps(ScenarioRun run)
             run.Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
         }
 
-        if (run.Scenario.Assumptions.EndsAtFailure && watch.Verdict == Verdict.Fail)
+        var endsAtFailure = run.Scenario.Assumptions.EndsAtFailure || step.Verb == Verb.Do;
+        if (endsAtFailure && watch.Verdict == Verdict.Fail)
         {
             run.End();
         }

@@ -186,6 +186,14 @@ internal sealed class Watch(
             Doubt = null;
         }
 
+        // An earlier action has crashed the framework, so the next one waits for its task in vain.
+        if (step is { Verb: Verb.Do, IsOptional: false } && run.FirstDo is not null
+            && subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 } crash)
+        {
+            Problem = crash;
+            return End(Verdict.Fail, [crash.Text, .. Unmet]);
+        }
+
         var reason = decision.LintError is { } error
             ? $"lint error {error.Rule}: {error.Message}"
             : ExplainUnmet(limits, elapsed: run.Now - began);

@@ -48,6 +48,23 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(run.ExportFailed(), bug);
     }
 
+    [Fact]
+    public async Task A_crash_at_an_earlier_action_fails_the_export_instead_of_breaking_it()
+    {
+        var run = new HandRun();
+        run.Act("tasks force task:work-0 FAILED", 8);
+        run.Act("tasks force task:work-0 FAILED", 8);
+        run.Act("tasks force task:work-0 FAILED", 20);
+
+        var result = await HandRun.PlayAsync(run.Export(), Bug.CrashesAtSecondEnd);
+
+        Assert.DoesNotContain(result.Steps, step => step.Verdict == Verdict.Unclear);
+        Assert.Contains(result.Steps, step => step is
+        {
+            Step.Verb: Verb.Do, Verdict: Verdict.Fail, Problem.Kind: ProblemKind.ProcessEnded,
+        });
+    }
+
     /// <summary>
     /// For each simple framework bug, injects the failures that the console suggests until one
     /// reveals it. They come one at a time, so bugs that need a coincidence are left out.
