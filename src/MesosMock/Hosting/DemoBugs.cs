@@ -21,5 +21,8 @@ internal static class DemoBugs
     public static TextType<DemoBug> Names { get; } =
         TextTypes.Choice([.. Choices.Select(choice => (choice.Value.Name, choice.Key))]);
 
+    public static bool FailsOnlyAtTimeout(BugChoice? bug) =>
+        bug == Choices[DemoBug.NoRelaunch] || bug == Choices[DemoBug.HotLoop];
+
     public static string? NameOf(DemoBug? bug) => bug is { } known ? Choices[known].Name : null;
 }

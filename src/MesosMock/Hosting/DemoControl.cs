@@ -11,8 +11,8 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
     public const string BugFlag = "--bug";
     public const string StateVariable = "MESOSMOCK_STATE_DIR";
 
-    // With the calm time, the story of a planted bug fails after 12 s. Without a bug the usual
-    // limit holds, since the correct framework backs off for longer.
+    // With the calm time, a lasting problem fails its story after 12 s. Only the bugs that need
+    // this limit get it, since the correct framework backs off for longer.
     private static readonly TimeSpan BugTimeout = TimeSpan.FromSeconds(7);
 
     private HostedCluster? _startedBeside;
@@ -80,9 +80,16 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
     private Task ConfigureAsync()
     {
         var design = settings.Cluster.Design;
-        return clusters.Configuration.AddAsync(
-            settings.IsDemo ? [] : DemoCluster.Rules(),
-            Bug is null ? design : design with { Timeout = design.Timeout ?? BugTimeout });
+        if (DemoBugs.FailsOnlyAtTimeout(Bug))
+        {
+            design = design with
+            {
+                Timeout = design.Timeout ?? BugTimeout,
+                RetriesJobs = design.RetriesJobs ?? true,
+            };
+        }
+
+        return clusters.Configuration.AddAsync(settings.IsDemo ? [] : DemoCluster.Rules(), design);
     }
 
     private FrameworkPlan CreatePlan(params KeyValuePair<string, string>[] variables)

@@ -55,7 +55,8 @@ public sealed class DemoCommandTests
 
         await using var mock = await MockProcess.StartAsync("demo", "-c", file.Path);
 
-        await mock.Control.WaitAsync(ServicesRun);
+        await Patience.UntilAsync(
+            () => Task.FromResult(mock.Errors.Contains("subscribed as") ? null : mock.Errors));
     }
 
     [LinuxFact(Linux.Processes)]

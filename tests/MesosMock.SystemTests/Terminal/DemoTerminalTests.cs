@@ -28,6 +28,20 @@ public sealed class DemoTerminalTests
     public Task The_loop_works_after_D_and_in_production() =>
         Task.WhenAll(CrashAndReplayAsync("", "D"), CrashAndReplayAsync("demo --production"));
 
+    [FactWith("tmux")]
+    public async Task A_bug_cannot_be_removed_while_its_verdict_is_still_to_come()
+    {
+        using var file = new TemporaryFile("framework.timeout = \"1h\"");
+        await using var screen = await OpenAsync($"demo --bug no-relaunch -c {file.Path}");
+        await screen.WaitForMatchAsync(Ready);
+        await screen.PressAsync("f", "d");
+        await screen.WaitForAsync("fails in");
+
+        await screen.PressAsync("P", "0");
+
+        await screen.WaitForAsync("wait for the verdict first");
+    }
+
     [FactWith("tmux", "python3")]
     public async Task The_demo_can_run_beside_a_framework_which_keeps_the_process_keys()
     {

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The menu entries that plant the demo framework's bugs, and the hints that lead from a
@@ -27,11 +29,27 @@ internal static class DemoKeys
 
         void Plant(BugChoice? bug)
         {
-            if (!context.RefusesChanges())
+            if (context.RefusesChanges())
             {
-                demo.Plant(bug);
-                context.Notify(bug is null ? "the bug is removed" : $"the demo now {bug.Text}");
+                return;
             }
+
+            // A restart is no action, so the verdict would count it as the framework's behaviour.
+            var isRecovering = context.View?.StoriesByLastAction
+                is [.., { Outcome: StoryOutcome.Recovering or StoryOutcome.Disturbed }];
+            if (isRecovering || context.Checks.Playing is not null)
+            {
+                context.Notify("wait for the verdict first; a restart would change it", Tone.Lost);
+                return;
+            }
+
+            demo.Plant(bug);
+            if (bug is not null)
+            {
+                context.Goto("board");
+            }
+
+            context.Notify(bug is null ? "the bug is removed" : $"the demo now {bug.Text}");
         }
     }
 
@@ -44,9 +62,11 @@ internal static class DemoKeys
         }
 
         var newest = context.View?.StoriesByLastAction is [.., var story] ? story : null;
-        if (newest?.Time >= demo.PlantedAt && newest.Judgement?.HasRecovered != true)
+        if (newest?.Time >= demo.PlantedAt && newest.Verdict != Verdict.Pass)
         {
-            return null;
+            return newest.Outcome is StoryOutcome.Open or StoryOutcome.Recovering
+                ? ToneText.Of(Tone.Dim, "the mock watches what the demo does")
+                : null;
         }
 
         // A failure before the restarted framework has subscribed would miss the bug.
