@@ -188,11 +188,12 @@ internal sealed class SidePanels(
     {
         var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
-        var room = height - 1;
+        ToneText[] state = [.. StateOf(run, view).Wrap(size.Width, wrap).Take(height)];
+        var room = height - state.Length;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
         var warnings = FitWarnings(view, size with { Height = room - lines.Length });
-        List<ToneText> all = [.. warnings, .. lines, StateOf(run, view)];
+        List<ToneText> all = [.. warnings, .. lines, .. state];
         if (nextCheck is not null)
         {
             all.Add(nextCheck);
@@ -208,7 +209,7 @@ internal sealed class SidePanels(
         var failure = CheckStory.FindFailure(run, view.Stories);
         if (run.IsOver || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
         {
-            return CheckText.VerdictOf(run);
+            return run.IsOver ? CheckText.VerdictOf(run) : CheckText.LineOf(run);
         }
 
         var text = $"{CheckText.NameOf(run.Entry)}, playing: {failure.Summary}";

@@ -4,6 +4,8 @@ namespace MesosMock.Console.Data;
 /// uses.</summary>
 internal static class CheckText
 {
+    public const string Survived = "the framework has survived it";
+
     // The inside of a panel in a terminal of 80 columns.
     private const int LineWidth = 76;
 
@@ -56,10 +58,9 @@ internal static class CheckText
     /// <summary>The check's verdict in one line. A pass needs no reason.</summary>
     public static ToneText VerdictOf(CheckRun run)
     {
-        var whole = SentenceOf(run);
-        var reason = run.State == CheckState.Pass ? run.Entry.Description : whole;
-        var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
-        return FitLine(run.State, text, hasMore: reason != whole);
+        var isPass = run.State == CheckState.Pass;
+        var reason = isPass ? Survived : SentenceOf(run);
+        return FitLine(run.State, $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}", isPass);
     }
 
     /// <summary>The line of a verdict, with its sign, cut to fit a panel.</summary>

@@ -39,7 +39,9 @@ internal static class StoryText
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
     /// <summary>The story's verdict in one line.</summary>
-    public static ToneText VerdictOf(ActionStory story)
+    /// <param name="story">The story.</param>
+    /// <param name="hasDetails">Whether <see cref="DetailsOf"/> follows the line.</param>
+    public static ToneText VerdictOf(ActionStory story, bool hasDetails = false)
     {
         var state = story.Verdict switch
         {
@@ -56,7 +58,7 @@ internal static class StoryText
             || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
         var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
-        return CheckText.FitLine(state, text, hasMore, tail: left);
+        return CheckText.FitLine(state, text, hasMore && !hasDetails, tail: left);
     }
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>

@@ -77,7 +77,7 @@ public sealed class CheckListTests
 
         const string Next = @"\W+X Enter plays the next check, stream-closed";
         const string Pass = "(?s)FAILED.*✓ check task-failed, pass: ";
-        Assert.Matches($@"{Pass}A task fails. \(more in W\){Next}", console.Screen);
+        Assert.Matches($@"{Pass}.* survived it \(more in W\){Next}", console.Screen);
         Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
         Assert.Matches(Pass + Recovered + Next, console.Press("W").Screen);
     }

@@ -35,7 +35,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         {
             if (checks.FindByStory(story.Sequence) is null)
             {
-                var lines = LinesOf(story, view.Now).Append(StoryText.VerdictOf(story))
+                var lines = LinesOf(story, view.Now)
+                    .Append(StoryText.VerdictOf(story, hasDetails: true))
                     .Append(StoryText.DetailsOf(story));
                 sections.Add((story.LastAction, story, lines));
             }

@@ -247,7 +247,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var design = simulator.Options.Design;
-        var limit = SpanText.Rough(Limits.Of(design).Prompt - design.CalmTime);
+        var limit = Seconds(Limits.Of(design).Prompt - design.CalmTime);
         return pass with
         {
             Text = $"{pass.Text}; a recovery that takes over {limit} is weak",
