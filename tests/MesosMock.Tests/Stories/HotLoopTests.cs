@@ -1,17 +1,20 @@
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A framework that mends a failure, and floods the master from then on.</summary>
 public sealed class HotLoopTests
 {
-    private readonly HandRun _run = new();
+    private const string Fail = "tasks force task({task}) FAILED";
 
-    public HotLoopTests() => _run.Act("tasks force task({task}) FAILED", 0);
+    private HandRun _run = new();
 
     [Fact]
     public void The_time_limit_of_a_hot_loop_does_not_begin_anew_after_the_calm_time()
     {
+        _run.Act(Fail, 0);
+
         Flood(seconds: 126);
 
         Assert.Equal(Verdict.Fail, _run.Stories[0].Verdict);
@@ -21,6 +24,8 @@ public sealed class HotLoopTests
     [Fact]
     public void The_timeline_shows_a_hot_loop_for_as_long_as_it_lasts()
     {
+        _run.Act(Fail, 0);
+
         Flood(seconds: 140);
         var during = StateOfStream();
         _run.Wait(15);
@@ -28,10 +33,23 @@ public sealed class HotLoopTests
         Assert.Equal(("hot loop", LaneStates.Connected), (during, StateOfStream()));
     }
 
+    [Fact]
+    public void The_calls_of_a_start_that_was_a_moment_ago_do_not_hide_a_hot_loop()
+    {
+        _run = new(new FrameworkTraits(), seconds: 0);
+        _run.AwaitRunningTask();
+        Flood(seconds: 0.2);
+        _run.Act(Fail, 0);
+
+        Flood(seconds: 130);
+
+        Assert.Contains("calls a second", _run.Stories[0].Summary);
+    }
+
     private string StateOfStream() =>
         _run.Cluster.ViewForConsole().Timeline!.Lanes[0].Stretches[^1].State;
 
-    private void Flood(int seconds)
+    private void Flood(double seconds)
     {
         var framework = _run.Cluster.Simulator.FrameworkTable.Known.First();
         var call = new Call { Type = CallType.Revive, FrameworkId = framework.Id };

@@ -8,7 +8,8 @@ internal sealed class CallRate
     private const int FloodFactor = 5;
     private const int FloodMargin = 5;
 
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan Window = TimeSpan.FromSeconds(5);
+
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<(TimeSpan Time, long Calls)> _samples = new();

@@ -203,8 +203,8 @@ internal sealed class Judge
 
         // The framework's usual call rate was not measured, so estimate it: its average, plus one
         // call a second for each replica.
-        var averageCallRate = Framework.Metrics.AllCalls / Math.Max(1, realAge.TotalSeconds);
-        _calls.Usual = averageCallRate + steady.Replicas;
+        var span = Durations.Max(realAge, CallRate.Window);
+        _calls.Usual = (Framework.Metrics.AllCalls / span.TotalSeconds) + steady.Replicas;
         Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
         _recorder.Write(this);
