@@ -1,5 +1,6 @@
 using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Simulation;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
@@ -58,7 +59,11 @@ public sealed class VerdictLineTests
     [Fact]
     public void A_framework_that_has_launched_since_the_failure_may_leave_its_offers_unanswered()
     {
-        var run = new HandRun(Bug.HoldsOffers);
+        // The next offer comes within this calm time, after the framework's last call.
+        var design = new FrameworkDesign { CalmTime = TimeSpan.FromSeconds(10) };
+        var cluster = TestCluster.Options(3).KeepingTasksRunning().StartingTasksQuickly();
+        var options = new MasterServerOptions { Cluster = cluster with { Design = design } };
+        var run = new HandRun(new FrameworkTraits(Bug.HoldsOffers), options);
 
         var story = run.Act(Fail, 20);
 

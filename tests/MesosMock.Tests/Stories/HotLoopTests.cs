@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Simulation;
 
 namespace MesosMock.Tests.Stories;
 
@@ -13,6 +14,10 @@ public sealed class HotLoopTests
     [Fact]
     public void The_time_limit_of_a_hot_loop_does_not_begin_anew_after_the_calm_time()
     {
+        // This calm time ends between two polls of the judge.
+        var design = new FrameworkDesign { CalmTime = TimeSpan.FromSeconds(4.9) };
+        var cluster = TestCluster.Options(3).KeepingTasksRunning() with { Design = design };
+        _run = new(new FrameworkTraits(), new MasterServerOptions { Cluster = cluster });
         _run.Act(Fail, 0);
 
         Flood(seconds: 126);
@@ -36,9 +41,8 @@ public sealed class HotLoopTests
     [Fact]
     public void The_calls_of_a_start_that_was_a_moment_ago_do_not_hide_a_hot_loop()
     {
-        _run = new(new FrameworkTraits(), seconds: 0);
-        _run.AwaitRunningTask();
-        Flood(seconds: 0.2);
+        _run = new(new FrameworkTraits(), seconds: 1);
+        Flood(seconds: 0.25);
         _run.Act(Fail, 0);
 
         Flood(seconds: 130);
@@ -53,14 +57,14 @@ public sealed class HotLoopTests
     {
         var framework = _run.Cluster.Simulator.FrameworkTable.Known.First();
         var call = new Call { Type = CallType.Revive, FrameworkId = framework.Id };
-        for (var i = 0; i < seconds * 5; i++)
+        for (var i = 0; i < seconds * 4; i++)
         {
-            for (var j = 0; j < 12; j++)
+            for (var j = 0; j < 15; j++)
             {
                 _run.Cluster.Apply(new Command.Scheduler(framework.StreamId, call));
             }
 
-            _run.Wait(0.2);
+            _run.Wait(0.25);
         }
     }
 }
