@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using System.Text.Json;
 
 namespace MesosMock.CommandLine;
@@ -77,7 +78,8 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
         catch (InvalidOperationException error) when (bug == DemoBug.Crashes)
         {
             // This crash is no internal error. A short panel shows only the last line.
-            await context.Error.WriteLineAsync($"{error}\ncrashed: {SafeText.Of(error.Message)}");
+            var trace = new StackTrace(error, fNeedFileInfo: false);
+            await context.Error.WriteLineAsync($"{trace}crashed: {SafeText.Of(error.Message)}");
             return ExitCodes.Refused;
         }
     }
