@@ -4,8 +4,7 @@ namespace MesosMock.Console.Data;
 /// <param name="Name">The value of <c>--bug</c>.</param>
 /// <param name="Text">What the framework then does.</param>
 /// <param name="Keys">The keys that bring the bug out.</param>
-/// <param name="Failure">What those keys do.</param>
-internal sealed record BugChoice(string Name, string Text, string Keys, string Failure);
+internal sealed record BugChoice(string Name, string Text, string Keys);
 
 /// <summary>The demo framework of the mock in this process.</summary>
 internal interface IDemoControl

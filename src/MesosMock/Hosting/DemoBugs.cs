@@ -3,17 +3,13 @@ namespace MesosMock.Hosting;
 /// <summary>The demo framework's bugs, as <c>--bug</c> and the console name them.</summary>
 internal static class DemoBugs
 {
-    private const string Drop = "drop a task";
-    private const string Failover = "fail the master over";
-
     private static readonly OrderedDictionary<DemoBug, BugChoice> Choices = new()
     {
-        [DemoBug.Crashes] = new("crashes", "crashes at TASK_DROPPED", "f d", Drop),
-        [DemoBug.NoRelaunch] = new("no-relaunch", "never replaces a task", "f d", Drop),
-        [DemoBug.LaunchesTwice] =
-            new("launches-twice", "launches a running task again", "m f", Failover),
-        [DemoBug.HotLoop] = new("hot-loop", "calls REVIVE in a hot loop", "f f", "fail a task"),
-        [DemoBug.ForgetsId] = new("forgets-id", "forgets its framework id", "m f", Failover),
+        [DemoBug.Crashes] = new("crashes", "crashes at TASK_DROPPED", "f d"),
+        [DemoBug.NoRelaunch] = new("no-relaunch", "never replaces a task", "f d"),
+        [DemoBug.LaunchesTwice] = new("launches-twice", "launches a running task again", "m f"),
+        [DemoBug.HotLoop] = new("hot-loop", "calls REVIVE in a hot loop", "f f"),
+        [DemoBug.ForgetsId] = new("forgets-id", "forgets its framework id", "m f"),
     };
 
     public static IReadOnlyList<BugChoice> All => Choices.Values;

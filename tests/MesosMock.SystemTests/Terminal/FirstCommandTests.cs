@@ -14,8 +14,8 @@ public sealed class FirstCommandTests
     // For each row of the tour: what offers its keys, and what shows that they have worked.
     private static readonly (string Offer, string Result)[] Screens =
     [
-        ("Press P to plant a bug", "The demo crashes at TASK_DROPPED"),
-        ("Press f d to drop a task", "✖ fail: the process has exited with code 1"),
+        ("Press P to plant a bug", "the demo crashes at TASK_DROPPED"),
+        ("Press f d to trigger the bug", "✖ fail: the process has exited with code 1"),
         ("o shows its output", "crashed: unknown state TASK_DROPPED"),
         ("P 0 removes the bug", "The demo has no bug now"),
         ("Press . to play the failure again", "✓ replay, pass"),

@@ -71,7 +71,7 @@ internal static class DemoKeys
 
         // A failure before the restarted framework has subscribed would miss the bug.
         return context.Checks.Framework?.ReregisteredAt >= demo.PlantedAt
-            ? Hint($"The demo {bug.Text}. Press ", bug.Keys, $" to {bug.Failure}.")
+            ? Hint("Press ", bug.Keys, $" to trigger the bug: the demo {bug.Text}.")
             : ToneText.Of(Tone.Dim, "the demo framework starts with the bug");
     }
 

@@ -78,7 +78,10 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
 
         if (host.IsStopped)
         {
-            return new(DoubtKind.FaultActive, "a kill, restart or pause of its process");
+            return new(DoubtKind.FaultActive, "a kill, restart or pause of its process")
+            {
+                Detail = "no verdict until the framework's process runs again",
+            };
         }
 
         if (presence.IsTakenOver)

@@ -217,7 +217,8 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
 
-    /// <summary>The allocator's reason for a lack of offers; may be empty.</summary>
+    /// <summary>The allocator's reason for a lack of offers, or a plainer text for a fault; may be
+    /// empty.</summary>
     public string Detail { get; init; } = "";
 
     /// <summary>Whether the reason not to blame the framework may be permanent, as when it has

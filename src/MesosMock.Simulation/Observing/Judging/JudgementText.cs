@@ -177,6 +177,7 @@ internal static class JudgementText
             DoubtKind.NoOffers => $"{subject} gets no offers: {doubt.Detail}",
             DoubtKind.NoLeader when doubt.EndLine is null => "the next master does not lead yet",
             DoubtKind.NoLeader => "no master is leading",
+            DoubtKind.FaultActive when doubt.Detail is not "" => doubt.Detail,
             DoubtKind.FaultActive => $"{subject} is still on",
             DoubtKind.NotDetected => $"the master still waits for {subject}",
             DoubtKind.TooSlow => "the computer was too slow or a process was suspended",
@@ -189,7 +190,7 @@ internal static class JudgementText
                 $"the framework was not steady before the check: {subject}",
             DoubtKind.OtherAction => $"{subject} came in between",
             DoubtKind.SameName => $"two frameworks are named {subject}",
-            DoubtKind.NoFramework => "no framework is subscribed",
+            DoubtKind.NoFramework => "no framework was subscribed, so nothing was tested",
             DoubtKind.MayWait => $"the framework may wait for its unreachable tasks {subject}",
             DoubtKind.SilenceUnnoticed =>
                 $"the framework may take {subject} to notice that its stream is silent",
