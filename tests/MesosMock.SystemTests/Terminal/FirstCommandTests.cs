@@ -11,12 +11,12 @@ namespace MesosMock.SystemTests.Terminal;
 [Trait(Tier.Name, Tier.System)]
 public sealed class FirstCommandTests
 {
-    // For each row of the tour: what offers its keys, and what shows that they have worked.
+    // For each row of the tour: what offers its keys, and a pattern for what they then show.
     private static readonly (string Offer, string Result)[] Screens =
     [
         ("Press P to plant a bug", "the demo crashes at TASK_DROPPED"),
         ("Press f d to trigger the bug", "✖ fail: the process has exited with code 1"),
-        ("o shows its output", "crashed: unknown state TASK_DROPPED"),
+        ("o shows its output", "(?s)0 Output ─.* at MesosMock.*crashed: unknown state"),
         ("P 0 removes the bug", "The demo has no bug now"),
         ("Press . to play the failure again", "✓ replay, pass"),
         ("E keeps it as a test", "keep as a test: force DROPPED"),
@@ -43,8 +43,8 @@ public sealed class FirstCommandTests
         {
             await screen.WaitForAsync(offer);
             await screen.PressAsync([.. keys.Except(["Enter"])]);
-            await screen.WaitForAsync(result);
-            scenes.Add((await screen.CaptureAsync(), $"{string.Join(' ', keys)}: {purpose}"));
+            await screen.WaitForMatchAsync(result);
+            scenes.Add((await screen.CaptureAsync(), $"{purpose}: {string.Join(' ', keys)}"));
         }
 
         await screen.PressAsync("Enter");
