@@ -1,6 +1,5 @@
 using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Grading;
-using MesosMock.Tests.Simulation;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;

@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Tests.Grading;
-using MesosMock.Tests.Simulation;
 
 namespace MesosMock.Tests.Stories;
 
