@@ -4,8 +4,7 @@ namespace MesosMock.TestSupport;
 
 /// <summary>
 /// The files of earlier releases. A test that fails on them has found a break of compatibility.
-/// Each folder of <c>tests/Released</c> names its files in a list of checksums. A file is stored
-/// once: in that folder, in the folder of another release, or at its usual place in the checkout.
+/// Each folder of <c>tests/Released</c> has the files of one release, and their checksums.
 /// </summary>
 internal static class ReleasedFiles
 {
@@ -56,15 +55,8 @@ internal static class ReleasedFiles
     public static IEnumerable<string> NamesIn(string folder, string start = "") =>
         ChecksumsOf(folder).Keys.Where(name => name.StartsWith(start, StringComparison.Ordinal));
 
-    /// <summary>Finds the file that has the released bytes, and fails if there is none.</summary>
-    public static string PathOf(string folder, string name)
-    {
-        var checksum = ChecksumsOf(folder)[name];
-        var places = Folders.Select(one => Path.Combine(Root, one.Name)).Append(Checkout.Root);
-        var found = places.Select(place => Path.GetFullPath(name, place))
-            .FirstOrDefault(path => File.Exists(path) && ChecksumOf(path) == checksum);
-        return found ?? throw new InvalidOperationException(DescribeChange(folder, name));
-    }
+    public static string PathOf(string folder, string name) =>
+        Path.GetFullPath(name, Path.Combine(Root, folder));
 
     public static string PackageOf(string folder) =>
         PathOf(folder, NamesIn(folder, "MesosMock.Testing.").Single());
@@ -79,7 +71,7 @@ internal static class ReleasedFiles
         return lines;
     }
 
-    /// <summary>Puts all files of a release together.</summary>
+    /// <summary>Copies a release for a test whose programs may write beside its files.</summary>
     /// <returns>A new folder in <paramref name="parent"/>, named after the release.</returns>
     public static string Copy(string release, string parent)
     {
@@ -97,19 +89,8 @@ internal static class ReleasedFiles
     public static string ChecksumOf(string path) =>
         Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(path)));
 
-    private static Dictionary<string, string> ChecksumsOf(string folder) =>
+    public static Dictionary<string, string> ChecksumsOf(string folder) =>
         File.ReadLines(Path.Combine(Root, folder, Checksums))
             .Select(line => line.Split("  ", 2))
             .ToDictionary(parts => parts[1], parts => parts[0]);
-
-    private static string DescribeChange(string folder, string name)
-    {
-        var isStored = Folders.Any(one => File.Exists(Path.Combine(Root, one.Name, name)));
-        var restore = isStored ? " If you have edited it in tests/Released, undo that." : "";
-        var keep = File.Exists(Path.Combine(Checkout.Root, name))
-            ? " If you have edited today's file, keep the released one: "
-                + $"git archive {folder} {name} | tar -xC tests/Released/{folder}"
-            : "";
-        return $"The released file {folder}/{name} has changed or is missing.{restore}{keep}";
-    }
 }

@@ -23,15 +23,9 @@ internal static class Golden
         File.WriteAllText(path, text);
     }
 
-    /// <summary>Whether a file lies outside the releases, which also use unchanged files of the
-    /// checkout.</summary>
-    public static bool MayRewrite(string path)
-    {
-        var file = Path.GetFullPath(path);
-        var name = Path.GetRelativePath(Checkout.Root, file).Replace('\\', '/');
-        return !file.StartsWith(ReleasedFiles.Root, StringComparison.Ordinal)
-            && !ReleasedFiles.All.Any(release => ReleasedFiles.NamesIn(release).Contains(name));
-    }
+    /// <summary>Whether a file lies outside the releases.</summary>
+    public static bool MayRewrite(string path) =>
+        !Path.GetFullPath(path).StartsWith(ReleasedFiles.Root, StringComparison.Ordinal);
 
     /// <summary>Compares a text with its golden file, and names the first line that
     /// differs.</summary>

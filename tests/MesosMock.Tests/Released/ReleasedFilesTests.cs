@@ -25,11 +25,12 @@ public sealed class ReleasedFilesTests
         var list = Path.Combine(ReleasedFiles.Root, folder, ReleasedFiles.Checksums);
 
         Assert.Equal(checksumOfList, ReleasedFiles.ChecksumOf(list)[..16]);
-        Assert.All(ReleasedFiles.NamesIn(folder), name => ReleasedFiles.PathOf(folder, name));
+        Assert.All(ReleasedFiles.ChecksumsOf(folder), file => Assert.Equal(
+            file.Value, ReleasedFiles.ChecksumOf(ReleasedFiles.PathOf(folder, file.Key))));
     }
 
     [Fact]
-    public void Every_stored_file_belongs_to_a_release_and_is_stored_only_once()
+    public void Every_stored_file_belongs_to_a_release()
     {
         var stored = Directory.GetFiles(ReleasedFiles.Root, "*", SearchOption.AllDirectories)
             .Where(path => Path.GetFileName(path) != ReleasedFiles.Checksums);
@@ -37,11 +38,7 @@ public sealed class ReleasedFilesTests
         var needed =
             from folder in ReleasedFiles.Folders
             from name in ReleasedFiles.NamesIn(folder.Name)
-            let path = ReleasedFiles.PathOf(folder.Name, name)
-            let today = Path.Combine(Checkout.Root, name)
-            where !File.Exists(today)
-                || ReleasedFiles.ChecksumOf(today) != ReleasedFiles.ChecksumOf(path)
-            select path;
+            select ReleasedFiles.PathOf(folder.Name, name);
 
         Assert.Empty(stored.Except(needed));
     }
@@ -56,7 +53,7 @@ public sealed class ReleasedFilesTests
         var indirect = Path.Combine(Checkout.Root, "docs", "..", "tests", "Released", "new.txt");
 
         Assert.All(files.Append(indirect), path => Assert.False(Golden.MayRewrite(path), path));
-        Assert.True(Golden.MayRewrite(Path.Combine(Checkout.Root, "THIRD_PARTY.md")));
+        Assert.True(Golden.MayRewrite(Path.Combine(Checkout.Root, "config.example.toml")));
     }
 
     [Fact]
