@@ -21,10 +21,19 @@ internal readonly record struct OperationTypes(uint Bits)
         return new(bits);
     }
 
-    public bool Matches(Glob glob) => All.Where(Has)
-        .Any(type => glob.Matches(EnumNames<OfferOperationType>.Name(type), ignoreCase: true));
+    public bool Matches(Glob glob)
+    {
+        foreach (var type in All)
+        {
+            var isSet = (Bits & BitOf(type)) != 0;
+            if (isSet && glob.Matches(EnumNames<OfferOperationType>.Name(type), ignoreCase: true))
+            {
+                return true;
+            }
+        }
 
-    private bool Has(OfferOperationType type) => (Bits & BitOf(type)) != 0;
+        return false;
+    }
 
     private static uint BitOf(OfferOperationType type)
     {

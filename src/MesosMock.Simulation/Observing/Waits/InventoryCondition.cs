@@ -136,10 +136,18 @@ internal sealed class InventoryCondition(
             return 0;
         }
 
-        return agent.Total.Items.ToArray()
-            .Select(item => item.Key)
-            .Where(key => kind == Volume ? key.IsPersistentVolume : key.IsDynamicallyReserved)
-            .Count(key => Matches(key, agent));
+        var count = 0;
+        foreach (ref readonly var item in agent.Total.Items)
+        {
+            var isOfKind =
+                kind == Volume ? item.Key.IsPersistentVolume : item.Key.IsDynamicallyReserved;
+            if (isOfKind && Matches(item.Key, agent))
+            {
+                count++;
+            }
+        }
+
+        return count;
     }
 
     private bool Matches(ResourceKey key, Agent agent)
