@@ -72,8 +72,14 @@ internal static class TaskHistory
 
         if (status.Healthy is { } isHealthy)
         {
-            line.In(isHealthy ? Tone.Running : Tone.Failed)
-                .Add(isHealthy ? "  healthy" : "  unhealthy");
+            if (isHealthy)
+            {
+                line.Add(Tone.Running, "  healthy");
+            }
+            else
+            {
+                line.Add(Tone.Failed, "  unhealthy");
+            }
         }
 
         return true;

@@ -24,20 +24,33 @@ internal sealed class AgentProcesses(Simulator simulator)
 
         // Report stopped agents first, since an agent with a new id reuses its predecessor's
         // address.
-        Report(agents, isOpen: false);
-        Report(agents, isOpen: true);
+        ReportStopped(agents);
+        ReportStarted(agents);
     }
 
-    private void Report(IReadOnlyList<Agent> agents, bool isOpen)
+    private void ReportStopped(IReadOnlyList<Agent> agents)
     {
         foreach (var agent in agents)
         {
-            var hasChanged = agent.IsRunning == isOpen && agent.IsListening != isOpen;
-            if (hasChanged && agent.Listener is { } listener)
+            var hasStopped = agent.IsListening && !agent.IsRunning;
+            if (hasStopped && agent.Listener is { } listener)
             {
-                agent.IsListening = isOpen;
-                agent.Counters = isOpen ? new AgentCounters(simulator.Now) : agent.Counters;
-                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, isOpen));
+                agent.IsListening = false;
+                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: false));
+            }
+        }
+    }
+
+    private void ReportStarted(IReadOnlyList<Agent> agents)
+    {
+        foreach (var agent in agents)
+        {
+            var hasStarted = agent.IsRunning && !agent.IsListening;
+            if (hasStarted && agent.Listener is { } listener)
+            {
+                agent.IsListening = true;
+                agent.Counters = new AgentCounters(simulator.Now);
+                simulator.Emit(new Effect.Listen(agent.Id.Value, listener, IsOpen: true));
             }
         }
     }

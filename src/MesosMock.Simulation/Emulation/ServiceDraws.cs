@@ -29,8 +29,15 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
     /// none.</summary>
     public Instant? LastHit { get; private set; }
 
-    private TaskState End =>
-        EnumNames<TaskState>.Find(ratio.Name.ToUpperInvariant()) ?? TaskState.Failed;
+    private TaskState End => ratio.Name switch
+    {
+        "task_dropped" => TaskState.Dropped,
+        "task_lost" => TaskState.Lost,
+        "task_gone" => TaskState.Gone,
+        "task_gone_by_operator" => TaskState.GoneByOperator,
+        "task_unreachable" => TaskState.Unreachable,
+        _ => TaskState.Failed,
+    };
 
     public override void Fire(Simulator simulator)
     {

@@ -45,8 +45,15 @@ internal readonly struct Caller(Simulator simulator, Authorizer? authorizer, str
     /// first denial.</summary>
     public bool MayAll(AclAction action, IEnumerable<string> values)
     {
-        var caller = this; // a lambda cannot capture a struct's own instance
-        return values.All(value => caller.May(action, value));
+        foreach (var value in values)
+        {
+            if (!May(action, value))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     // The methods below return a denial message from src/master/authorization.cpp, or null if

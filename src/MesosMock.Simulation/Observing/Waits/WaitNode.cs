@@ -42,22 +42,28 @@ internal abstract class WaitNode(params WaitNode[] parts)
 
     /// <summary>Evaluates all operands of a wait expression without short-circuiting, so that each
     /// can report why it is unmet.</summary>
-    /// <param name="facts">The state of the cluster.</param>
-    /// <param name="decisive">The result of one operand that decides the whole.</param>
-    /// <param name="otherwise">The result if no operand is decisive or unknown.</param>
-    protected Truth EvaluateParts(in WaitFacts facts, Truth decisive, Truth otherwise)
+    protected (bool AnyTrue, bool AnyFalse, bool AnyUnknown) EvaluateParts(in WaitFacts facts)
     {
-        var whole = otherwise;
+        var anyTrue = false;
+        var anyFalse = false;
+        var anyUnknown = false;
         foreach (var part in parts)
         {
-            var truth = part.Evaluate(facts);
-            if (whole != decisive && truth != otherwise)
+            switch (part.Evaluate(facts))
             {
-                whole = truth;
+                case Truth.True:
+                    anyTrue = true;
+                    break;
+                case Truth.False:
+                    anyFalse = true;
+                    break;
+                case Truth.Unknown:
+                    anyUnknown = true;
+                    break;
             }
         }
 
-        return whole;
+        return (anyTrue, anyFalse, anyUnknown);
     }
 }
 
@@ -76,8 +82,12 @@ internal enum Truth
 /// time.</summary>
 internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override Truth Evaluate(in WaitFacts facts) =>
-        EvaluateParts(facts, decisive: Truth.False, otherwise: Truth.True);
+    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
+    {
+        { AnyFalse: true } => Truth.False,
+        { AnyUnknown: true } => Truth.Unknown,
+        _ => Truth.True,
+    };
 
     public override IEnumerable<Unmet> FindUnmet() =>
         Parts.SelectMany(part => part.FindUnmet());
@@ -86,8 +96,12 @@ internal sealed class AllOf(WaitNode[] parts) : WaitNode(parts)
 /// <summary>The <c>or</c> of a wait expression: at least one of its conditions must hold.</summary>
 internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
 {
-    public override Truth Evaluate(in WaitFacts facts) =>
-        EvaluateParts(facts, decisive: Truth.True, otherwise: Truth.False);
+    public override Truth Evaluate(in WaitFacts facts) => EvaluateParts(facts) switch
+    {
+        { AnyTrue: true } => Truth.True,
+        { AnyUnknown: true } => Truth.Unknown,
+        _ => Truth.False,
+    };
 
     public override IEnumerable<Unmet> FindUnmet()
     {
