@@ -30,7 +30,8 @@ internal static class ReleasedFiles
         (Fourth, "f16ca1c0a511e9e9"),
         (Fifth, "bfe5fecd276731e4"),
         ("04b9485", "bb8836ebfeb84e46"),
-        (Cumulative, "ce0e7dd51276c5db"),
+        ("13fc604", "54537aef9470cc67"),
+        (Cumulative, "fe747044af5a5de8"),
     ];
 
     /// <summary>The commits of the releases, oldest first.</summary>
