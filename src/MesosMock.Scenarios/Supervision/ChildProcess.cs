@@ -141,6 +141,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             _watchdog = options.MayHaveGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
             _process = Process.Start(start)!; // a program that cannot be started throws
             _watchdog?.Guard(_process.Id);
+            StoppedChildren.TakeReports();
             _job = JobObject.Enclose(_process);
             WarnOfOrphans(_process);
             _reading = Task.WhenAll(
@@ -205,20 +206,29 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public bool TrySuspend(bool isSuspended)
     {
+        if (OperatingSystem.IsWindows())
+        {
+            return false;
+        }
+
         lock (_disposal)
         {
-            if (_process is not null && !_isDisposed && !OperatingSystem.IsWindows())
+            if (_process is null || _isDisposed)
             {
-                // The process group gets the signal first, since the search for descendants takes
-                // some milliseconds.
-                var signal = isSuspended ? SignalStop : SignalContinue;
-                TrySignalGroupOrProcess(_process, signal);
-                FindDescendants(_process);
-                TrySignalDescendants(signal);
+                return true;
+            }
+
+            if (isSuspended)
+            {
+                Suspend(_process);
+            }
+            else
+            {
+                SignalAll(_process, SignalContinue);
             }
         }
 
-        return !OperatingSystem.IsWindows();
+        return true;
     }
 
     public async Task TypeAsync(string line)
@@ -341,12 +351,44 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private bool MayHaveOrphans(Process process) =>
         !_hasProc || ProcessTable.HasSession(process.Id);
 
+    /// <summary>Stops the process and its descendants. A descendant may start another one before
+    /// its signal arrives, so the search repeats until it finds no new one.</summary>
+    private void Suspend(Process process)
+    {
+        ProcessIdentity[] stopped = [];
+        SignalAll(process, SignalStop);
+        while (_descendants.Except(stopped).Any())
+        {
+            stopped = _descendants;
+            SignalAll(process, SignalStop);
+        }
+    }
+
+    private void SignalAll(Process process, int signal)
+    {
+        // The process group gets the signal first, since the search for descendants takes some
+        // milliseconds.
+        TrySignalGroupOrProcess(process, signal);
+        FindDescendants(process);
+        TrySignalDescendants(signal);
+    }
+
     private void Kill(Process process)
     {
-        FindDescendants(process);
+        if (OperatingSystem.IsWindows())
+        {
+            KillOnWindows(process);
+            return;
+        }
+
+        Suspend(process);
+        Send(process, SignalKill);
+    }
+
+    private void KillOnWindows(Process process)
+    {
         try
         {
-            // The tree is killed first, since it includes processes that have left the group.
             // An ended process has no tree, but .NET would still read all processes.
             if (!process.HasExited)
             {
@@ -358,7 +400,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             // One of the processes belongs to another user. The others must still end.
         }
 
-        Send(process, SignalKill);
         _job?.Dispose();
     }
 

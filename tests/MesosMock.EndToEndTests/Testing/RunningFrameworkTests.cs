@@ -43,6 +43,28 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [Fact]
+    public async Task A_test_restarts_and_ends_a_framework_process()
+    {
+        await using var cluster = await StartAsync();
+        var framework = cluster.StartFramework(MockProgram.Path, "demo-framework", "{url}");
+        await cluster.ExpectCallAsync("SUBSCRIBE");
+        var first = framework.Process.Id;
+
+        if (!OperatingSystem.IsWindows())
+        {
+            await cluster.ActAsync("scheduler pause");
+            await cluster.ActAsync("scheduler resume");
+        }
+
+        await cluster.ActAsync("scheduler restart");
+        await Patience.UntilAsync(() => Task.FromResult(
+            framework.Process.Id is { } id && id != first ? null : "it has not started again"));
+        await framework.DisposeAsync();
+
+        Assert.Equal("was stopped by the test", framework.Status);
+    }
+
+    [Fact]
     public async Task StartFramework_reports_the_path_of_a_program_that_does_not_exist()
     {
         await using var cluster = await StartAsync();
