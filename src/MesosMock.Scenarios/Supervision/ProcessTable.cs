@@ -108,7 +108,10 @@ internal static partial class ProcessTable
     {
         var start = new ProcessStartInfo("/bin/sh", ["-c", $"{command} 2>/dev/null"])
         {
+            // .NET turns the terminal's echo on while a child shares any of its streams.
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
         };
         try
         {
