@@ -1,4 +1,5 @@
 using System.Reflection;
+using MesosMock.Server.Processes;
 
 namespace MesosMock.Scenarios.Supervision;
 
@@ -9,6 +10,8 @@ internal static class OwnProgram
     public const string Name = "mesosmock";
 
     private const string Dotnet = "dotnet";
+    private const string NpmFolder = "node_modules";
+    private const string NpmLauncher = "mesosmock-launcher.js";
 
     /// <summary>The command line that starts this program.</summary>
     public static string[] Command
@@ -26,9 +29,14 @@ internal static class OwnProgram
     {
         get
         {
-            if (!IsRunning || ProgramCheck.FindProblem(Name) is null)
+            if (!IsRunning || IsOnPath())
             {
                 return [Name];
+            }
+
+            if (IsInNpmProject())
+            {
+                return ["npx", Name];
             }
 
             // The launcher beside the assembly may find .NET only by variables of dotnet run.
@@ -42,9 +50,52 @@ internal static class OwnProgram
 
     private static string AssemblyFile => Path.Combine(AppContext.BaseDirectory, $"{Name}.dll");
 
+    private static string FileName => OperatingSystem.IsWindows() ? $"{Name}.exe" : Name;
+
     /// <summary>Replaces the name of this program at the start of a command by its path.</summary>
     public static IReadOnlyList<string> Resolve(IReadOnlyList<string> words) =>
         words[0] == Name && IsRunning ? [.. Command, .. words.Skip(1)] : words;
+
+    /// <summary>Whether the bare name starts this program, and not another release.</summary>
+    private static bool IsOnPath()
+    {
+        // npx and npm put such folders on the PATH for one command only.
+        var ofNpm = Path.Combine(NpmFolder, ".bin", FileName);
+        var first = ProgramCheck.ListOnPath(FileName)
+            .FirstOrDefault(file => !file.EndsWith(ofNpm, StringComparison.Ordinal));
+        return first is not null && Starts(first);
+    }
+
+    /// <summary>Whether npx finds this program from here. Otherwise it would offer to download a
+    /// package of that name.</summary>
+    private static bool IsInNpmProject()
+    {
+        for (var folder = new DirectoryInfo("."); folder is not null; folder = folder.Parent)
+        {
+            var launcher = Path.Combine(folder.FullName, NpmFolder, Name, NpmLauncher);
+            if (File.Exists(launcher))
+            {
+                return Starts(launcher);
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether a file is this program, its launcher, or a link to one of them.</summary>
+    private static bool Starts(string file)
+    {
+        var folder = AppContext.BaseDirectory;
+        string[] ownFiles =
+        [
+            Command[^1],
+            Path.Combine(folder, FileName),
+            Path.Combine(folder, "..", NpmLauncher),
+        ];
+        return Posix.RealPath(file) is { } target
+            && ownFiles.Select(Posix.RealPath).OfType<string>()
+                .Any(own => Path.GetRelativePath(own, target) == ".");
+    }
 
     private static string Shorten(string path)
     {

@@ -25,12 +25,16 @@ internal static class ProgramCheck
     }
 
     /// <summary>Finds an executable file on the PATH, or else in further folders.</summary>
-    public static string? FindOnPath(string name, params string[] more)
+    public static string? FindOnPath(string name, params string[] more) =>
+        ListOnPath(name, more).FirstOrDefault();
+
+    /// <summary>All executable files of a name, in the order of the search.</summary>
+    public static IEnumerable<string> ListOnPath(string name, params string[] more)
     {
         var path = Environment.GetEnvironmentVariable("PATH") ?? "";
         var folders = path.Split(Path.PathSeparator).Concat(more);
         var files = folders.Select(folder => Path.Combine(folder, name));
-        return files.FirstOrDefault(file => File.Exists(file) && IsExecutable(file));
+        return files.Where(file => File.Exists(file) && IsExecutable(file));
     }
 
     /// <returns>Null if no problem was found.</returns>

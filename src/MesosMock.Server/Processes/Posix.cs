@@ -145,11 +145,11 @@ internal static partial class Posix
         }
     }
 
-    /// <summary>A path without symbolic links; null if it cannot be resolved. Systems other than
-    /// Linux have no sandboxes, so there the path is returned unchanged.</summary>
+    /// <summary>A path without symbolic links; null if it cannot be resolved. On Windows the path
+    /// is returned unchanged.</summary>
     public static string? RealPath(string path)
     {
-        if (!OperatingSystem.IsLinux())
+        if (OperatingSystem.IsWindows())
         {
             return path;
         }
