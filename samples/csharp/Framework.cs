@@ -122,8 +122,26 @@ internal sealed class Framework(Uri home, CancellationToken stop)
         {
             Directory.CreateDirectory(StateDir);
             File.WriteAllText($"{StateFile}.new", text);
-            File.Move($"{StateFile}.new", StateFile, overwrite: true);
+            Rename($"{StateFile}.new", StateFile);
             _written = text;
+        }
+    }
+
+    // On Windows, a virus scanner may hold a new file for a moment.
+    private static void Rename(string from, string to)
+    {
+        for (var retries = 20; ; retries--)
+        {
+            try
+            {
+                File.Move(from, to, overwrite: true);
+                return;
+            }
+            catch (Exception error)
+                when (retries > 0 && error is IOException or UnauthorizedAccessException)
+            {
+                Thread.Sleep(50);
+            }
         }
     }
 

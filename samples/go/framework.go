@@ -172,13 +172,24 @@ func (f *framework) save() {
 	}
 	err := os.WriteFile(stateFile+".new", text, 0o666)
 	if err == nil {
-		err = os.Rename(stateFile+".new", stateFile)
+		err = rename(stateFile+".new", stateFile)
 	}
 	if err != nil {
 		f.lost = err // no call is made without it
 		return
 	}
 	f.written = text
+}
+
+// On Windows, a virus scanner may hold a new file for a moment.
+func rename(from, to string) error {
+	for retries := 20; ; retries-- {
+		err := os.Rename(from, to)
+		if err == nil || retries == 0 {
+			return err
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
 }
 
 func (f *framework) run(stop context.Context) {

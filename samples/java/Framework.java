@@ -16,6 +16,7 @@ import java.nio.file.*;
 import java.time.*;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.concurrent.locks.LockSupport;
 
 public class Framework {
     static final Map<String, Double> NEEDS = Map.of("cpus", 0.1, "mem", 32.0);
@@ -95,8 +96,21 @@ public class Framework {
         if (text.equals(written)) return; // most updates change nothing, and a disk is slow
         var next = Files.createDirectories(Path.of(STATE_DIR)).resolve("state.json.new");
         Files.writeString(next, text);
-        Files.move(next, STATE_FILE, StandardCopyOption.ATOMIC_MOVE);
+        rename(next, STATE_FILE);
         written = text;
+    }
+
+    // On Windows, a virus scanner may hold a new file for a moment.
+    static void rename(Path from, Path to) throws IOException {
+        for (var retries = 20; ; retries--) {
+            try {
+                Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+                return;
+            } catch (FileSystemException error) {
+                if (retries == 0) throw error;
+                LockSupport.parkNanos(MILLISECONDS.toNanos(50));
+            }
+        }
     }
 
     void startAnew() throws IOException {

@@ -24,6 +24,19 @@ const STATE_FILE = STATE_DIR && `${STATE_DIR}/state.json`;
 const now = () => performance.now() / 1000;
 const log = (text) => console.log(new Date().toTimeString().slice(0, 8), text);
 
+// On Windows, a virus scanner may hold a new file for a moment. The pause blocks, since no call
+// may be made before the state is stored.
+function rename(from, to) {
+    for (let retries = 20; ; retries--) {
+        try {
+            return fs.renameSync(from, to);
+        } catch (error) {
+            if (retries === 0) throw error;
+            Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+        }
+    }
+}
+
 // A task that should run, and the launch that stands for it now. `task` has its task_id and
 // agent_id. Without a task, `due` is when to launch; with one, when to reconcile it.
 const newSlots = () => [0, 1, 2].map((i) => (
@@ -59,7 +72,7 @@ class Framework {
         if (text === this.written) return; // most updates change nothing, and a disk is slow
         fs.mkdirSync(STATE_DIR, { recursive: true });
         fs.writeFileSync(`${STATE_FILE}.new`, text);
-        fs.renameSync(`${STATE_FILE}.new`, STATE_FILE);
+        rename(`${STATE_FILE}.new`, STATE_FILE);
         this.written = text;
     }
 

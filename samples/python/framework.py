@@ -39,6 +39,16 @@ def log(text):
     print(time.strftime("%H:%M:%S"), text, flush=True)
 
 
+def rename(source: str, target: str) -> None:
+    """On Windows, a virus scanner may hold a new file for a moment."""
+    for _ in range(20):
+        with contextlib.suppress(PermissionError):
+            os.replace(source, target)
+            return
+        time.sleep(0.05)
+    os.replace(source, target)
+
+
 @dataclass
 class Slot:
     """A task that should run, and the launch that stands for it now."""
@@ -80,7 +90,7 @@ class Framework:
         os.makedirs(STATE_DIR, exist_ok=True)
         with open(STATE_FILE + ".new", "w") as file:
             file.write(text)
-        os.replace(STATE_FILE + ".new", STATE_FILE)
+        rename(STATE_FILE + ".new", STATE_FILE)
         self.written = text
 
     def start_anew(self):

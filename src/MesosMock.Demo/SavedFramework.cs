@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Demo;
 
@@ -37,7 +38,7 @@ internal sealed record SavedFramework(
         var folder = Directory.CreateDirectory(directory);
         var path = Path.Combine(folder.FullName, FileName);
         File.WriteAllText($"{path}.new", json);
-        File.Move($"{path}.new", path, overwrite: true);
+        NewFile.Rename($"{path}.new", path, replaces: true);
     }
 }
 

@@ -15,7 +15,8 @@ import (
 )
 
 // main chooses the master's URL. A mutant of it could call the default address instead of its mock.
-var sparedFunctions = map[string]bool{"main": true, "log": true}
+// rename repeats a call that only Windows refuses.
+var sparedFunctions = map[string]bool{"main": true, "log": true, "rename": true}
 
 // An edit replaces the bytes from Start to End.
 type edit struct {

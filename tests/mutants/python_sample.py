@@ -8,7 +8,8 @@ from pathlib import Path
 from mutant import SAMPLES, Edit, Mutant, apply_edits
 
 # main chooses the master's URL. A mutant of it could call the default address instead of its mock.
-SPARED_FUNCTIONS = {"main", "log"}
+# rename repeats a call that only Windows refuses.
+SPARED_FUNCTIONS = {"main", "log", "rename"}
 LOG_FUNCTIONS = {"log", "print"}
 SIMPLE_STATEMENTS = (
     ast.Assign,

@@ -1,3 +1,5 @@
+using MesosMock.Client.Files;
+
 namespace MesosMock.Console.Data;
 
 /// <summary>
@@ -109,7 +111,7 @@ internal static class UserFile
 
         try
         {
-            File.Move(beside, path, replaces);
+            NewFile.Rename(beside, path, replaces);
             return true;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

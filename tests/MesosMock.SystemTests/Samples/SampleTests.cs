@@ -116,6 +116,42 @@ public sealed class SampleTests
         Assert.True(status == 200, $"{body}\n{sample.Output}");
     }
 
+    /// <summary>A virus scanner on Windows does that. Here strace refuses every other
+    /// rename.</summary>
+    [TheoryWith("bash", "setsid", "strace")]
+    [Sample("python3")]
+    [Sample("node")]
+    [Sample("go")]
+    [Sample("java")]
+    [Sample("dotnet")]
+    [InlineData("mesosmock")]
+    public async Task A_framework_stays_subscribed_if_a_rename_of_its_state_is_refused(
+        string program)
+    {
+        using var state = new TemporaryFolder();
+        using var configuration = new TemporaryFile(Hurry.Replace("1s", "15s"));
+        await using var mock =
+            await MockProcess.StartAsync("--like-mesos", "--config", configuration.Path);
+        var line = program == "mesosmock"
+            ? $"mesosmock demo-framework {Master}"
+            : CommandOf(program);
+        var command = line.Replace(Master, $"http://127.0.0.1:{mock.Port}").Split(' ');
+        var variables = NoServers();
+        variables["MESOSMOCK_STATE_DIR"] = state.Path;
+
+        await using var sample = new BackgroundProgram(
+            [.. RefusedRenames.Command, "-P", state.PathOf("state.json.new"), .. command],
+            Checkout.Root,
+            variables);
+
+        await sample.LineWithAsync(RefusedRenames.Mark);
+        await sample.LineWithAsync("subscribed as ");
+        await mock.Control.WaitAsync("count(task(web-*, state=RUNNING)) == 3");
+        var wait = new { expr = "call(SUBSCRIBE) == 1", after = 0, timeout = "0s" };
+        var (status, body) = await mock.Control.PostAsync("wait", JsonSerializer.Serialize(wait));
+        Assert.True(status == 200, $"{body}\n{sample.Output}");
+    }
+
     private static string CommandOf(string start) =>
         Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
 

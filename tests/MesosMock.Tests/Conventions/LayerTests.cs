@@ -43,7 +43,7 @@ public sealed partial class LayerTests
     /// own folder.</param>
     [Theory]
     [InlineData("MesosMock", "Hosting Manual CommandLine .")]
-    [InlineData("MesosMock.Client", "Access Control")]
+    [InlineData("MesosMock.Client", "Files Access Control")]
     [InlineData("MesosMock.Configuration", "Toml Tables Keys . Import")]
     [InlineData("MesosMock.Console", "Remote Themes Data Commands Panes Shell")]
     [InlineData(

@@ -8,6 +8,7 @@ public sealed partial class TidyTests
 {
     private const int ColumnsMax = 100;
     private const int LinesMax = 600;
+    private const string SampleFramework = "samples/csharp/Framework.cs";
 
     /// <summary>The files that may contain Mesos's old terms for agents, in wire strings only: one
     /// file for each layer.</summary>
@@ -85,7 +86,7 @@ public sealed partial class TidyTests
 
     [Fact]
     public void Tests_never_sleep() => Refuse(
-        file => file.IsTest && !file.Path.EndsWith("TidyTests.cs", StringComparison.Ordinal)
+        file => file.IsTest && file.Name != nameof(TidyTests) && file.Path != SampleFramework
             ? Matching(file.Code, file, Sleep())
             : []);
 

@@ -20,6 +20,7 @@ internal static class AuthorityFiles
     private const int DaysLeftMin = 90;
 
     private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RenameTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
 
     /// <summary>The key file: <c>mesosmock-ca-key.pem</c> for <c>mesosmock-ca.pem</c>.</summary>
@@ -211,11 +212,30 @@ internal static class AuthorityFiles
                 file.Write(Encoding.ASCII.GetBytes(text));
             }
 
-            File.Move(draft, path, overwrite: true);
+            Rename(draft, path);
         }
         finally
         {
             File.Delete(draft);
+        }
+    }
+
+    private static void Rename(string draft, string path)
+    {
+        var start = Stopwatch.GetTimestamp();
+        while (true)
+        {
+            try
+            {
+                File.Move(draft, path, overwrite: true);
+                return;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException
+                && Stopwatch.GetElapsedTime(start) < RenameTimeout)
+            {
+                // On Windows, a client or a virus scanner may hold either file for a moment.
+                Thread.Sleep(LockPause);
+            }
         }
     }
 
