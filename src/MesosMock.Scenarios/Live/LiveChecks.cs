@@ -77,7 +77,7 @@ internal sealed record LiveChecks(
     }
 
     private static bool NeedsProcess(Check check) =>
-        check.Needs is Needs.Restart or Needs.Signals
+        check.Needs is Needs.Restart or Needs.Signals or Needs.Sigterm
         || check.Requires.Select(CheckCatalogue.Find).Any(NeedsProcess)
         || check.Steps.Any(step => step.IsCrash);
 }

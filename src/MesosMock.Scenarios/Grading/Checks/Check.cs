@@ -122,6 +122,9 @@ internal enum Needs
     /// <summary>The check needs a framework whose process can be suspended.</summary>
     Signals = 16 | Tasks,
 
+    /// <summary>The check needs a framework whose process can be restarted by SIGTERM.</summary>
+    Sigterm = Restart | Signals,
+
     /// <summary>The check needs a framework that launches long-running tasks as soon as it
     /// starts.</summary>
     Start = 32 | Service,

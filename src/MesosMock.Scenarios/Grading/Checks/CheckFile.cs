@@ -171,7 +171,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         get
         {
             var waits = facts.FirstTaskTime + facts.RolloutTime;
-            var mayRestart = plan.IsSupervised || check.Needs == Needs.Restart || check.IsDeep
+            var mayRestart = plan.IsSupervised || check.Needs.HasFlag(Needs.Restart) || check.IsDeep
                 || check.IsBurst;
 
             // Count the time to subscribe twice: an agent doubles its retry interval, so resending

@@ -208,13 +208,14 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
             "the check needs long-running tasks",
-        Needs.Restart or Needs.Signals when !HasProcess =>
+        Needs.Restart or Needs.Signals or Needs.Sigterm when !HasProcess =>
             "its process was not started by mesosmock",
         Needs.Executor when !Seen.HasCustomExecutors => "it has no custom executor",
         Needs.Operations when !Seen.HasOperations => "it asks for the status of no operation",
         Needs.Start or Needs.Operations when NeedsWork => "it launches nothing at its start",
         Needs.Signals when OperatingSystem.IsWindows() => "Windows cannot suspend a process",
-        Needs.Restart when !HasFailoverTimeout() => "its failover_timeout is 0",
+        Needs.Sigterm when OperatingSystem.IsWindows() => "Windows has no SIGTERM",
+        Needs.Restart or Needs.Sigterm when !HasFailoverTimeout() => "its failover_timeout is 0",
         _ => null,
     };
 

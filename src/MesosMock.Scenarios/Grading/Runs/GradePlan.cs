@@ -51,7 +51,7 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
     public string? FindObstacle(Check check, FrameworkFacts facts)
     {
         var isSpared = Profile == Profile.Quick && !IsSelection && !facts.HasStatePerMock
-            && check.Needs == Needs.Restart;
+            && check.Needs.HasFlag(Needs.Restart);
         return facts.FindUnmetNeed(check.Needs)
             ?? (isSpared ? "quick restarts only a framework with {state_dir} or --reset" : null);
     }
