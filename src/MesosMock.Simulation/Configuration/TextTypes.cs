@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Configuration;
@@ -121,7 +122,7 @@ internal static class TextTypes
     public static TextType<T> Choice<T>()
         where T : struct, Enum
     {
-        string[] words = [.. Enum.GetValues<T>().Select(WordOf)];
+        var words = Array.ConvertAll(Enum.GetNames<T>(), WordOfName);
         return new(string.Join(", ", words), ReadWord) { Words = words };
     }
 
@@ -129,7 +130,12 @@ internal static class TextTypes
     /// before-accept.</summary>
     public static string WordOf<T>(T value)
         where T : struct, Enum =>
-        EnumNames<T>.ShortName(value).Replace('_', '-').ToLowerInvariant();
+        WordOfName(value.ToString());
+
+    // This avoids EnumNames, whose tables .NET compiles anew for each enum. For the enums of all
+    // faults, that delayed the first action by 0.8 s.
+    private static string WordOfName(string name) =>
+        JsonNamingPolicy.KebabCaseLower.ConvertName(name);
 
     /// <summary>A value type that accepts a Mesos enum name, with or without its prefix.</summary>
     private static TextType<T> Name<T>(string what, string allowed)
