@@ -33,7 +33,7 @@ internal sealed class ProductionDemo : IDisposable
     public static async Task<int> RunAsync(Settings settings, CancellationToken cancellationToken)
     {
         using var production = new ProductionDemo();
-        return await RunCommand.RunAsync(settings, production, cancellationToken);
+        return await RunCommand.RunAsync(settings, production, terminal: null, cancellationToken);
     }
 
     /// <summary>Adds those of the production demo's settings that the user's configuration

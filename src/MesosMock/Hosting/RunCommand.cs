@@ -17,12 +17,18 @@ internal static class RunCommand
 
     /// <summary>Runs the mock master until it is stopped; a <see cref="Runner"/>.</summary>
     public static Task<int> RunAsync(Settings settings, CancellationToken cancellationToken) =>
-        RunAsync(settings, production: null, cancellationToken);
+        RunAsync(settings, production: null, terminal: null, cancellationToken);
 
-    /// <summary>Runs the mock master with the additions of <c>demo --production</c>, unless they
-    /// are null.</summary>
+    /// <summary>Runs the mock master until it is stopped.</summary>
+    /// <param name="settings">The configuration of the run.</param>
+    /// <param name="production">The additions of <c>demo --production</c>; null for none.</param>
+    /// <param name="terminal">The console's terminal; null for that of this process.</param>
+    /// <param name="cancellationToken">Stops the mock.</param>
     public static async Task<int> RunAsync(
-        Settings settings, ProductionDemo? production, CancellationToken cancellationToken)
+        Settings settings,
+        ProductionDemo? production,
+        ITerminalKeeper? terminal,
+        CancellationToken cancellationToken)
     {
         await using var output = StandardStream.Error(LastLineTimeoutMilliseconds);
         if (MockAddress.FindTokenProblem(MockAddress.Token) is { } problem)
@@ -47,8 +53,8 @@ internal static class RunCommand
         var keeper = new ResultKeeper(settings.HtmlFile, TimeProvider.System);
         try
         {
-            var (exitCode, lastLine) =
-                await ServeAsync(settings, production, owner, output, keeper, cancellationToken);
+            var (exitCode, lastLine) = await ServeAsync(
+                settings, production, terminal, owner, output, keeper, cancellationToken);
             output.WriteLine(lastLine);
             return exitCode;
         }
@@ -102,6 +108,7 @@ internal static class RunCommand
     private static async Task<(int ExitCode, string LastLine)> ServeAsync(
         Settings settings,
         ProductionDemo? production,
+        ITerminalKeeper? terminal,
         Process? owner,
         TextWriter output,
         ResultKeeper keeper,
@@ -111,7 +118,7 @@ internal static class RunCommand
 
         // Open the console first, so that its first frame appears at once.
         using var notes = new StringWriter();
-        using var console = ConsoleSession.Open(settings, notes);
+        using var console = ConsoleSession.Open(settings, notes, terminal);
         using var signals = HandleSignals(console, stop.Cancel);
 
         // Without a console, SIGHUP reloads the configuration file if there is one.

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using MesosMock.SystemTests.Packages;
+using MesosMock.Tour;
 
 namespace MesosMock.SystemTests.Terminal;
 
@@ -11,17 +12,6 @@ namespace MesosMock.SystemTests.Terminal;
 [Trait(Tier.Name, Tier.System)]
 public sealed class FirstCommandTests
 {
-    // For each row of the tour: what offers its keys, and a pattern for what they then show.
-    private static readonly (string Offer, string Result)[] Screens =
-    [
-        ("Press P to plant a bug", "the demo crashes at TASK_DROPPED"),
-        ("Press f d to trigger the bug", "✖ fail: the process has exited with code 1"),
-        ("o shows its output", "(?s)0 Output ─.* at MesosMock.*crashed: unknown state"),
-        ("P 0 removes the bug", "The demo has no bug now"),
-        ("Press . to play the failure again", "✓ replay, pass"),
-        ("E keeps it as a test", "keep as a test: force DROPPED"),
-    ];
-
     private static readonly CodeBlock[] Blocks =
         [.. Pages.Blocks.Where(block => block.OtherTest == nameof(FirstCommandTests))];
 
@@ -33,26 +23,9 @@ public sealed class FirstCommandTests
         var here = command
             .ReplaceOnce("src/", $"{Checkout.Root}/src/")
             .ReplaceOnce(" -- ", $" --no-build -c {PackageFolder.Configuration} -- ");
-        await screen.EnterAsync($"cd {screen.Folder}; {here} --port 0 --seed 7 --color true");
-        await screen.WaitForMatchAsync("(?s)8 running.*▸● (web|api|db)");
-        List<(string Screen, string Caption)> scenes = [(await screen.CaptureAsync(), command)];
-        var tour = ReadTour();
-        Assert.Equal(Screens.Length, tour.Length);
 
-        foreach (var ((purpose, keys), (offer, result)) in tour.Zip(Screens))
-        {
-            await screen.WaitForAsync(offer);
-            await screen.PressAsync([.. keys.Except(["Enter"])]);
-            await screen.WaitForMatchAsync(result);
-            scenes.Add((await screen.CaptureAsync(), $"{purpose}: {string.Join(' ', keys)}"));
-        }
+        var scenes = await PlayTourAsync(screen, here);
 
-        await screen.PressAsync("Enter");
-        await screen.WaitForAsync("Exported from the console");
-        await screen.PressAsync("Escape");
-        await screen.WaitForAsync("E keeps it as a test");
-        await screen.PressAsync("q", "Enter");
-        await screen.WaitForMatchAsync("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of");
         var file = Path.Combine(screen.Folder, "scenario.toml");
         var printed = File.ReadLines(file).ElementAt(1).TrimStart('#');
         var runs = await Task.WhenAll(new[] { printed, $"{printed} --bug crashes" }.Select(line =>
@@ -73,6 +46,36 @@ public sealed class FirstCommandTests
 
         Assert.Matches(@"(?m)^1 passed in ", runs[0]);
         Assert.Matches(@"(?s)new id.*\n1 failed in ", runs[1]);
+    }
+
+    /// <summary>Plays the tour, and quits.</summary>
+    /// <returns>The screens for the README's picture.</returns>
+    internal static async Task<List<(string Screen, string Caption)>> PlayTourAsync(
+        TmuxScreen screen, string command)
+    {
+        await screen.EnterAsync($"cd {screen.Folder}; {command} --port 0 --seed 7 --color true");
+        await screen.WaitForMatchAsync(TourStep.TasksRun);
+        List<(string Screen, string Caption)> scenes =
+            [(await screen.CaptureAsync(), Blocks[0].Lines[0])];
+        var tour = ReadTour();
+        Assert.Equal(TourStep.All.Count, tour.Length);
+
+        foreach (var ((purpose, keys), step) in tour.Zip(TourStep.All))
+        {
+            Assert.Equal(step.Keys, keys.Except(["Enter"]));
+            await screen.WaitForAsync(step.Offer);
+            await screen.PressAsync(step.Keys);
+            await screen.WaitForMatchAsync(step.Result);
+            scenes.Add((await screen.CaptureAsync(), $"{purpose}: {string.Join(' ', keys)}"));
+        }
+
+        await screen.PressAsync("Enter");
+        await screen.WaitForAsync("Exported from the console");
+        await screen.PressAsync("Escape");
+        await screen.WaitForAsync("E keeps it as a test");
+        await screen.PressAsync("q", "Enter");
+        await screen.WaitForMatchAsync("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of");
+        return scenes;
     }
 
     private static async Task<string> RunPytestAsync(string framework)

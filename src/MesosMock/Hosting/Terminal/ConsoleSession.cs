@@ -25,9 +25,11 @@ internal static class ConsoleSession
     /// <summary>Opens the console and draws its first frame.</summary>
     /// <param name="settings">The configuration of the run.</param>
     /// <param name="notes">Gets one line if no console can be opened.</param>
+    /// <param name="terminal">The terminal; null for that of this process.</param>
     /// <returns>The console; null for a headless run.</returns>
     /// <exception cref="IOException">The theme file is missing or invalid.</exception>
-    public static ConsoleHost? Open(Settings settings, TextWriter notes)
+    public static ConsoleHost? Open(
+        Settings settings, TextWriter notes, ITerminalKeeper? terminal = null)
     {
         if (settings.IsHeadless)
         {
@@ -35,20 +37,22 @@ internal static class ConsoleSession
         }
 
         var term = Environment.GetEnvironmentVariable("TERM");
-        if (TerminalCapabilities.FindProblem(term) is { } reason)
+        if (terminal is null && TerminalCapabilities.FindProblem(term) is { } reason)
         {
             notes.WriteLine($"running headless: {reason}");
             return null;
         }
 
-        return Open(settings.Console, FactsOf(settings.Console, settings.Cluster.Seed));
+        return Open(settings.Console, FactsOf(settings.Console, settings.Cluster.Seed), terminal);
     }
 
-    /// <summary>Opens a console on the terminal of this process.</summary>
+    /// <summary>Opens a console on a terminal.</summary>
     /// <param name="settings">Settings of the console.</param>
     /// <param name="facts">The facts that the console's header shows.</param>
+    /// <param name="terminal">The terminal; null for that of this process.</param>
     /// <exception cref="IOException">The theme file is missing or invalid.</exception>
-    public static ConsoleHost Open(ConsoleSettings settings, ConsoleFacts facts)
+    public static ConsoleHost Open(
+        ConsoleSettings settings, ConsoleFacts facts, ITerminalKeeper? terminal = null)
     {
         var themes = new ThemeFiles();
         var (theme, problem) = themes.Find(settings.Theme);
@@ -71,7 +75,7 @@ internal static class ConsoleSession
             Copy = Clipboard.Copy,
             Export = ScenarioWriter.Write,
         };
-        ITerminalKeeper terminal = OperatingSystem.IsLinux()
+        terminal ??= OperatingSystem.IsLinux()
             ? new TerminalKeeper(settings.IsGuarded)
             : new NoTerminalKeeper();
         var host = new ConsoleHost(options, terminal, TimeProvider.System);
