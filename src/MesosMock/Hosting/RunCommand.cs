@@ -155,6 +155,7 @@ internal static class RunCommand
             logger.ControlIsOpen();
         }
 
+        var warmUp = hasConsole ? WarmUp.RunAsync() : Task.CompletedTask;
         var quit = console is null ? null : ConsoleSession.WaitForQuitAsync(console, GoOnHeadless);
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
         var ownerEnd = owner is null ? null : ProcessTable.WaitForEndAsync(owner, stop.Token);
@@ -166,6 +167,7 @@ internal static class RunCommand
         }
 
         await clusters.DisposeAsync();
+        await warmUp;
         return Conclude(clusters, keeper, time.GetElapsedTime(start), settings, loggers);
 
         void GoOnHeadless(Exception error)
