@@ -256,7 +256,7 @@ internal sealed class ConsoleHost : IDisposable
         {
             _terminal.Take();
             using var gui = Application.Create()
-                .Init(ConsoleDriver.Choose(OperatingSystem.IsOSPlatform));
+                .Init(ConsoleDriver.Choose(OperatingSystem.IsWindows(), OperatingSystem.IsLinux()));
             using var screen = new ConsoleScreen(
                 gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             _gui = gui;

@@ -10,7 +10,7 @@ public sealed class ConsoleHostTests
     [InlineData("Windows", null)]
     public void The_terminal_driver_that_assumes_Linux_termios_is_used_only_on_Linux(
         string os, string? driver) =>
-        Assert.Equal(driver, ConsoleDriver.Choose(name => name == os));
+        Assert.Equal(driver, ConsoleDriver.Choose(os == "Windows", os == "Linux"));
 
     [Fact]
     public async Task A_console_crash_restores_the_terminal_and_reports_the_reason()
