@@ -14,9 +14,10 @@ internal sealed class ClosesConsolesAttribute : BeforeAfterTestAttribute
 {
     private static readonly AsyncLocal<List<HeadlessConsole>> Opened = new();
 
-    public static void Add(HeadlessConsole console) => Opened.Value?.Add(console);
+    // The constructor of a test class runs before Before, and may open a console, too.
+    public static void Add(HeadlessConsole console) => (Opened.Value ??= []).Add(console);
 
-    public override void Before(MethodInfo methodUnderTest) => Opened.Value = [];
+    public override void Before(MethodInfo methodUnderTest) => Opened.Value ??= [];
 
     public override void After(MethodInfo methodUnderTest) =>
         Opened.Value?.ForEach(console => console.Dispose());

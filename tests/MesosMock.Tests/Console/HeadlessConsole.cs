@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Terminal.Gui.App;
@@ -8,6 +9,7 @@ using Terminal.Gui.Input;
 using Terminal.Gui.Testing;
 using Terminal.Gui.Time;
 using Command = MesosMock.Simulation.Command;
+using ThemeChanges = Terminal.Gui.Configuration.ThemeChanges;
 
 namespace MesosMock.Tests.Console;
 
@@ -15,6 +17,11 @@ namespace MesosMock.Tests.Console;
 /// own test input; text and intents come out.</summary>
 internal sealed class HeadlessConsole : IDisposable
 {
+    // Terminal.Gui 2.5.0 leaves handlers in this static event, which would keep every console of
+    // the run alive. No test changes the library's own theme.
+    private static readonly FieldInfo ThemeHandlers = typeof(ThemeChanges).GetField(
+        nameof(ThemeChanges.ThemeChanged), BindingFlags.Static | BindingFlags.NonPublic)!;
+
     private readonly IApplication _gui;
     private readonly ConsoleScreen _screen;
     private (int Width, int Height) _size;
@@ -169,6 +176,7 @@ internal sealed class HeadlessConsole : IDisposable
         {
             _screen.Dispose();
             _gui.Dispose();
+            ThemeHandlers.SetValue(null, null);
         }
     }
 
