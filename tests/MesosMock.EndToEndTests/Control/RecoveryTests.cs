@@ -31,6 +31,7 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task A_failover_gap_longer_than_the_timeout_is_not_blamed_on_the_framework()
     {
         await using var cluster = await StartAsync();

@@ -7,6 +7,7 @@ namespace MesosMock.EndToEndTests.Control;
 public sealed class SteadyTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task A_remote_test_can_wait_for_steady_and_ctl_exits_4_on_an_unclear_verdict()
     {
         using var file = new TemporaryFile("speed = 5");
@@ -42,7 +43,7 @@ public sealed class SteadyTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_gives_a_framework_the_configured_timeout_to_become_steady()
     {

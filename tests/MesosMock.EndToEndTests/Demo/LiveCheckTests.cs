@@ -48,6 +48,7 @@ public sealed class LiveCheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task The_demo_framework_passes_a_live_grading_check_and_its_fault_is_healed()
     {
         var options = new MasterServerOptions

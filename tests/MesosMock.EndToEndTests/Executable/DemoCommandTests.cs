@@ -1,7 +1,7 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests the demo as a user starts it without a terminal.</summary>
-[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class DemoCommandTests
 {

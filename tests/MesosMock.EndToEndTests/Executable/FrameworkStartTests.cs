@@ -5,7 +5,7 @@ using MesosMock.Scenarios.Supervision;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>All commands start a framework alike, and tell why it does not get started.</summary>
-[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class FrameworkStartTests : IDisposable
 {

@@ -3,7 +3,7 @@ using MesosMock.EndToEndTests.RealTasks;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>What becomes of the framework's processes when the mock ends.</summary>
-[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class KilledMockTests
 {
@@ -25,9 +25,10 @@ public sealed class KilledMockTests
 
         // The mock takes this action only once it has finished starting the framework.
         await Patience.UntilAsync(async () =>
-            await MockProcess.RunAsync("ctl", "--port", $"{mock.Port}", "scheduler", "pause")
-                is (not 0, _, var errors) ? errors : null);
-        await MockProcess.RunAsync("ctl", "--port", $"{mock.Port}", "scheduler", "resume");
+            await mock.Control.ActAsync("scheduler pause") is (not 200, var body)
+                ? $"{body}"
+                : null);
+        await mock.Control.DoAsync("scheduler resume");
 
         await mock.StopAsync(signal);
 
@@ -53,6 +54,7 @@ public sealed class KilledMockTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_daemon_does_not_outlive_a_killed_mock_if_grep_has_only_POSIX_options()
     {
         using var file = new TemporaryFile("");

@@ -7,7 +7,7 @@ namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests how the health probe of <c>--probe</c> is run, and how its result reaches the
 /// simulator's observers.</summary>
-[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class ProbeProcessTests
 {

@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class RecordTests
 {
     [LinuxFact(Linux.Processes)]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task A_record_file_has_a_header_and_then_one_line_per_cluster_command()
     {

@@ -156,7 +156,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task The_production_demo_accepts_the_credential_it_names_and_leaves_no_file()
     {

@@ -158,6 +158,7 @@ public sealed class TlsTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task A_scenario_reports_why_its_framework_could_not_connect()
     {
         using var scenario = new TemporaryFile("""

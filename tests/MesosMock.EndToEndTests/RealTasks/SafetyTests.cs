@@ -14,6 +14,7 @@ public sealed class SafetyTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("KILL")]
     [InlineData("TERM")]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task No_process_and_no_sandbox_outlives_the_mock(string signal)
     {
         await using var mock = await MockProcess.StartAsync("--run-tasks");

@@ -75,6 +75,7 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task ExpectSteady_learns_which_tasks_run_and_later_reports_the_missing_ones()
     {
         await using var cluster = await StartAsync("speed = 5");

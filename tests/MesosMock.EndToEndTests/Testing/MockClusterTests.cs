@@ -135,6 +135,7 @@ public sealed class MockClusterTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task The_MockCluster_API_can_drive_a_mock_in_another_process()
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7", "-logLevel=error");

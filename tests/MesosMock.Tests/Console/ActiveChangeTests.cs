@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 /// press that ends it.</summary>
 public sealed class ActiveChangeTests
 {
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("agents kill agent(S0)", "✖ S0 dead")]
     [InlineData("agents partition agent(S0,S1)", "? S0, S1 cut off 0:59")]
     [InlineData("agents restart agent(S0)", "S0 restarting 0:04")]

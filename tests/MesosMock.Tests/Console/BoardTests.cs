@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The console's first screen, the board: what it shows, and what its keys do.</summary>
 public sealed class BoardTests
 {
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("f fail task", "f f", "tasks force task(work-0.1) FAILED")]
     [InlineData("f fail task", "f d", "tasks force task(work-0.1) DROPPED")]
     [InlineData("c cut off agent", "c", "agents partition agent(S0)")]
@@ -48,7 +48,7 @@ public sealed class BoardTests
         Assert.Contains(declining.Run.Journal.Entries, entry => entry.Type == "RESCIND");
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("Up x", "chaos · agent S0")]
     [InlineData("Up Up x", "chaos · framework")]
     [InlineData("Right x", "chaos · task work-1.2")]

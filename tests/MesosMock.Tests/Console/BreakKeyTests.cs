@@ -49,7 +49,7 @@ public sealed class BreakKeyTests : IDisposable
         Assert.IsType<HeldMessagePage>(Context.Dialog);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(",", 1)]
     [InlineData("; u", 0)]
     [InlineData("!", 0)]

@@ -117,7 +117,7 @@ public sealed class ChoiceTests
         Assert.Contains("marks 2", console.Press("3", "g", " ", "G", "v").Screen());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("i", "^[0-9a-f-]+-S0$")]
     [InlineData("l", "^S0 .*registered")]
     [InlineData("m", "^\\| ID \\| HOST")]

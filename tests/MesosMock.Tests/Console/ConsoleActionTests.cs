@@ -38,7 +38,7 @@ public sealed class ConsoleActionTests
         });
     }
 
-    [Theory]
+    [SampledTheory(4)]
     [MemberData(nameof(NamesInMenus))]
     public void A_menu_letter_runs_the_action_that_it_is_labelled_with(string name)
     {
@@ -60,7 +60,7 @@ public sealed class ConsoleActionTests
         ItSucceeded(console, name);
     }
 
-    [Theory]
+    [SampledTheory(4)]
     [MemberData(nameof(NamesWithoutTargets))]
     public void A_palette_entry_runs_the_action_that_it_names(string name)
     {
@@ -90,7 +90,7 @@ public sealed class ConsoleActionTests
         Assert.StartsWith("agents heal", action.Detail, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(Letters))]
     public void Pressing_f_and_the_letter_of_a_state_forces_the_selected_task_into_it(char letter)
     {

@@ -309,7 +309,7 @@ public sealed class ConsoleAppTests
         Assert.Contains("● up  ◐ changing  ✖ failed", console.Type("signs").Screen());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(1, 1)]
     [InlineData(20, 5)]
     [InlineData(40, 10)]
@@ -324,7 +324,7 @@ public sealed class ConsoleAppTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(80, 24)]
     [InlineData(120, 35)]
     [InlineData(200, 60)]

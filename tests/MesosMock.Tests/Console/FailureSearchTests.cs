@@ -11,7 +11,7 @@ public sealed class FailureSearchTests
     private static IEnumerable<ActionInfo> Breaking => ActionCatalogue.Infos.Where(info =>
         info.Danger != Danger.None && !NoFailures.Intersect([info.Noun, info.Name]).Any());
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("shortage", "resources shortage")]
     [InlineData("out of memory", "CONTAINER_LIMITATION_MEMORY")]
     [InlineData("OOM", "CONTAINER_LIMITATION_MEMORY")]

@@ -125,7 +125,7 @@ public sealed class FaultMarkTests
         Assert.Contains("S0 no offer: suppressed", console.Press("5").Screen());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("3", "", "registered")]
     [InlineData("3", "agents partition agent:S0", "partitioned")]
     [InlineData("3", "agents kill agent:S0", "disconnected")]

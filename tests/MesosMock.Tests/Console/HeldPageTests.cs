@@ -42,7 +42,7 @@ public sealed class HeldPageTests : IDisposable
         Assert.Null(_console.App.Context.Dialog);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(";", "messages send 1")]
     [InlineData(",", "fault heal 1")]
     [InlineData("x d", "messages drop 1")]

@@ -36,7 +36,7 @@ public sealed class LiveDemoTests
         Assert.Equal(0, cluster.Cluster.View.UnknownTaskCount);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("master failover", "fail the master over")]
     [InlineData("agents kill agent(S1)", "kill agent S1")]
     [InlineData("agents restart all --down 9s", "restart 3 agents, down 9s")]

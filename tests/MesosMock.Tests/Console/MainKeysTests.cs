@@ -40,7 +40,7 @@ public sealed class MainKeysTests
         }
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("Right 3 K y", "agents kill agent(S1)")]
     [InlineData("Right 4 K y", "agents kill agent(S1)")]
     [InlineData("Right 3 f d", "tasks force task(work-1.2) DROPPED")]
@@ -70,7 +70,7 @@ public sealed class MainKeysTests
         Assert.StartsWith($"offers rescind {selector}", Assert.Single(console.Lines));
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("d", "Id:            work-0.1")]
     [InlineData("4 d", "Id:            work-0.1")]
     [InlineData("/ c K y", "nothing matches the filter")]

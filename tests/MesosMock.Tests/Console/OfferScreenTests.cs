@@ -54,7 +54,7 @@ public sealed class OfferScreenTests
         Assert.DoesNotContain("refused", world.Press());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("launch", "accepted after 250 ms, 0 s ago launched web-0; filter 5 s")]
     [InlineData("decline", "declined after 250 ms, 0 s ago filter 5 min")]
     [InlineData("offers rescind offer(O0)", "rescinded after 250 ms")]

@@ -24,7 +24,7 @@ public sealed class ReadableScreenTests
         }
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("1", "f fail task  c cut off agent  K kill agent")]
     [InlineData("2", "c disconnect framework")]
     [InlineData("3", "c cut off agent  K kill agent")]
@@ -96,7 +96,7 @@ public sealed class ReadableScreenTests
         Assert.Contains("does not know this task", console.Press("f").Screen);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("2", "flawed .* unknown to master +3 ")]
     [InlineData("3", "task  work-0.1 RUNNING, unknown to master")]
     [InlineData("4", "(?s)(unknown to master +flawed.*){3}")]

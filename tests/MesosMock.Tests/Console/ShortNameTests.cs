@@ -44,7 +44,7 @@ public sealed class ShortNameTests
         Assert.False(new Glob(name).Matches(id.Replace("1", "2")));
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("1")]
     [InlineData("3 Down")]
     [InlineData("4 Down")]

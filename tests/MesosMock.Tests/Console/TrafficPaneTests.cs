@@ -71,7 +71,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Matches(@"(?s)in .*555.*\n.*out .*777", _console.Screen());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("type:UPDATE", "1 of 2")]
     [InlineData("code:400", "1 of 2")]
     [InlineData("size:>100", "1 of 2")]
@@ -150,7 +150,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Contains("000000  7b", _console.Press("Enter", "Tab", "Tab").Screen());
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("{\"framework_id\": {\"value\": \"f\"}, \"type\": \"ACEPT\"}", "ACEPT")]
     [InlineData("{\"a\": {\"type\": \"NO\"}, \"type\": \"KILL\", \"kill\": {", "KILL")]
     [InlineData("[\"type\"]", "(unreadable)")]

@@ -9,7 +9,7 @@ public sealed class VerdictLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
     [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
     [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0 (more in W)")]

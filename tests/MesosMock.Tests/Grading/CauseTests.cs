@@ -5,6 +5,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>A grade reports one bug as one cause, and two bugs as two.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CauseTests
 {
     // For each framework bug: the grade checks that it fails, the reported kind of mistake, and the
@@ -47,7 +48,6 @@ public sealed class CauseTests
     public static TheoryData<Bug> Bugs => [.. Shown.Keys];
 
     [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Bugs))]
     public async Task Grading_reports_one_bug_as_one_cause_whose_evidence_ends_at_the_mistake(
         Bug bug)
@@ -63,7 +63,6 @@ public sealed class CauseTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grade_report_shows_any_two_bugs_as_two_causes_on_its_first_screen()
     {
         var grades = await Task.WhenAll(Grades.Values.Select(grade => grade.Value));

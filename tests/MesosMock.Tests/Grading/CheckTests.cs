@@ -75,7 +75,7 @@ public sealed class CheckTests
         Assert.Equal(OfServices[bug], Problems(grade));
     }
 
-    [Theory]
+    [SampledTheory(6)]
     [MemberData(nameof(Bugs))]
     public async Task A_framework_bug_fails_the_first_grading_check_that_is_meant_to_find_it(
         Bug bug)
@@ -113,6 +113,7 @@ public sealed class CheckTests
     [Theory]
     [InlineData(1, true)]
     [InlineData(2, false)]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_service_passes_all_grading_checks_without_an_error_or_a_warning(
         int seed, bool isPartitionAware)
     {
@@ -154,7 +155,7 @@ public sealed class CheckTests
         }
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData(Bug.RelaunchesWhenSubscribed, "stream-closed", "twice", "work-2 finished twice")]
     [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish")]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
@@ -194,7 +195,7 @@ public sealed class CheckTests
         Assert.Equal(isQuoted, judged.Sentence.Contains("it wrote last: TypeError"));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
         + "running, not 3; waited for 2m; meanwhile 5 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",

@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>The checks of <c>grade</c> for redirects, refused connections and cut RecordIO records,
 /// at their first and second occurrence.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ConnectionCheckTests
 {
     [Theory]

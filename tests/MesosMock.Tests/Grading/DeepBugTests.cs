@@ -123,7 +123,7 @@ public sealed class DeepBugTests
         Assert.Equal(expected, NotPassed(await RunAsync(new(Bug.ForgetsItsId), plan)));
     }
 
-    [Theory]
+    [LinuxTheory(Linux.Processes)]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.TearsDownAtSigterm, "down-sigterm dead")]
     public async Task A_framework_must_keep_its_tasks_at_SIGTERM(Bug bug, string expected) =>

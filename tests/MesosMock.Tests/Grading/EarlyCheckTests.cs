@@ -46,7 +46,7 @@ public sealed class EarlyCheckTests
         Assert.Equal("", SimulatedGrade.NotPassed(grade));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("stream-closed", "alone")]
     [InlineData("split-records", "alone")]
     [InlineData(null, "beside others")]

@@ -5,6 +5,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>A grade names a fix only if the calls and events show it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FittingFixTests
 {
     [Fact]

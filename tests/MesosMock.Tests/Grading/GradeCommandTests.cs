@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Grading;
 /// <summary>Tests what <c>mesosmock grade</c> does before it starts anything.</summary>
 public sealed class GradeCommandTests
 {
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("", "no framework: put its command after --")]
     [InlineData("./scheduler", "the framework's command follows --")]
     [InlineData("--", "the framework's command is missing")]

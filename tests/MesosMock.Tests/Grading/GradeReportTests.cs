@@ -150,7 +150,7 @@ public sealed class GradeReportTests
         Assert.StartsWith("::warning title=agent-dies weak::", lines[10]);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("lost", 0)]
     [InlineData("dead", 0)]
     [InlineData("fail", 0)]

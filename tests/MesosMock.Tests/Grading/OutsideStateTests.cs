@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Tests <c>grade</c> on frameworks whose state it cannot reset, since they use neither
 /// <c>{state_dir}</c> nor <c>--reset</c>.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OutsideStateTests
 {
     [Fact]

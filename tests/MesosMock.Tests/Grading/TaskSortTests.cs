@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Tests that <c>grade</c> fails each kind of task of a framework, since one task does not
 /// represent all.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TaskSortTests
 {
     private static readonly FrameworkTraits Apps = new(Purpose: Purpose.Apps);
@@ -32,7 +33,6 @@ public sealed class TaskSortTests
     [InlineData("agent-dies", TaskState.Unreachable, "weak")]
     [InlineData("agent-drained", TaskState.Killed, "lost")]
     [InlineData("away-agent-new-id", TaskState.Unknown, "lost")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(
         string id, TaskState state, string expected)
     {

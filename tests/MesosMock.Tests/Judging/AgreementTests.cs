@@ -132,7 +132,7 @@ public sealed partial class AgreementTests
 
     public static TheoryData<string> Names => [.. Rows.Keys];
 
-    [Theory]
+    [SampledTheory(6)]
     [MemberData(nameof(Names))]
     public async Task All_ways_of_judging_a_framework_recovery_give_the_same_verdict(
         string name)

@@ -22,7 +22,7 @@ public sealed class RecoveryTests
         bool crash, bool lint, bool isExcusable) =>
         Assert.Equal(isExcusable, Verdicts.IsExcusable(Verdict.Fail, crash, lint));
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("agents partition agent({agent}) --return-after 100s")]
     [InlineData("agents kill agent({agent}) --detect 100s")]
     [InlineData("agents restart agent({agent}) --down 100s")]

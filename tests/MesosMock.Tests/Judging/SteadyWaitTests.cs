@@ -8,7 +8,7 @@ public sealed class SteadyWaitTests
 {
     private const string Kill = "agents kill agent({agent}) --detect 20s";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Bug.None, true, "")]
     [InlineData(Bug.None, false, "")]
     [InlineData(Bug.WaitsForUnreachable, true, "did not run again")]
@@ -42,7 +42,7 @@ public sealed class SteadyWaitTests
         Assert.Contains(unmet, Wait(run, 60));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", true)]
     [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", true)]
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", false)]

@@ -9,7 +9,7 @@ public sealed class TaskEndInFailoverTests
 {
     private const string Failover = "master failover --gap 5s";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("tasks force task(name=work-1) FAILED", Bug.None, "Pass")]
     [InlineData("tasks force task(name=work-1) FAILED", Bug.IgnoresFailed, "Fail")]
     [InlineData("tasks force task({task}) FAILED", Bug.IgnoresFailed, "Fail")]

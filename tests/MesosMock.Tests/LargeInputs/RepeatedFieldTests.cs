@@ -68,7 +68,7 @@ public sealed class RepeatedFieldTests
         Assert.Contains(target.Framework.Updates, update => update.State == TaskState.Running);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(".launch.task_infos names", "M-O0")]
     [InlineData(".launch_group.task_group.tasks names", "M-O0")]
     [InlineData(".launch.task_infos names", null)]

@@ -146,6 +146,7 @@ public class EmulationTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_outcomes_of_many_tasks_are_close_to_the_configured_ratios()
     {
         const int tasks = 20_000;

@@ -34,7 +34,7 @@ public sealed class AnyNamingTests
         }
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [MemberData(nameof(Failures))]
     public Task An_export_fails_with_the_bug_and_passes_without_it_for_one_form(Failure failure) =>
         AssertFoundAgainAsync(failure, seed: Forms + 1 + (int)failure);

@@ -81,7 +81,7 @@ public sealed class FailureSourceTests
         Assert.Equal(["task_lost_recovered", "agent_restarted", "resources_lost"], others);
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(SourceNames))]
     public async Task A_failure_from_the_file_has_a_failed_story_and_a_test_with_two_sides(
         string source)
@@ -101,7 +101,7 @@ public sealed class FailureSourceTests
         await AssertTwoSidesAsync(text);
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(SourceNames))]
     public void A_failure_from_the_file_fails_no_correct_framework(string source)
     {
@@ -229,7 +229,7 @@ public sealed class FailureSourceTests
         Assert.Empty(judgement.Unverified);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [MemberData(nameof(OperatorCalls))]
     public async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
         OperatorCallType type, string action)

@@ -5,11 +5,11 @@ namespace MesosMock.Tests.Stories;
 public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [Fact]
-    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 30);
+    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 8);
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(31, 300);
+    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(9, 322);
 
     private async Task AssertLawsAsync(int first, int count)
     {

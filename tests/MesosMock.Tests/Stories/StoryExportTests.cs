@@ -9,7 +9,7 @@ public sealed class StoryExportTests
     private const string Fail = "tasks force task({task}) FAILED";
     private const string Drop = "tasks force task({task}) DROPPED";
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData($"{Fail}@20;master failover@40;{Drop}@20", "FAILED;DROPPED")]
     [InlineData($"{Drop}@20;frameworks disconnect all@20", "DROPPED")]
     [InlineData($"{Drop}@200;{Fail}@20", "DROPPED")]

@@ -50,7 +50,7 @@ public sealed class SuccessionTests
         Assert.Single(lanes.DistinctBy(lane => lane.Work));
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(StyleNames))]
     public void A_crash_loop_stays_with_its_work_and_the_linter_sees_it(string style)
     {
@@ -64,7 +64,7 @@ public sealed class SuccessionTests
         Assert.Contains("LAUNCH-NO-PAUSE", story.Findings.Select(finding => finding.Rule));
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(StyleNames))]
     public void A_replaced_task_that_comes_back_is_a_second_copy_also_early_in_a_run(string style)
     {
@@ -79,7 +79,7 @@ public sealed class SuccessionTests
         Assert.Equal([Victim, Victim], problem!.Tasks.Select(id => _workOfId[id]));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [MemberData(nameof(StylesWithSigns))]
     public void Of_two_failed_tasks_the_one_without_a_replacement_is_missing(string style)
     {

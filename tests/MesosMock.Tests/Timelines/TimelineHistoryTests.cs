@@ -128,6 +128,7 @@ public sealed class TimelineHistoryTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_long_crash_loop_does_not_displace_a_missing_service()
     {
         var run = new HandRun(Bug.IgnoresFailed);
