@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.TestSupport;
 
 /// <summary>The xunit trait that puts a test or its class into a tier of <c>.ci/run</c>. A test may
-/// have several. CONTRIBUTING.md describes the tiers.</summary>
+/// have several. docs/contributing/TIERS.md describes the tiers.</summary>
 internal static class Tier
 {
     public const string Name = nameof(Tier);
@@ -14,7 +14,7 @@ internal static class Tier
     public const string Fast = "fast";
 
     /// <summary>The tier that runs every bug and design of the test framework against every check
-    /// of <c>grade</c>.</summary>
+    /// of <c>grade</c>, and the other cases of sampled theories.</summary>
     public const string Verdicts = "verdicts";
 
     /// <summary>The tier for tests of a real framework process in real time that need only the

@@ -50,6 +50,6 @@ public sealed class FirstStepsTests
         await screen.WaitForPromptAsync();
         await screen.EnterAsync($"clear; PAGER=no-such-pager {MockProgram.Path} help limits");
 
-        _ = await screen.WaitForMatchAsync("\n +macOS, Linux with musl");
+        _ = await screen.WaitForMatchAsync("\n +Linux with musl");
     }
 }
