@@ -59,6 +59,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private const int SignalKill = 9;
     private const int SignalTerminate = 15;
 
+    // A descendant of another user cannot be stopped, and may start processes without end.
+    private const int SearchesMax = 10;
+
     // The exit code that shells use for a program that cannot be started.
     private const int NotFound = 127;
 
@@ -357,7 +360,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         ProcessIdentity[] stopped = [];
         SignalAll(process, SignalStop);
-        while (_descendants.Except(stopped).Any())
+        for (var i = 0; i < SearchesMax && _descendants.Except(stopped).Any(); i++)
         {
             stopped = _descendants;
             SignalAll(process, SignalStop);

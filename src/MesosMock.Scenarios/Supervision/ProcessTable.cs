@@ -19,6 +19,12 @@ internal static partial class ProcessTable
         int? root, ProcessIdentity[] known, bool hasProc)
     {
         var rows = (hasProc ? ReadProc() : RunPs()).Where(row => row.Process.Id != root).ToList();
+        if (rows is [])
+        {
+            // ps has failed, as at Ctrl-C. A stopped descendant must still get its next signal.
+            return known;
+        }
+
         var children = rows.ToLookup(row => row.Parent, row => row.Process);
         var found = rows.Where(row => row.IsBelow(root) || known.Contains(row.Process))
             .Select(row => row.Process)

@@ -64,6 +64,26 @@ public sealed class MacTests(ImitatedMac mac) : IClassFixture<ImitatedMac>, IDis
         await RealScheduler.WaitForStateAsync('Z', framework);
     }
 
+    [FactWith("gcc", "ps", "setsid")]
+    public async Task A_paused_child_is_killed_although_ps_fails()
+    {
+        var command = await MockAsync(
+            "--headless", "--port", "0", "--", "sh", "-c", "sleep 600 & echo child$((1)) $!; wait");
+        var variables = new Dictionary<string, string>
+        {
+            ["PATH"] = $"{_folder.Path}:{MockProgram.SearchPath}",
+        };
+        await using var mock = new BackgroundProgram(command, _folder.Path, variables);
+        using var control = new RawControl(await NumberAfterAsync(mock, "listening on"));
+        var child = await NumberAfterAsync(mock, "child1");
+        await control.DoAsync("scheduler pause");
+        File.CreateSymbolicLink(_folder.PathOf("ps"), "/bin/false");
+
+        await control.DoAsync("scheduler kill");
+
+        await RealScheduler.WaitForStateAsync('Z', child);
+    }
+
     [FactWith("gcc", "ps", "python3")]
     public async Task Grade_restarts_a_framework()
     {
