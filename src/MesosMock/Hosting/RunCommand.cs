@@ -167,7 +167,9 @@ internal static class RunCommand
         }
 
         await clusters.DisposeAsync();
-        await warmUp;
+
+        // A warm-up that has failed costs only time, and must not cost the run its results.
+        await warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return Conclude(clusters, keeper, time.GetElapsedTime(start), settings, loggers);
 
         void GoOnHeadless(Exception error)
