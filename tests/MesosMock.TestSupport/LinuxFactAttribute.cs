@@ -16,6 +16,12 @@ internal sealed class LinuxTheoryAttribute : TheoryAttribute
     public LinuxTheoryAttribute(string need) => Skip = Linux.Missing(need);
 }
 
+/// <summary>A test of something that Windows lacks: signals.</summary>
+internal sealed class UnixTheoryAttribute : TheoryAttribute
+{
+    public UnixTheoryAttribute() => Skip = OperatingSystem.IsWindows() ? "needs signals" : null;
+}
+
 /// <summary>The Linux features that tests need.</summary>
 internal static class Linux
 {

@@ -123,7 +123,7 @@ public sealed class DeepBugTests
         Assert.Equal(expected, NotPassed(await RunAsync(new(Bug.ForgetsItsId), plan)));
     }
 
-    [LinuxTheory(Linux.Processes)]
+    [UnixTheory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.TearsDownAtSigterm, "down-sigterm dead")]
     public async Task A_framework_must_keep_its_tasks_at_SIGTERM(Bug bug, string expected) =>
