@@ -31,7 +31,8 @@ internal static class TourProgram
             ["demo", "--port", "0", "--seed", "7"], context, stop.Token);
         try
         {
-            await PlayAsync(terminal);
+            var first = await Task.WhenAny(PlayAsync(terminal), demo);
+            await first;
             return await demo;
         }
         catch (TimeoutException error)

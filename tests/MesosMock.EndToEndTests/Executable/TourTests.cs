@@ -5,6 +5,9 @@ namespace MesosMock.EndToEndTests.Executable;
 /// <summary>Plays the README's tour without a terminal, on every system.</summary>
 public sealed class TourTests
 {
+    private static string ProgramName =>
+        OperatingSystem.IsWindows() ? "MesosMock.Tour.exe" : "MesosMock.Tour";
+
     [Fact]
     public async Task The_tour_finds_the_planted_bug_and_passes_its_replay_without_the_bug()
     {
@@ -20,7 +23,4 @@ public sealed class TourTests
         Assert.Matches("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of", errors);
         Assert.Contains("DROPPED", await File.ReadAllTextAsync(folder.PathOf("scenario.toml")));
     }
-
-    private static string ProgramName =>
-        OperatingSystem.IsWindows() ? "MesosMock.Tour.exe" : "MesosMock.Tour";
 }
