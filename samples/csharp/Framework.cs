@@ -138,7 +138,7 @@ internal sealed class Framework(Uri home, CancellationToken stop)
                 return;
             }
             catch (Exception error)
-                when (retries > 0 && error is IOException or UnauthorizedAccessException)
+                when (retries > 0 && error is (IOException or UnauthorizedAccessException))
             {
                 Thread.Sleep(50);
             }

@@ -21,6 +21,7 @@ internal static class NewFile
             }
             catch (Exception error) when (retries < RetriesMax && IsRefusal(error))
             {
+                // A refused rename has changed nothing.
                 Thread.Sleep(Pause);
             }
         }

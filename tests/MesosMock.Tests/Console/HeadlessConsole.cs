@@ -18,7 +18,7 @@ namespace MesosMock.Tests.Console;
 internal sealed class HeadlessConsole : IDisposable
 {
     // Terminal.Gui 2.5.0 leaves handlers in this static event, which would keep every console of
-    // the run alive. No test changes the library's own theme.
+    // the run alive. No test changes the library's own theme. The event has a field of its name.
     private static readonly FieldInfo ThemeHandlers = typeof(ThemeChanges).GetField(
         nameof(ThemeChanges.ThemeChanged), BindingFlags.Static | BindingFlags.NonPublic)!;
 

@@ -8,6 +8,8 @@ public sealed partial class TidyTests
 {
     private const int ColumnsMax = 100;
     private const int LinesMax = 600;
+
+    // It lies outside src, but is no test.
     private const string SampleFramework = "samples/csharp/Framework.cs";
 
     /// <summary>The files that may contain Mesos's old terms for agents, in wire strings only: one

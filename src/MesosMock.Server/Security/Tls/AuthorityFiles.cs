@@ -230,7 +230,7 @@ internal static class AuthorityFiles
                 File.Move(draft, path, overwrite: true);
                 return;
             }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            catch (Exception error) when (error is (IOException or UnauthorizedAccessException)
                 && Stopwatch.GetElapsedTime(start) < RenameTimeout)
             {
                 // On Windows, a client or a virus scanner may hold either file for a moment.
