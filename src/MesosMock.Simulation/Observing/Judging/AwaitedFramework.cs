@@ -111,7 +111,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
         if (judges.BystanderFailure is { } failure)
         {
-            return new(new(Verdict.Fail, failure), IsFinal: true);
+            return Recovery.Failed(failure);
         }
 
         var others = AreStoriesOpen ? judges.All.Where(IsOfOtherFramework) : [];

@@ -217,6 +217,8 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt NoFramework { get; } = new(DoubtKind.NoFramework);
 
+    public static Doubt NextAction { get; } = OfOtherAction("the next action");
+
     /// <summary>The allocator's reason for a lack of offers, or a plainer text for a fault; may be
     /// empty.</summary>
     public string Detail { get; init; } = "";

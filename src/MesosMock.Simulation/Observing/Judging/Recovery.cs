@@ -55,7 +55,7 @@ internal sealed class Recovery
             : decision;
     }
 
-    private static Decision Failed(Problem problem) => new(new(Verdict.Fail, problem), true);
+    public static Decision Failed(Problem problem) => new(new(Verdict.Fail, problem), true);
 
     private static bool WaitsForReturn(Problem? problem, PlannedStep? planned) =>
         problem?.Guess == Guess.ReplacesUnreachable && planned is { IsReturn: true };
@@ -95,7 +95,7 @@ internal sealed class Recovery
         _lacksOnlyCalm = lacksCalm;
         if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
         {
-            var failed = Verdicts.WithMistake(decision.Judgement, Severity.Error);
+            var failed = Verdicts.Weigh(decision.Judgement, new() { Finding = Severity.Error });
             return new(failed, IsFinal: true) { LintError = mistake };
         }
 

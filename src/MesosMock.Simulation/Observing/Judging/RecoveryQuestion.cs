@@ -106,7 +106,7 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 /// <param name="IsFinal">Whether the caller should stop asking.</param>
 internal sealed record Decision(Judgement Judgement, bool IsFinal)
 {
-    public static Decision Open { get; } = new(new Judgement(Verdict.Open), IsFinal: false);
+    public static Decision Open { get; } = new(Verdicts.Open, IsFinal: false);
 
     /// <summary>The judgement on the failure so far, whatever is yet to come; null unless the
     /// framework is steady.</summary>

@@ -12,6 +12,9 @@ internal static class Verdicts
         Verdict.NotApplicable, Verdict.Fail,
     ];
 
+    /// <summary>There is no verdict yet.</summary>
+    public static Judgement Open { get; } = new(Verdict.Open);
+
     /// <summary>Ranks a verdict; a worse verdict has a higher rank.</summary>
     public static int RankOf(Verdict verdict) => Array.IndexOf(BestFirst, verdict);
 
@@ -26,16 +29,33 @@ internal static class Verdicts
         return worst with { Unverified = [.. unverified.Distinct()] };
     }
 
-    /// <summary>The verdict that a warning or an error of the linter gives.</summary>
-    public static Verdict Of(Severity severity) =>
-        severity == Severity.Error ? Verdict.Fail : Verdict.Weak;
-
-    /// <summary>Combines a judgement with a lint finding, which counts even if the framework
-    /// recovered or was excused.</summary>
-    public static Judgement WithMistake(Judgement judgement, Severity severity)
+    /// <summary>
+    /// Combines a judgement with all else that counts. A mistake counts even if the framework has
+    /// recovered or was excused. A cause outside the test makes the verdict unclear, but hides no
+    /// crash and no lint error.
+    /// </summary>
+    /// <returns>The same instance if the judgement stands.</returns>
+    public static Judgement Weigh(Judgement judgement, Circumstances circumstances)
     {
-        var verdict = judgement.Verdict == Verdict.Fail ? Verdict.Fail : Of(severity);
-        return new(verdict, judgement.Doubt is null ? judgement.Problem : null);
+        var hasError = circumstances.HasLapse || circumstances.Finding == Severity.Error;
+        if (circumstances.HasMistake)
+        {
+            var fails = hasError || judgement.Verdict == Verdict.Fail;
+            var problem = judgement.Doubt is null ? judgement.Problem : null;
+            judgement = new(fails ? Verdict.Fail : Verdict.Weak, problem);
+        }
+
+        var doubt = judgement.Verdict switch
+        {
+            _ when circumstances.HasCrashed => null,
+            Verdict.Skipped => null,
+            Verdict.Pass => circumstances.Help,
+            _ when hasError || circumstances.HasLintError => null,
+            _ => circumstances.Disturbance,
+        };
+        return doubt is null
+            ? judgement
+            : judgement with { Verdict = Verdict.Unclear, Doubt = doubt };
     }
 
     /// <summary>Adds to a pass what its failure has not tested.</summary>

@@ -27,13 +27,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         init;
     } = "";
 
-    /// <summary>A story that only waits for the next step of its failure is open, not unclear. An
-    /// older mock sends only the outcome.</summary>
+    /// <summary>The verdict that people see. An older mock sends only the outcome.</summary>
     public Verdict Verdict => Outcome switch
     {
-        _ when Judgement?.Doubt is { EndsByItself: true } or { Kind: DoubtKind.NotDetected }
-            or { Kind: DoubtKind.NoLeader, EndLine: null } => Verdict.Open,
-        _ when Judgement is not null => Judgement.Verdict,
+        _ when Judgement is not null => StoryVerdict.ShownFor(Judgement),
         StoryOutcome.Recovered or StoryOutcome.Unharmed => Verdict.Pass,
         StoryOutcome.Failed => Verdict.Fail,
         _ => Verdict.Open,

@@ -264,8 +264,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return _view.Story;
         }
 
-        var conclusion = End.Conclude(IsFollowed, planned, Hits.IsAnyOver && !Hits.IsOverdue);
-        var line = WithMistake(conclusion) ?? WithOwed(conclusion, owed);
+        var facts = End.GatherFacts(IsFollowed, planned, Hits.IsAnyOver && !Hits.IsOverdue);
+        var mistakes = new Circumstances
+        {
+            Finding = _worst?.Severity,
+            HasLapse = _lapse is not null,
+        };
+        var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
+
+        var ofRecovery = End.Describe(decision.Recovery, facts);
+        var line = AddMistake(ofRecovery, decision.Recovery) ?? AddOwed(ofRecovery, decision, owed);
         var isStillWaiting = delay is not null;
         var knowsNoTask = _states.Count == 0;
         var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
@@ -273,8 +281,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = head with
         {
-            Steps = [.. steps, .. NotesOf(conclusion, lastTime)],
-            Outcome = line.Outcome,
+            Steps = [.. steps, .. NotesOf(decision.Recovery, lastTime)],
+            Outcome = decision.Outcome,
             End = StorySteps.Clip(line.Text),
             Summary = StorySteps.Clip(line.Summary),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
@@ -282,7 +290,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Suggestion = hasNoEffect ? _suggestion : null,
             Unmended = End.Unmended,
             Lapse = _lapse,
-            Judgement = Shorten(line.Judgement),
+            Judgement = Shorten(decision.Judgement),
             Related = [.. _related],
             Findings = [.. _findings],
             Repair = End.Repair,
@@ -305,10 +313,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
     /// verdict rests.</summary>
-    private IEnumerable<StoryStep> NotesOf(LastLine line, TimeSpan after)
+    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, TimeSpan after)
     {
-        var (verdict, problem, doubt) = line.Judgement;
-        var isBad = line.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
+        var (verdict, problem, doubt) = recovery.Judgement;
+        var isBad = recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {
@@ -355,44 +363,40 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         ? judgement with { Problem = problem with { Tasks = [.. problem.Tasks.Take(NamesMax)] } }
         : judgement;
 
-    /// <summary>Keeps a story's outcome open while the linter still waits for a call that the
-    /// framework must make.</summary>
-    private static LastLine WithOwed(LastLine line, string? owed)
+    /// <summary>Names the call that the linter still waits for.</summary>
+    private static LastLine AddOwed(LastLine line, StoryDecision decision, string? owed)
     {
         if (owed is null)
         {
             return line;
         }
 
-        if (line.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed)
+        if (decision.AwaitsCall)
         {
-            var text = line.Outcome == StoryOutcome.Recovered ? $"{owed}; {line.Text}" : owed;
-            return new LastLine(StoryOutcome.Open, text, new(Verdict.Open)) { Summary = owed };
+            var isUnharmed = decision.Recovery.State == StoryState.Unharmed;
+            return new(isUnharmed ? owed : $"{owed}; {line.Text}") { Summary = owed };
         }
 
-        var isStreamSilent = line.Judgement.Problem?.Kind == ProblemKind.StreamSilent;
-        return isStreamSilent
-            ? new(line.Outcome, owed, line.Judgement)
-            : line with { Text = $"{line.Text}; {owed}" };
+        var isStreamSilent = decision.Judgement.Problem?.Kind == ProblemKind.StreamSilent;
+        return isStreamSilent ? new(owed) : line with { Text = $"{line.Text}; {owed}" };
     }
 
     /// <summary>Puts a lint finding or another mistake of the framework into the story's last line,
     /// even after a recovery or with an uncertain verdict.</summary>
     /// <returns>Null if there is neither a finding nor a lapse.</returns>
-    private LastLine? WithMistake(LastLine line)
+    private LastLine? AddMistake(LastLine line, StoryRecovery recovery)
     {
         if (DescribeMistake() is not { } mistake)
         {
             return null;
         }
 
-        var severity = _lapse is null && _worst is not null ? _worst.Severity : Severity.Error;
-        var addsNothing = line.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
+        var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && End.Failures.Count == 0;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
-        return new(StoryOutcome.Failed, text, Verdicts.WithMistake(line.Judgement, severity))
+        return new(text)
         {
-            Summary = line.Outcome == StoryOutcome.Failed
+            Summary = recovery.Outcome == StoryOutcome.Failed
                 ? line.Summary
                 : _lapse?.Text ?? _worst?.Message ?? text,
         };

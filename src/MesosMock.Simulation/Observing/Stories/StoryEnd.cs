@@ -3,7 +3,7 @@ using System.Globalization;
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The last line of an action's story, which states the outcome.</summary>
-internal sealed record LastLine(StoryOutcome Outcome, string Text, Judgement Judgement)
+internal sealed record LastLine(string Text)
 {
     /// <inheritdoc cref="ActionStory.Summary"/>
     public string Summary { get; init; } = Text;
@@ -18,13 +18,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 {
     private const int UnverifiedMax = 3;
 
-    // A problem up to this age is only the framework's usual delay in reacting.
-    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
-
     private bool _isHarmed;
 
     // The worst of the judge's passes; it has no verdict before the first.
-    private Judgement _passed = new(Verdict.Open);
+    private Judgement _passed = Verdicts.Open;
     private Comeback? _firstRecovery;
     private Comeback? _recovery;
     private bool _isRecoveryFirm;
@@ -44,7 +41,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private StoryRepair? _repair;
     private bool _isRepairNewest;
 
-    public Judgement Judgement { get; private set; } = new(Verdict.Open);
+    public Judgement Judgement { get; private set; } = Verdicts.Open;
 
     /// <summary>The time of the last poll that found a problem.</summary>
     public Instant ProblemSeenAt { get; private set; }
@@ -178,103 +175,83 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="planned">The next step of the failure; null for none.</param>
     /// <param name="copesWithRatio">Whether some failures of a ratio or a rule are over, and none
     /// is overdue.</param>
-    public LastLine Conclude(bool isFollowed, PlannedStep? planned, bool copesWithRatio)
-    {
-        // A framework's death counts even if the action hit no task, since the loss of an empty
-        // agent may crash it.
-        var isFatal = Problem is { Damage: Damage.Dead } or { IsFinal: true };
-        var isDead = isFatal && Judgement.Doubt is null;
-        var wasHarmless = cause.HasHitNothing && !isDead;
-        var awaitsWindow = cause.IsWindowAhead && Problem is null;
-        if (cause.IsUnfired || wasHarmless || awaitsWindow)
+    public StoryFacts GatherFacts(bool isFollowed, PlannedStep? planned, bool copesWithRatio) =>
+        new(Judgement, Problem, _passed, cause.Miss)
         {
-            var miss = Unclear(cause.Miss);
-            return cause.FindDelay() is { } delay ? new(miss.Outcome, delay, miss.Judgement) : miss;
-        }
-
-        var lasting = cause.FindLasting();
-        var isProblemLasting = _blamedFor >= LastingProblem.LengthMin;
-        var staysDead = isDead && isProblemLasting;
-        var hasFailed = Judgement.Verdict == Verdict.Fail || staysDead;
-        var isUsual = Problem is null or { EndsByItself: true } or { Damage: Damage.Lost };
-        var isBlocked = Judgement.Doubt?.Kind is DoubtKind.NoRoom or DoubtKind.NoOffers;
-        if (lasting is not null && copesWithRatio && cause.Rules is [] && isUsual && !isBlocked
-            && !hasFailed && !isProblemLasting)
-        {
-            return WithSlowness(DescribeRatio(lasting));
-        }
-
-        if (lasting is not null && Failures.Count > 0 && !hasFailed)
-        {
-            return DescribeFailures(lasting, isProblemLasting);
-        }
-
-        if (Problem is { } problem)
-        {
-            return Describe(problem);
-        }
-
-        if (Judgement.Doubt is { } standstill)
-        {
-            return Unclear(standstill);
-        }
-
-        if (Running is null)
-        {
-            return Unclear(Doubt.NoFramework);
-        }
-
-        var line = DescribeSteady(isFollowed);
-        if (lasting is not null)
-        {
-            return Pending(line, $"{lasting.Subject} goes on");
-        }
-
-        return line.Judgement.HasRecovered ? DescribePass(line, planned) : line;
-    }
-
-    private LastLine Pending(LastLine line, string reason) =>
-        new(StoryOutcome.Open, $"{line.Text}; {reason}", new(Verdict.Open))
-        {
-            Summary = $"{(_recovery is null ? "no harm" : "recovered")} so far; {reason}",
+            IsFollowed = isFollowed,
+            HasFramework = Running is not null,
+            IsUnfired = cause.IsUnfired,
+            HasHitNothing = cause.HasHitNothing,
+            IsWindowAhead = cause.IsWindowAhead,
+            IsNoticed = cause.IsNoticed || cause.IsRepair,
+            FullOutage = cause.FullOutage,
+            Lasting = cause.FindLasting(),
+            Planned = planned,
+            PlannedDelay = planned?.FindDelay(simulator),
+            HasCountedFailures = Failures.Count > 0,
+            CopesWithRatio = copesWithRatio && cause.Rules is [],
+            BlamedFor = _blamedFor,
+            HasRecovered = _recovery is not null,
+            IsRecoveryFirm = _isRecoveryFirm,
+            LeftToNextAction = FindLeftToNextAction(),
         };
 
-    private LastLine WithSlowness(LastLine pass)
+    /// <summary>Puts a verdict of <see cref="StoryVerdict"/> into words.</summary>
+    public LastLine Describe(StoryRecovery recovery, StoryFacts facts)
     {
-        if (pass.Judgement.Verdict != Verdict.Weak)
+        var judgement = recovery.Judgement;
+        return (recovery.State, facts.Problem, judgement.Doubt) switch
         {
-            return pass;
+            (StoryState.Missed, _, _) when cause.FindDelay() is { } delay => new(delay),
+            (StoryState.Missed or StoryState.Excused, _, { } doubt) => Describe(doubt),
+            (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
+            (StoryState.CopesWithRatio, _, _) => DescribeRatio(judgement, facts),
+            (StoryState.ExcusedAmidFailures, _, { } doubt) => DescribeFailures(doubt),
+            (StoryState.HarmedAmidFailures, { } problem, _) => DescribeFailures(problem),
+            _ => AddRestOfFailure(DescribeSteady(recovery.State, facts), recovery, facts),
+        };
+    }
+
+    private LastLine AddRestOfFailure(LastLine line, StoryRecovery recovery, StoryFacts facts)
+    {
+        if (recovery.AwaitsFailure)
+        {
+            var reason = facts.Lasting is { } lasting
+                ? $"{lasting.Subject} goes on"
+                : facts.Planned?.Text;
+            return new($"{line.Text}; {reason}")
+            {
+                Summary = $"{(_recovery is null ? "no harm" : "recovered")} so far; {reason}",
+            };
+        }
+
+        if (!recovery.Judgement.HasRecovered)
+        {
+            return line;
+        }
+
+        var remark = facts.Planned is { } planned ? $"; {planned.Text}" : "";
+        var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
+        return AddSlowness(line with { Text = text }, recovery.Judgement);
+    }
+
+    private LastLine AddSlowness(LastLine line, Judgement pass)
+    {
+        if (pass.Verdict != Verdict.Weak)
+        {
+            return line;
         }
 
         var design = simulator.Options.Design;
         var limit = Seconds(Limits.Of(design).Prompt - design.CalmTime);
-        return pass with
+        return new($"{line.Text}; a recovery that takes over {limit} is weak")
         {
-            Text = $"{pass.Text}; a recovery that takes over {limit} is weak",
             Summary = "recovered, but slowly",
         };
     }
 
-    private LastLine DescribePass(LastLine line, PlannedStep? planned)
-    {
-        if (planned?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax)
-        {
-            return Pending(line, planned.Text);
-        }
-
-        var isNoticed = cause.IsNoticed || cause.IsRepair;
-        var passed = Verdicts.WithUntested(line.Judgement, isNoticed, cause.FullOutage);
-        var remark = planned is null ? "" : $"; {planned.Text}";
-        var text = line.Text + remark + JudgementText.NotVerified(passed.Unverified);
-        var judgement = Verdicts.WithUnseen(passed, planned);
-        return WithSlowness(line with { Text = text, Judgement = judgement });
-    }
-
-    private static LastLine Unclear(Doubt doubt, Problem? problem = null) =>
-        new(StoryOutcome.Open, $"unclear: {doubt.Text}", new(Verdict.Unclear, problem, doubt))
-        {
-            Summary = JudgementText.ReasonOf(doubt),
-        };
+    private static LastLine Describe(Doubt doubt) =>
+        new($"unclear: {doubt.Text}") { Summary = JudgementText.ReasonOf(doubt) };
 
     private void OnProblem(Problem problem, Instant changedAt)
     {
@@ -334,89 +311,62 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
 
-    /// <summary>A ratio goes on for ever, so its verdict is about the failures that are over.
-    /// </summary>
-    private LastLine DescribeRatio(Doubt lasting)
+    private LastingProblem? FindLeftToNextAction()
+    {
+        var promptLimit = Limits.Of(simulator.Options.Design).Prompt * simulator.Clock.Speed;
+        LastingProblem?[] problems = [_unmendedBefore, _repair?.Unmended];
+        return problems.FirstOrDefault(problem => problem?.Length >= promptLimit);
+    }
+
+    private LastLine DescribeRatio(Judgement pass, StoryFacts facts)
     {
         var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
-        var passed = _passed.HasRecovered ? _passed : new(Verdict.Pass);
-        var goesOn = $"; {lasting.Subject} goes on";
+        var goesOn = $"; {facts.Lasting?.Subject} goes on";
         var missing = Problem is { Damage: Damage.Lost } lost
             ? $"; {JudgementText.Still(lost)}"
             : "";
-        var text = failures + missing + goesOn + JudgementText.NotVerified(passed.Unverified);
-        return new(StoryOutcome.Recovered, text, passed)
-        {
-            Summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn,
-        };
+        var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
+        var summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn;
+        return AddSlowness(new(text) { Summary = summary }, pass);
     }
 
-    /// <summary>While a fault or a ratio keeps hitting, one poll says little, so the story's
-    /// outcome stays open.</summary>
-    private LastLine DescribeFailures(Doubt lasting, bool isProblemLasting)
+    private LastLine DescribeFailures(Problem problem)
     {
-        if (Problem is { } problem && isProblemLasting)
-        {
-            var still = JudgementText.Still(problem, $" after {SpanText.Rough(_blamedFor)}");
-            return new(StoryOutcome.Open, $"{Failures.Text}; {still}", Judgement)
-            {
-                Summary = JudgementText.Still(problem),
-            };
-        }
+        var still = JudgementText.Still(problem, $" after {SpanText.Rough(_blamedFor)}");
+        return new($"{Failures.Text}; {still}") { Summary = JudgementText.Still(problem) };
+    }
 
-        // A lack of free resources or offers explains the missing recovery better than the ongoing
-        // fault or ratio does.
-        var doubt = Judgement.Doubt is { Kind: DoubtKind.NoRoom or DoubtKind.NoOffers } other
-            ? other
-            : lasting;
-
+    private LastLine DescribeFailures(Doubt doubt)
+    {
         // A ratio excuses a framework for minutes, so the line says what is missing meanwhile.
         var missing = Problem is { Damage: Damage.Lost } lost && cause.Rules is []
             ? $"{JudgementText.Still(lost)}; "
             : "";
-        return Unclear(doubt, Problem) with
+        return new($"{Failures.Text}; {missing}{doubt.Text}")
         {
-            Text = $"{Failures.Text}; {missing}{doubt.Text}",
             Summary = $"{Failures.Summary}; {JudgementText.ReasonOf(doubt)}",
         };
     }
 
     private LastLine Describe(Problem problem)
     {
-        if (Judgement.Doubt is { } doubt)
-        {
-            return Unclear(doubt, problem);
-        }
-
-        var hasFailed = Judgement.Verdict == Verdict.Fail;
-        var end = hasFailed ? ProblemSeenAt : simulator.Now;
+        var end = Judgement.Verdict == Verdict.Fail ? ProblemSeenAt : simulator.Now;
         var time = $" after {SpanText.Rough(end - (FailedAt ?? start))}";
-        var isUsual = problem.EndsByItself || _blamedFor < UsualDelay;
-        var open = isUsual ? StoryOutcome.Recovering : StoryOutcome.Disturbed;
-        var outcome = hasFailed ? StoryOutcome.Failed : open;
-        return new(outcome, JudgementText.Still(problem, time), Judgement)
-        {
-            Summary = JudgementText.Still(problem),
-        };
+        return new(JudgementText.Still(problem, time)) { Summary = JudgementText.Still(problem) };
     }
 
-    private LastLine DescribeSteady(bool isFollowed)
+    private LastLine DescribeSteady(StoryState state, StoryFacts facts)
     {
-        var open = new Judgement(Verdict.Open);
         if (_recovery is not { } recovery)
         {
-            return isFollowed
-                ? new(StoryOutcome.Open, $"no harm so far{Running}", open)
-                : new(StoryOutcome.Unharmed, $"no harm{Running}", _passed);
+            var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
+            return new($"no harm{soFar}{Running}");
         }
 
-        if (!_isRecoveryFirm)
+        if (state == StoryState.RecoveredSoFar)
         {
             var text = $"back {DescribeNewest(recovery)}{Running}; not steady yet";
-            return new(StoryOutcome.Recovering, text, open)
-            {
-                Summary = $"recovered so far{Running}",
-            };
+            return new(text) { Summary = $"recovered so far{Running}" };
         }
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
@@ -426,17 +376,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             end = $"recovered {After(first)}, and again {Within(recovery)}{Running}";
         }
 
-        // If the framework's problem had lasted long, the user's next action may have fixed it,
-        // rather than the framework.
-        var promptLimit = Limits.Of(simulator.Options.Design).Prompt * simulator.Clock.Speed;
-        LastingProblem?[] problems = [Unmended, Repair?.Unmended];
-        if (problems.FirstOrDefault(problem => problem?.Length >= promptLimit) is { } left)
+        if (state == StoryState.Helped)
         {
-            var unclear = Unclear(Doubt.OfOtherAction("the next action"));
-            return unclear with { Text = $"when the next action came, {left.Text}; {end}" };
+            var text = $"when the next action came, {facts.LeftToNextAction?.Text}; {end}";
+            return Describe(Doubt.NextAction) with { Text = text };
         }
 
-        return new(StoryOutcome.Recovered, showsCount ? $"{end}; {Failures.Text}" : end, _passed)
+        return new(showsCount ? $"{end}; {Failures.Text}" : end)
         {
             Summary = $"recovered{Running}",
         };
