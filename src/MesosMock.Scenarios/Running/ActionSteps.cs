@@ -35,7 +35,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             run.Mark(id, sequence);
         }
 
-        run.Conclude(step, Verdict.Pass, details: []);
+        run.Conclude(step, StepVerdict.Done, details: []);
         run.Variables.ForgetVictim();
         if (step.Every is { } every)
         {
@@ -66,8 +66,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             var isTooLate = run.Now - run.StepBegan > step.Within || run.Subject.HasExited;
             if (isTooLate && !watch.AwaitsReaction)
             {
-                var verdict = step.IsOptional ? Verdict.Pass : Verdict.NotApplicable;
-                run.Conclude(step, verdict, ["the crash point was not reached", .. watch.Unmet]);
+                var missed = StepVerdict.OfMissedCrashPoint(step);
+                run.Conclude(step, missed, ["the crash point was not reached", .. watch.Unmet]);
                 yield break;
             }
 
@@ -88,7 +88,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             yield return true;
         }
 
-        run.Conclude(step, Verdict.Pass, details: []);
+        run.Conclude(step, StepVerdict.Done, details: []);
     }
 
     /// <summary>Advances each step with <c>every</c>, and drops the steps that have
@@ -141,7 +141,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             {
                 if (!step.IsOptional)
                 {
-                    run.Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], before);
+                    run.Conclude(step, Verdicts.Broken, [$"refused: {refusal}"], before);
                     yield break;
                 }
 
@@ -194,7 +194,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                     if (line == Step.Work)
                     {
                         var since = run.Journal.Last;
-                        run.Conclude(step, Verdict.Unclear, [$"refused: {refusal}"], since);
+                        run.Conclude(step, Verdicts.Broken, [$"refused: {refusal}"], since);
                         yield break;
                     }
                 }

@@ -44,7 +44,7 @@ internal sealed class NeverSteps(ScenarioRun run)
         var step = never.Step;
         var violation = never.DescribeViolation(run.Variables.Fill(step.Expression ?? ""));
         var time = Watch.Text(run.Now - never.Began);
-        run.Results.Record(run.ResultOf(step, step.Otherwise, never.Began) with
+        run.Results.Record(run.ResultOf(step, StepVerdict.OfViolatedNever(step), never.Began) with
         {
             Violation = violation,
             Details = [violation, $"it happened {time} after the step began"],
@@ -62,16 +62,15 @@ internal sealed class NeverSteps(ScenarioRun run)
         {
             _watches.Remove(never);
             var unmatched = never.FindUnmatched(run.Cluster.Simulator);
-            var result = run.ResultOf(never.Step, Verdict.Pass, never.Began) with
+            var judgement = StepVerdict.OfKeptNever(never.IsForgotten, unmatched);
+            var result = run.ResultOf(never.Step, judgement, never.Began) with
             {
-                Unverified = unmatched,
                 Details = unmatched is [] ? [] : [JudgementText.NotVerified(unmatched, "")],
             };
             if (never.IsForgotten)
             {
                 result = result with
                 {
-                    Verdict = Verdict.Unclear,
                     Details = ["unknown: the journal has dropped entries that this step needs"],
                 };
             }

@@ -264,7 +264,7 @@ internal sealed class ScenarioInterpreter
                 return [];
             case Verb.Sleep:
                 _run.AwaitedUpTo = _run.Journal.Last;
-                _run.Conclude(step, Verdict.Pass, details: []);
+                _run.Conclude(step, StepVerdict.Done, details: []);
                 return [];
             case Verb.Never:
                 _nevers.Begin(step);
@@ -294,7 +294,7 @@ internal sealed class ScenarioInterpreter
             yield return true;
         }
 
-        _run.Results.Record(_run.ResultOf(step, Verdict.Pass, began));
+        _run.Results.Record(_run.ResultOf(step, StepVerdict.Done, began));
     }
 
     private void Let(Step step)
@@ -303,7 +303,7 @@ internal sealed class ScenarioInterpreter
         {
             if (!Selector.TryParse(_run.Variables.Fill(text), out var selector, out var error))
             {
-                _run.Conclude(step, Verdict.Unclear, [error], _run.Journal.Last);
+                _run.Conclude(step, Verdicts.Broken, [error], _run.Journal.Last);
                 return;
             }
 
@@ -312,6 +312,6 @@ internal sealed class ScenarioInterpreter
             _run.Notes.Add($"{name} is {count}");
         }
 
-        _run.Conclude(step, Verdict.Pass, details: []);
+        _run.Conclude(step, StepVerdict.Done, details: []);
     }
 }

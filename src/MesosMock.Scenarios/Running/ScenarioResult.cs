@@ -49,20 +49,12 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The file with the framework's whole output; null for none.</summary>
     public string? LogFile { get; init; }
 
-    /// <summary>The worst verdict of the scenario's steps. An abort makes the verdict at least
-    /// unclear.</summary>
-    public Verdict Verdict
-    {
-        get
-        {
-            var least = AbortReason is null ? Verdict.Pass : Verdict.Unclear;
-            return Verdicts.Worst(Steps.Select(step => step.Verdict).Append(least));
-        }
-    }
+    public Judgement Judgement => StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null);
+
+    public Verdict Verdict => Judgement.Verdict;
 
     /// <inheritdoc cref="Judgement.Unverified"/>
-    public IReadOnlyList<string> Unverified =>
-        [.. Steps.SelectMany(step => step.Unverified).Distinct()];
+    public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
@@ -186,9 +178,11 @@ internal sealed record ProvenFinding(Finding Finding, IReadOnlyList<Evidence> Ev
 /// <summary>The result of a step.</summary>
 /// <param name="Step">The step.</param>
 /// <param name="Text">The step's verb and operand, with the variables filled in.</param>
-/// <param name="Verdict">The step's verdict.</param>
-internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
+/// <param name="Judgement">The step's verdict.</param>
+internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
 {
+    public Verdict Verdict => Judgement.Verdict;
+
     /// <summary>Real time from the end of the step's pause to its verdict.</summary>
     public TimeSpan Duration { get; init; }
 
@@ -212,14 +206,14 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     public int? EntryCount { get; init; }
 
     /// <summary>Why the step's <c>steady</c> never held; null for other steps.</summary>
-    public Problem? Problem { get; init; }
+    public Problem? Problem => Judgement.Problem;
 
     /// <summary>Why the step's result cannot be blamed on the framework; null for no such
     /// reason.</summary>
-    public Doubt? Doubt { get; init; }
+    public Doubt? Doubt => Judgement.Doubt;
 
     /// <inheritdoc cref="Judgement.Unverified"/>
-    public IReadOnlyList<string> Unverified { get; init; } = [];
+    public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
     /// <summary>What each of the step's action lines has hit, in their order.</summary>
     public IReadOnlyList<ActionFacts> Facts { get; init; } = [];
@@ -228,13 +222,6 @@ internal sealed record StepResult(Step Step, string Text, Verdict Verdict)
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
-
-    public StepResult AsUnclear(Doubt doubt) => this with
-    {
-        Verdict = Verdict.Unclear,
-        Doubt = doubt,
-        Details = [$"unclear: {doubt.Text}", .. Details],
-    };
 }
 
 /// <summary>An entry of the journal in a report.</summary>

@@ -122,7 +122,7 @@ internal sealed class ScenarioRun(
         var text = Variables.FillExpression(step.Expression ?? "");
         if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
         {
-            Conclude(step, Verdict.Unclear, [error], Journal.Last);
+            Conclude(step, Verdicts.Broken, [error], Journal.Last);
             return null;
         }
 
@@ -143,30 +143,28 @@ internal sealed class ScenarioRun(
     /// <summary>Records the verdict of a step. A step that cannot be judged ends the run.</summary>
     public void Conclude(
         Step step,
-        Verdict verdict,
+        Judgement judgement,
         IReadOnlyList<string> details,
         long since = 0,
         Watch? watch = null)
     {
-        Results.Record(ResultOf(step, verdict, StepBegan) with
+        judgement = judgement with { Unverified = [.. judgement.Unverified, .. Notes.Unverified] };
+        Results.Record(ResultOf(step, judgement, StepBegan) with
         {
-            Problem = watch?.Problem,
-            Doubt = watch?.Doubt,
-            Unverified = [.. watch?.Unverified ?? [], .. Notes.Unverified],
             Facts = [.. Notes.Facts],
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes.Texts],
-            Evidence = verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
+            Evidence = judgement.Verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
         });
-        if (verdict is Verdict.Unclear or Verdict.NotApplicable)
+        if (judgement.Verdict is Verdict.Unclear or Verdict.NotApplicable)
         {
             End();
         }
     }
 
-    public StepResult ResultOf(Step step, Verdict verdict, TimeSpan began) =>
-        new(step, Variables.Fill(step.Text), verdict)
+    public StepResult ResultOf(Step step, Judgement judgement, TimeSpan began) =>
+        new(step, Variables.Fill(step.Text), judgement)
         {
             Duration = Now - began,
             Because = step.Because is { } because ? Variables.Fill(because) : null,
@@ -176,7 +174,7 @@ internal sealed class ScenarioRun(
     {
         if (CurrentStep is { } step)
         {
-            Results.Record(ResultOf(step, Verdict.Unclear, StepBegan) with
+            Results.Record(ResultOf(step, Verdicts.Broken, StepBegan) with
             {
                 IsAborted = true,
                 Details = [why, .. CurrentWatch?.Unmet ?? []],
@@ -202,7 +200,7 @@ internal sealed class ScenarioRun(
         }
 
         var result = Results.Close(
-            Scenario, _firstEntry, skip: step => ResultOf(step, Verdict.Skipped, Now));
+            Scenario, _firstEntry, skip: step => ResultOf(step, Verdicts.Skipped, Now));
         var findings = Cluster.Simulator.Observers.Linter?.View.Findings ?? [];
         Result = result with
         {

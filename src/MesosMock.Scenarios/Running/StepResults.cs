@@ -9,7 +9,7 @@ internal sealed class StepResults(
     /// <summary>Reports a result, and keeps it if it is the step's worst so far.</summary>
     public void Record(StepResult result)
     {
-        result = subject.Weigh(result);
+        result = WithStall(result);
         host.Report(result);
         var earlier = _results.GetValueOrDefault(result.Step.Number);
         if (earlier is null || Verdicts.RankOf(result.Verdict) > Verdicts.RankOf(earlier.Verdict))
@@ -19,8 +19,9 @@ internal sealed class StepResults(
         else if (result.Verdict == earlier.Verdict
             && result.Unverified.Except(earlier.Unverified).Any())
         {
+            string[] unverified = [.. earlier.Unverified.Union(result.Unverified)];
             _results[result.Step.Number] =
-                result with { Unverified = [.. earlier.Unverified.Union(result.Unverified)] };
+                result with { Judgement = result.Judgement with { Unverified = unverified } };
         }
     }
 
@@ -63,6 +64,26 @@ internal sealed class StepResults(
             Standstill = subject.Standstill,
             Timeline = timeline,
             Evidence = cursor.ReadEvidence([.. damaged.Select(lane => lane.Name)]),
+        };
+    }
+
+    private StepResult WithStall(StepResult result)
+    {
+        if (subject.FindStall() is not { Disturbance: { } doubt } stall)
+        {
+            return result;
+        }
+
+        var weighed = StepVerdict.AfterStall(result.Judgement, stall);
+        if (ReferenceEquals(weighed, result.Judgement))
+        {
+            return result;
+        }
+
+        return result with
+        {
+            Judgement = weighed,
+            Details = [$"unclear: {doubt.Text}", .. result.Details],
         };
     }
 }

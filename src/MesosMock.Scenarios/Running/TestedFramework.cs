@@ -315,28 +315,21 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     public bool IsUntested(long entry) =>
         !WasStopped && _simulator.Observers.Failures.State.HasOnlyMissed(entry);
 
-    /// <summary>
-    /// Makes a bad result unclear if the mock has stalled, since the framework may have reacted to
-    /// that, as by a new SUBSCRIBE. Crashes and lint errors still count, as do recovery verdicts,
-    /// which exclude the stalled time.
-    /// </summary>
-    public StepResult Weigh(StepResult result)
+    /// <returns>Null if the mock has not stalled.</returns>
+    public Circumstances? FindStall()
     {
-        var isBad = result.Verdict is Verdict.Weak or Verdict.Fail;
-        if (!isBad || Standstill is not { } doubt)
+        if (Standstill is not { } doubt)
         {
-            return result;
+            return null;
         }
 
-        var isJudged = result.Problem is { Kind: not ProblemKind.Removed };
-        var hasLintError =
-            _simulator.Observers.Linter is { } lint && lint.View.From(Severity.Error).Any();
-        if (isJudged || !Verdicts.IsExcusable(result.Verdict, HasExited, hasLintError))
+        var lint = _simulator.Observers.Linter?.View ?? LintView.Off;
+        return new()
         {
-            return result;
-        }
-
-        return result.AsUnclear(doubt);
+            Disturbance = doubt,
+            HasCrashed = HasExited,
+            HasLintError = lint.From(Severity.Error).Any(),
+        };
     }
 
     /// <summary>The timeline, with a mark on each row that shows the framework's current

@@ -59,7 +59,7 @@ internal sealed class WaitSteps(ScenarioRun run)
         }
         else if (!continuesWithLines)
         {
-            run.Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
+            run.Conclude(step, watch.Judgement, watch.Details, watch.Since, watch);
         }
 
         var endsAtFailure = run.Scenario.Assumptions.EndsAtFailure || step.Verb == Verb.Do;
@@ -96,9 +96,9 @@ internal sealed class WaitSteps(ScenarioRun run)
         }
 
         var earlier = run.Results.Find(step)?.Unverified ?? [];
-        if (watch.Verdict != Verdict.Pass || watch.Unverified.Except(earlier).Any())
+        if (watch.Verdict != Verdict.Pass || watch.Judgement.Unverified.Except(earlier).Any())
         {
-            run.Conclude(step, watch.Verdict, watch.Details, watch.Since, watch);
+            run.Conclude(step, watch.Judgement, watch.Details, watch.Since, watch);
         }
     }
 
@@ -112,7 +112,7 @@ internal sealed class WaitSteps(ScenarioRun run)
             {
                 var unresolved = run.Variables.FindUnresolved(step, withLines).First();
                 var detail = $"{{{unresolved}}} has no value: {ExplainMissingValue(unresolved)}";
-                run.Conclude(step, Verdict.Unclear, [detail], run.NewestDo);
+                run.Conclude(step, Verdicts.Broken, [detail], run.NewestDo);
                 yield break;
             }
 
@@ -140,7 +140,7 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         var soFar = question with { FailuresAfter = null };
         run.CurrentWatch = watch;
-        while (watch.Decide(MayHitLater() ? soFar : question, run) == Verdict.Open)
+        while (!watch.TryDecide(MayHitLater() ? soFar : question, run))
         {
             var stoppedBefore = run.Stops.Total;
             yield return true;

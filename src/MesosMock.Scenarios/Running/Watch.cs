@@ -39,22 +39,13 @@ internal sealed class Watch(
     /// <summary>Whether the last poll needed entries that the journal has dropped.</summary>
     public bool IsForgotten => expression.IsForgotten;
 
-    /// <summary>The verdict from <see cref="Decide"/>.</summary>
-    public Verdict Verdict { get; private set; }
+    /// <summary>The verdict from <see cref="TryDecide"/>.</summary>
+    public Judgement Judgement { get; private set; } = Verdicts.Open;
+
+    public Verdict Verdict => Judgement.Verdict;
 
     /// <summary>The reasons for the verdict.</summary>
     public IReadOnlyList<string> Details { get; private set; } = [];
-
-    /// <summary>Why the framework never became steady, if the expression is just <c>steady</c>;
-    /// else null.</summary>
-    public Problem? Problem { get; private set; }
-
-    /// <summary>Why the unmet expression cannot be blamed on the framework; null for no such
-    /// reason.</summary>
-    public Doubt? Doubt { get; private set; }
-
-    /// <inheritdoc cref="Judgement.Unverified"/>
-    public IReadOnlyList<string> Unverified { get; private set; } = [];
 
     public bool AsksJudge => expression.Steady is not null;
 
@@ -119,9 +110,8 @@ internal sealed class Watch(
     /// <summary>Evaluates the expression again.</summary>
     /// <param name="question">The step's limits, and the failure that it asks about.</param>
     /// <param name="run">The scenario.</param>
-    /// <returns>The verdict, which is <see cref="Verdict.Open"/> while the step is still
-    /// waiting.</returns>
-    public Verdict Decide(RecoveryQuestion question, ScenarioRun run)
+    /// <returns>False while the step is still waiting.</returns>
+    public bool TryDecide(RecoveryQuestion question, ScenarioRun run)
     {
         var holds = Holds(run.Facts);
         _hasBrokenOff |= _hasHeld && !holds;
@@ -132,30 +122,35 @@ internal sealed class Watch(
         var decision = Recovery.Decide(history, question with { Revival = revival });
         if (decision is { SoFar: not null, LintError: null })
         {
-            return decision.IsFinal ? ConcludeMet(decision, question.Limits, run) : Verdict.Open;
+            if (decision.IsFinal)
+            {
+                ConcludeMet(decision, question.Limits, run);
+            }
+
+            return decision.IsFinal;
         }
 
         var isDecidedByExit =
             !holds && !run.HasBackgroundSteps && run.Subject.HasExited && EndsAtExit(run.Subject);
         if (!decision.IsFinal && !isDecidedByExit)
         {
-            return Verdict.Open;
+            return false;
         }
 
-        var verdict = ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
+        ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
         if (decision.LintError is null && MayLackOffers())
         {
             var notes = LaunchReasons.Summarize(run.Cluster.Simulator);
             Details = [.. Details, .. notes.Select(note => $"offers: {note.FullText}")];
         }
 
-        return verdict;
+        return true;
     }
 
     /// <summary>Whether a lack of offers could explain the failure; false if the framework's
     /// problem is not missing work.</summary>
-    private bool MayLackOffers() =>
-        Doubt is null && !expression.NeedsLinter && Problem is null or { MayNeedOffer: true };
+    private bool MayLackOffers() => !expression.NeedsLinter
+        && Judgement is { Doubt: null, Problem: null or { MayNeedOffer: true } };
 
     private HealthHistory RecordPoll(bool holds, TestedFramework subject)
     {
@@ -173,41 +168,33 @@ internal sealed class Watch(
         return _ownHistory;
     }
 
-    private Verdict ConcludeUnmet(
+    private void ConcludeUnmet(
         Decision decision, Limits limits, bool isDecidedByExit, ScenarioRun run)
     {
         var subject = run.Subject;
-        Problem = _ownPolls is null ? subject.Problem ?? decision.Judgement.Problem : null;
-        Doubt = decision.Judgement.Doubt;
-        if (isDecidedByExit && Doubt is { IsFinal: false })
+        var problem = _ownPolls is null ? subject.Problem ?? decision.Judgement.Problem : null;
+        var isLaterAction = step is { Verb: Verb.Do, IsOptional: false } && run.FirstDo is not null;
+        var hasCrashed = subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 };
+        var unmet = new UnmetStep(problem, decision.Judgement.Doubt)
         {
-            // Blame the framework for its exit: drop any doubt about the verdict, unless that doubt
-            // is final.
-            Doubt = null;
-        }
+            IsDecidedByExit = isDecidedByExit,
+            IsForgotten = IsForgotten,
+            EarlierCrash = isLaterAction && hasCrashed ? subject.Problem : null,
+        };
+        Judgement = StepVerdict.OfUnmet(step, unmet);
 
-        // An earlier action has crashed the framework, so the next one waits for its task in vain.
-        if (step is { Verb: Verb.Do, IsOptional: false } && run.FirstDo is not null
-            && subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 } crash)
+        if (unmet.EarlierCrash is { } crash)
         {
-            Problem = crash;
-            return End(Verdict.Fail, [crash.Text, .. Unmet]);
+            Details = [crash.Text, .. Unmet];
+            return;
         }
 
         var reason = decision.LintError is { } error
             ? $"lint error {error.Rule}: {error.Message}"
             : ExplainUnmet(limits, elapsed: run.Now - began);
-        var notes = JudgementText.NotesOf(AsksJudge && Doubt is null ? subject.Problem : null);
-        return End(ChooseUnmetVerdict(), [reason, .. Unmet, .. notes]);
+        var isBlamed = AsksJudge && Judgement.Doubt is null;
+        Details = [reason, .. Unmet, .. JudgementText.NotesOf(isBlamed ? subject.Problem : null)];
     }
-
-    private Verdict ChooseUnmetVerdict() => step.Verb switch
-    {
-        _ when IsForgotten => Verdict.Unclear,
-        Verb.Expect when Doubt is null => step.Otherwise,
-        Verb.Need => Verdict.NotApplicable,
-        _ => Verdict.Unclear,
-    };
 
     private bool EndsAtExit(TestedFramework subject) =>
         subject.Assumptions.EndsAtFailure || step.IsOptional
@@ -215,9 +202,9 @@ internal sealed class Watch(
 
     private string ExplainUnmet(Limits limits, TimeSpan elapsed)
     {
-        if (Doubt is not null)
+        if (Judgement.Doubt is { } doubt)
         {
-            return $"unclear: {Doubt.Text}";
+            return $"unclear: {doubt.Text}";
         }
 
         var allowed = step.HasStatedTimeout ? limits.Timeout : step.Late ?? step.Within;
@@ -232,30 +219,31 @@ internal sealed class Watch(
             : $"it did not hold within {limit}";
     }
 
-    private Verdict ConcludeMet(Decision decision, Limits limits, ScenarioRun run)
+    private void ConcludeMet(Decision decision, Limits limits, ScenarioRun run)
     {
         var judgement = decision.Judgement;
-        Doubt = judgement.Doubt;
+        string[] unverified = [];
         if (step.Verb == Verb.Expect)
         {
             var ofJudge = AsksJudge ? run.Subject.Unverified : [];
-            Unverified =
+            unverified =
                 [.. ofJudge.Union(judgement.Unverified), .. FindUnmatched(run.Cluster.Simulator)];
         }
 
-        List<string> details = Doubt is null ? [] : [$"unclear: {Doubt.Text}"];
+        Judgement = judgement with { Unverified = unverified };
+        List<string> details = judgement.Doubt is { } doubt ? [$"unclear: {doubt.Text}"] : [];
         if (judgement.Verdict == Verdict.Weak)
         {
             var within = DurationText.Format(step.HasStatedTimeout ? limits.Prompt : step.Within);
             details.Add($"it held after {Text(decision.SteadyAfter)}, not within {within}");
         }
 
-        if (Unverified is not [])
+        if (unverified is not [])
         {
-            details.Add(JudgementText.NotVerified(Unverified, separator: ""));
+            details.Add(JudgementText.NotVerified(unverified, separator: ""));
         }
 
-        return End(judgement.Verdict, [.. details]);
+        Details = details;
     }
 
     private void Observe(JournalEntry entry)
@@ -264,12 +252,5 @@ internal sealed class Watch(
         {
             expression.Observe(entry);
         }
-    }
-
-    private Verdict End(Verdict verdict, params string[] details)
-    {
-        Details = details;
-        Verdict = verdict;
-        return verdict;
     }
 }

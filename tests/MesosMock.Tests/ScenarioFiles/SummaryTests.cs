@@ -33,7 +33,9 @@ public sealed class SummaryTests
     public async Task A_pass_does_not_claim_two_ways_of_comparing_the_work()
     {
         var result = await HandRun.PlayAsync($"step = [{Failure}]", Bug.None);
-        var step = result.Steps[^1] with { Unverified = [JudgementText.SameWork] };
+        var last = result.Steps[^1];
+        var judgement = last.Judgement with { Unverified = [JudgementText.SameWork] };
+        var step = last with { Judgement = judgement };
 
         var byNumber = TextReport.Summarize(result with { Steps = [step] });
 

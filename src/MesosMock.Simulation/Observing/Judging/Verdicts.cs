@@ -15,6 +15,16 @@ internal static class Verdicts
     /// <summary>There is no verdict yet.</summary>
     public static Judgement Open { get; } = new(Verdict.Open);
 
+    /// <summary>The test was cancelled, or never reached.</summary>
+    public static Judgement Skipped { get; } = new(Verdict.Skipped);
+
+    /// <summary>The test needs something that the framework or the cluster lacks.</summary>
+    public static Judgement NotApplicable { get; } = new(Verdict.NotApplicable);
+
+    /// <summary>The test could not be carried out, so it says nothing about the
+    /// framework.</summary>
+    public static Judgement Broken { get; } = new(Verdict.Unclear);
+
     /// <summary>Ranks a verdict; a worse verdict has a higher rank.</summary>
     public static int RankOf(Verdict verdict) => Array.IndexOf(BestFirst, verdict);
 
