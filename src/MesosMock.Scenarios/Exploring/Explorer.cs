@@ -137,7 +137,7 @@ internal sealed class Explorer(
         var check = CheckCatalogue.Find(id);
         if (_facts.FindUnmetNeed(check.Needs) is { } lack)
         {
-            return new CheckResult(check, Verdict.NotApplicable, lack);
+            return new CheckResult(check, Verdicts.NotApplicable, lack);
         }
 
         // A bug that only the liveness test shows is for the sequences to find.

@@ -45,8 +45,8 @@ internal sealed class LivePlay(
         {
             // The user has cancelled the check, or paused the time.
             return _wasPaused
-                ? new(check, Verdict.Unclear, "time was paused; resume it and play the check again")
-                : new(check, Verdict.Skipped, "it has no verdict");
+                ? new(check, Verdicts.Broken, "time was paused; resume it and play the check again")
+                : new(check, Verdicts.Skipped, "it has no verdict");
         }
         finally
         {
@@ -97,7 +97,7 @@ internal sealed class LivePlay(
         await _framework.RefreshAsync(Server);
         if (!_framework.IsKnown)
         {
-            return new(check, Verdict.NotApplicable, "the framework has been removed");
+            return new(check, Verdicts.NotApplicable, "the framework has been removed");
         }
 
         var plan = new GradePlan(live.Options, [check])
@@ -123,12 +123,12 @@ internal sealed class LivePlay(
             && learned.Framework.Problem is { Damage: Damage.Lost };
         if (learned.Verdict != Verdict.Pass && !lacksServices)
         {
-            return CheckVerdict.JudgeFailedStart(check, learned);
+            return CheckResults.OfFailedStart(check, learned);
         }
 
         if (live.FindObstacle(check, _framework) is { } obstacle)
         {
-            return new(check, Verdict.NotApplicable, obstacle);
+            return new(check, Verdicts.NotApplicable, obstacle);
         }
 
         return await InjectAsync(bed, plan, start);
@@ -159,7 +159,7 @@ internal sealed class LivePlay(
         if (check.IsFromStart && live.Replays is { } replays)
         {
             var refusal = replays.Replay(ScenarioOf(file, rule: null, before));
-            return new(check, Verdict.Skipped, refusal ?? "it goes on in a fresh cluster");
+            return new(check, Verdicts.Skipped, refusal ?? "it goes on in a fresh cluster");
         }
 
         _firstEntry = Server.Journal.Last;
@@ -269,25 +269,23 @@ internal sealed class LivePlay(
     {
         if (result is { Verdict: Verdict.Pass, Sentence: "" })
         {
-            result = result with { Sentence = "no error and no warning" };
+            result = result with { Sentence = CheckSentences.NoFinding };
         }
 
-        if (result.Doubt is { Kind: not DoubtKind.NotInjected })
+        var outside = WatchedRun.CircumstancesOf(ofUser);
+        if (outside.Disturbance is null)
+        {
+            outside = outside with { Disturbance = FindDisturbance(result, before) };
+        }
+
+        var weighed = CheckVerdict.JudgeLive(result, outside);
+        if (ReferenceEquals(weighed, result.Judgement))
         {
             return result;
         }
 
-        var hasCrashed = result.Problem is { Damage: Damage.Dead };
-        var hasLintError = result.Verdict == Verdict.Fail && result.Rule is not null;
-        var doubt = WatchedRun.FindDoubt(result.Verdict, hasCrashed, hasLintError, ofUser);
-        if (Verdicts.IsExcusable(result.Verdict, hasCrashed, hasLintError))
-        {
-            doubt ??= FindDisturbance(result, before);
-        }
-
-        return doubt is null
-            ? result
-            : new(check, Verdict.Unclear, $"{doubt.Text}: {result.Sentence}") { Doubt = doubt };
+        var unclear = weighed with { Problem = null, Unverified = [] };
+        return new(check, unclear, $"{weighed.Doubt?.Text}: {result.Sentence}");
     }
 
     /// <summary>Looks for disturbances from outside, since a check assumes a cluster of its own.

@@ -47,9 +47,10 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             return PlayOutcome.Cancelled;
         }
 
-        if (result.Verdict == Verdict.Pass && LeavesFailuresToChance(scenario))
+        var judgement = StepVerdict.OfReplay(result.Judgement, LeavesFailuresToChance(scenario));
+        if (judgement.Verdict != result.Verdict)
         {
-            return new(played.Title, Verdict.Unclear, OnlyStarted);
+            return new(played.Title, judgement, OnlyStarted);
         }
 
         var ofUser = await watched.FindUserActionsAsync();
@@ -62,10 +63,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     }
 
     public static PlayOutcome Conclude(ScenarioResult result) =>
-        new(result.Scenario.Name, result.Verdict, Explain(result))
-        {
-            Unverified = result.Unverified,
-        };
+        new(result.Scenario.Name, result.Judgement, Explain(result));
 
     /// <summary>Whether the cluster injects failures, and no step causes or awaits one.</summary>
     private static bool LeavesFailuresToChance(Scenario scenario) =>

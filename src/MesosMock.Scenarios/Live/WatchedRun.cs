@@ -28,20 +28,21 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     }
 
     /// <summary>
-    /// Finds the action of the user that leaves a verdict unclear, since it may have caused or
-    /// mended a failure. Merely pausing the cluster can expire the framework's timers, but cannot
-    /// cause a pass.
+    /// Finds the actions of the user that may have caused or mended a failure. Merely pausing the
+    /// cluster can expire the framework's timers, but cannot cause a pass.
     /// </summary>
-    /// <returns>Null if the verdict stands.</returns>
-    public static Doubt? FindDoubt(
-        Verdict verdict, bool hasCrashed, bool hasLintError, IEnumerable<DoneAction> ofUser)
+    public static Circumstances CircumstancesOf(IReadOnlyList<DoneAction> ofUser)
     {
-        var isPass = verdict == Verdict.Pass;
-        var mayBeOfUser =
-            isPass ? !hasCrashed : Verdicts.IsExcusable(verdict, hasCrashed, hasLintError);
-        var other = ofUser.FirstOrDefault(action =>
-            isPass ? action.Parsed.Action.Info.HasStory : !action.Parsed.Action.Info.IsQuestion);
-        return mayBeOfUser && other is not null ? Doubt.OfOtherAction($"your {other.Name}") : null;
+        return new()
+        {
+            Disturbance = FindFirst(info => !info.IsQuestion),
+            Help = FindFirst(info => info.HasStory),
+        };
+
+        Doubt? FindFirst(Func<ActionInfo, bool> counts) =>
+            ofUser.FirstOrDefault(action => counts(action.Parsed.Action.Info)) is { } first
+                ? Doubt.OfOtherAction($"your {first.Name}")
+                : null;
     }
 
     /// <summary>Adjusts the outcome of a scenario for the user's actions.</summary>
@@ -50,10 +51,19 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     {
         var hasLintError =
             CheckVerdict.FindingsOf(result).Any(found => found.Finding.Severity == Severity.Error);
-        var doubt = FindDoubt(outcome.Verdict, result.Framework.HasExited, hasLintError, ofUser);
-        return doubt is null
-            ? outcome
-            : new(outcome.Title, Verdict.Unclear, $"{doubt.Text}: {outcome.Sentence}");
+        var circumstances = CircumstancesOf([.. ofUser]) with
+        {
+            HasCrashed = result.Framework.HasExited,
+            HasLintError = hasLintError,
+        };
+        var weighed = Verdicts.Weigh(outcome.Judgement, circumstances);
+        if (ReferenceEquals(weighed, outcome.Judgement))
+        {
+            return outcome;
+        }
+
+        var unclear = weighed with { Unverified = [] };
+        return new(outcome.Title, unclear, $"{weighed.Doubt?.Text}: {outcome.Sentence}");
     }
 
     /// <summary>Whether a scenario has run the action of a journal entry, and that breaks

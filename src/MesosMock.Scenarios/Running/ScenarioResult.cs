@@ -195,6 +195,8 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
     /// <summary>Why the step did not pass, in a sentence; null if only its details tell.</summary>
     public string? Reason => Problem?.Text ?? Because ?? Violation;
 
+    public bool HasEndedScenario => Verdict is Verdict.Unclear or Verdict.NotApplicable;
+
     /// <summary>Whether the step is optional and could not be run.</summary>
     public bool IsLeftOut { get; init; }
 

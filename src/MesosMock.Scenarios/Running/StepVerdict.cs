@@ -59,7 +59,6 @@ internal static class StepVerdict
 
     /// <summary>A replay whose steps neither cause nor await a failure has tested only the
     /// framework's start.</summary>
-    /// <inheritdoc cref="Verdicts.Weigh" path="/returns"/>
     public static Judgement OfReplay(Judgement judgement, bool leavesFailuresToChance) =>
         judgement.Verdict == Verdict.Pass && leavesFailuresToChance ? Verdicts.Broken : judgement;
 }

@@ -16,16 +16,18 @@ internal interface ITestHost
 }
 
 /// <param name="Title">Names the check or the scenario.</param>
-/// <param name="Verdict">The verdict; <see cref="Verdict.Skipped"/> if the check or scenario was
+/// <param name="Judgement">The verdict; <see cref="Verdict.Skipped"/> if the check or scenario was
 /// not run.</param>
 /// <param name="Sentence">The reason for the verdict.</param>
-internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentence)
+internal sealed record PlayOutcome(string Title, Judgement Judgement, string Sentence)
 {
     public static PlayOutcome Cancelled { get; } = Refuse("it has no verdict");
 
+    public Verdict Verdict => Judgement.Verdict;
+
     public IReadOnlyList<string> Details { get; init; } = [];
 
-    public IReadOnlyList<string> Unverified { get; init; } = [];
+    public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
     /// <summary>Whether no check has the requested name.</summary>
     public bool IsUnknown { get; init; }
@@ -38,5 +40,5 @@ internal sealed record PlayOutcome(string Title, Verdict Verdict, string Sentenc
     /// the request.</summary>
     public OtherCluster? OtherCluster { get; init; }
 
-    public static PlayOutcome Refuse(string reason) => new(Title: "", Verdict.Skipped, reason);
+    public static PlayOutcome Refuse(string reason) => new(Title: "", Verdicts.Skipped, reason);
 }

@@ -157,7 +157,7 @@ internal sealed class TestHandlers(EndpointServices services)
 
     private async Task<ControlAnswer> AnswerAsync(HttpContext context, PlayOutcome outcome)
     {
-        var (title, verdict, sentence) = outcome;
+        var (title, (verdict, _, _), sentence) = outcome;
         switch (verdict)
         {
             case Verdict.Skipped when outcome.IsUnknown:

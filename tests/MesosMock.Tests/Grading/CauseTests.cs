@@ -167,10 +167,8 @@ public sealed class CauseTests
         bool isStated)
     {
         var seen = SeenFramework.None with { HasStatedHealth = isStated };
-        var check = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Pass, "")
-        {
-            Unverified = ["that job-1 ran again"],
-        };
+        var pass = new Judgement(Verdict.Pass) { Unverified = ["that job-1 ran again"] };
+        var check = new CheckResult(CheckCatalogue.TaskFailed, pass, "");
         var grade = new GradeResult(Quick(), FrameworkFacts.Typical with { Seen = seen }, [check]);
 
         var text = Assert.Single(GradeText.Rest(grade));
@@ -243,7 +241,7 @@ public sealed class CauseTests
     [InlineData(true, Verdict.Pass, false)]
     internal void A_clean_summary_tells_of_more_checks(bool isFull, Verdict verdict, bool expected)
     {
-        var check = new CheckResult(CheckCatalogue.TaskFailed, verdict, "");
+        var check = new CheckResult(CheckCatalogue.TaskFailed, new(verdict), "");
 
         var grade = new GradeResult(isFull ? Full() : Quick(), FrameworkFacts.Typical, [check]);
 
@@ -258,7 +256,8 @@ public sealed class CauseTests
     {
         var grade = await RunAsync(new(Bug.RelaunchesWithoutPause), Only("crash-loop"));
         var noisy = grade.Checks[0];
-        var weak = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Weak, "it does not pause")
+        var weak = new CheckResult(
+            CheckCatalogue.TaskFailed, new(Verdict.Weak), "it does not pause")
         {
             Findings = hasWarning ? noisy.Findings : [],
         };

@@ -189,7 +189,7 @@ public sealed class CheckTests
         var played = check.Played! with { Output = ["started", "TypeError"] }; // it was played
         var file = new CheckFile(check.Check, grade.Facts, plan);
 
-        var judged = new CheckVerdict(check.Check, file, grade.Facts, played).Judge();
+        var judged = CheckResults.Of(check.Check, file, grade.Facts, played);
 
         Assert.Equal(Verdict.Pass, judged.Verdict);
         Assert.Equal(isQuoted, judged.Sentence.Contains("it wrote last: TypeError"));

@@ -74,9 +74,8 @@ public sealed class FittingFixTests
         check = check with
         {
             Played = check.Played! with { Wire = wire },
-            Verdict = Verdict.Fail,
+            Judgement = new(Verdict.Fail, new(problem, "flawed")),
             Damage = Damage.Lost,
-            Problem = new(problem, "flawed"),
         };
 
         Assert.StartsWith("Forget the tasks", new CauseText(Cause.Of(check)).Remedy);
@@ -90,9 +89,8 @@ public sealed class FittingFixTests
     {
         var check = (await RunAsync(new(), Only(id))).Checks[0] with
         {
-            Verdict = Verdict.Fail,
+            Judgement = new(Verdict.Fail, new(ProblemKind.UpdateUnacknowledged, "flawed")),
             Damage = Damage.Wrong,
-            Problem = new(ProblemKind.UpdateUnacknowledged, "flawed"),
         };
 
         Assert.Equal(expected, new CauseText(Cause.Of(check)).Remedy.Contains("Acknowledge"));

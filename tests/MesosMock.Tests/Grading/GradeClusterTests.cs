@@ -42,7 +42,8 @@ public sealed class GradeClusterTests
         var facts = FrameworkFacts.Typical;
 
         var shown = Read(new CheckFile(plan.Checks[0], facts, plan).Show());
-        var found = Read(FindingFile.Write(new(plan.Checks[0], Verdict.Fail, ""), facts, plan));
+        var failed = new CheckResult(plan.Checks[0], new(Verdict.Fail), "");
+        var found = Read(FindingFile.Write(failed, facts, plan));
 
         Assert.All([plan.Server, shown, found], server =>
         {

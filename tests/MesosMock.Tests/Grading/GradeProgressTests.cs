@@ -78,7 +78,7 @@ public sealed class GradeProgressTests : IDisposable
     {
         var plan = SimulatedGrade.Only("task-failed");
         using var progress = new GradeProgress(plan, _output, isTerminal: true, _time);
-        progress.OnResult(new(plan.Checks[0], Verdict.Fail, ""));
+        progress.OnResult(new(plan.Checks[0], new(Verdict.Fail), ""));
 
         progress.OnBegin(plan.Checks[0]);
 

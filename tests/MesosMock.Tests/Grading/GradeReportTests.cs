@@ -18,7 +18,8 @@ public sealed class GradeReportTests
         var grade = await RunAsync(
             new(Bug.StaysOnItsAgent) { Name = Name, TaskName = Name },
             Only("baseline", "agent-dies", "agent-gone", "kill-lost"));
-        var other = grade.Checks[3] with { Verdict = Verdict.NotApplicable, Sentence = "no KILL" };
+        var other =
+            grade.Checks[3] with { Judgement = Verdicts.NotApplicable, Sentence = "no KILL" };
         return grade with { Checks = [.. grade.Checks.Take(3), other] };
     });
 

@@ -5,14 +5,14 @@ public sealed class RepetitionTests
     [Fact]
     public void The_grade_report_states_the_outcome_of_repeating_a_failed_check()
     {
-        var first = new CheckResult(CheckCatalogue.TaskFailed, Verdict.Fail, "why")
+        var first = new CheckResult(CheckCatalogue.TaskFailed, new(Verdict.Fail), "why")
         {
             Damage = Damage.Lost,
         };
         CheckResult[] seconds =
         [
-            first, first with { Damage = Damage.Dead }, new(first.Check, Verdict.Pass, ""),
-            new(first.Check, Verdict.Unclear, "why"),
+            first, first with { Damage = Damage.Dead }, new(first.Check, new(Verdict.Pass), ""),
+            new(first.Check, new(Verdict.Unclear), "why"),
         ];
 
         var told = seconds.Select(second => (first with { SecondRun = second }).Repetition);

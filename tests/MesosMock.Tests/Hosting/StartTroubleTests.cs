@@ -113,7 +113,7 @@ public sealed class StartTroubleTests
             LikelyCause = "its port is in use",
             LogFile = "out/check.log",
         };
-        var checks = plan.Checks.Select(check => CheckVerdict.JudgeFailedStart(check, start));
+        var checks = plan.Checks.Select(check => CheckResults.OfFailedStart(check, start));
 
         var lines = GradeText.Summary(new(plan, FrameworkFacts.Typical, [.. checks])).ToList();
 

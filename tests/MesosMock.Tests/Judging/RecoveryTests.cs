@@ -19,8 +19,19 @@ public sealed class RecoveryTests
     [InlineData(true, false, false)]
     [InlineData(false, true, false)]
     public void A_failed_verdict_cannot_be_excused_if_there_was_a_crash_or_a_lint_error(
-        bool crash, bool lint, bool isExcusable) =>
-        Assert.Equal(isExcusable, Verdicts.IsExcusable(Verdict.Fail, crash, lint));
+        bool crash, bool lint, bool isExcusable)
+    {
+        var circumstances = new Circumstances
+        {
+            Disturbance = Doubt.NextAction,
+            HasCrashed = crash,
+            HasLintError = lint,
+        };
+
+        var weighed = Verdicts.Weigh(new(Verdict.Fail), circumstances);
+
+        Assert.Equal(isExcusable ? Verdict.Unclear : Verdict.Fail, weighed.Verdict);
+    }
 
     [SampledTheory(3)]
     [InlineData("agents partition agent({agent}) --return-after 100s")]

@@ -6,6 +6,10 @@ namespace MesosMock.Scenarios.Grading;
 internal sealed class CheckSentences(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
+    public const string NoFinding = "no error and no warning";
+
+    private const string Policy = "that may be its policy";
+
     // A recovery faster than this is reported as immediate.
     private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
 
@@ -18,7 +22,90 @@ internal sealed class CheckSentences(
     public static string? ExitOf(SeenFramework framework) =>
         framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
 
-    public static string Explain(StepResult step, CheckStep source)
+    /// <summary>Why a scenario did not get to its end.</summary>
+    public static string WhyStopped(ScenarioResult result)
+    {
+        var step = result.Steps.FirstOrDefault(step => step.HasEndedScenario);
+        if (step is null)
+        {
+            return result.AbortReason ?? "";
+        }
+
+        var judged = step.Doubt?.Text ?? step.Problem?.Text;
+        var exit = ExitOf(result.Framework);
+        var details = $"{step.Text}: {string.Join("; ", step.Details)}";
+        return judged ?? exit ?? step.Because ?? details;
+    }
+
+    public static Doubt DoubtOfFailedStart(ScenarioResult start)
+    {
+        var advice = StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "";
+        return Doubt.OfFailedStart(WhyStopped(start) + advice);
+    }
+
+    public static string DescribeBaseline(CheckResult judged, FrameworkFacts facts) =>
+        judged.Reason switch
+        {
+            CheckReason.Linted linted => Describe(linted),
+            CheckReason.NeverSteady => facts.AbortReason ?? "",
+            CheckReason.Flapped =>
+                $"it did not stay steady: {facts.Flaps} times it subscribed again, or launched "
+                    + "and killed a second copy of a task",
+            _ => NoFinding,
+        };
+
+    /// <summary>The sentence of a verdict, without what it has not verified.</summary>
+    public string Describe(CheckResult judged) => judged.Reason switch
+    {
+        CheckReason.Excused(var doubt) => doubt.Text,
+        CheckReason.Linted linted when judged.HasRecovered && check.Ending != Ending.Open =>
+            $"{DescribeRecovery()}, but {Describe(linted)}",
+        CheckReason.Linted linted => Describe(linted),
+        CheckReason.Exited => ExitOf(Framework)!, // it has exited
+        CheckReason.GaveUp => DescribeGivingUp(judged.Output),
+        CheckReason.EndedEarly => "its work was over before the fault could show",
+        CheckReason.NotInjected => $"the failure could not be injected: {WhyStopped(result)}",
+        CheckReason.UnmetNeed(var step) => ExplainUnmetNeed(step),
+        CheckReason.UnmetClaim(var step, var source) =>
+            Explain(step, source) + DescribeLaunches(judged.Damage),
+        CheckReason.Slow(var step) => DescribeSlowness(step),
+        CheckReason.Harmed(var problem) => problem.Text,
+        CheckReason.Unmended(var problem) => Describe(problem),
+        CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
+        CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
+        CheckReason.NotLive notLive => Describe(notLive, judged.Verdict),
+        _ => DescribeRecovery(),
+    };
+
+    private static string Describe(CheckReason.Linted linted)
+    {
+        var (worst, others) = linted;
+        var more = others > 0 ? $", and {Counts.Of(others, "more finding")}" : "";
+        return $"{worst.Message} ({worst.Rule}){more}";
+    }
+
+    private string Describe(CheckReason.NotLive notLive, Verdict verdict)
+    {
+        var fault = notLive.IsAfterRestart ? "its process was restarted" : "a task failed";
+        var sentence =
+            $"it seemed to have recovered, but then {fault}: {Describe(notLive.Problem)}";
+        return verdict == Verdict.Weak ? $"{sentence}; {Policy}" : sentence;
+    }
+
+    private string DescribeGivingUp(IReadOnlyList<string> output)
+    {
+        var lastLine = output is [.., var line] ? $"; it wrote last: {line}" : "";
+        return $"the job gave up or crashed, with exit code {Framework.ExitCode}{lastLine}";
+    }
+
+    private string DescribeSlowness(StepResult step) =>
+        $"{DescribeRecoveryTime(step)}; the limit for a pass is {DurationText.Format(file.Prompt)}";
+
+    private string DescribePolicy() => file.IsTimeoutTooShort
+        ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"
+        : Policy;
+
+    private static string Explain(StepResult step, CheckStep source)
     {
         var reason = step.Because ?? "";
         if (source.BecauseWithCount is { } template)
@@ -37,7 +124,7 @@ internal sealed class CheckSentences(
         return wasLate ? $"{reason}; it took {time}" : $"{reason}; waited for {time}";
     }
 
-    public string ExplainUnmetNeed(StepResult step)
+    private string ExplainUnmetNeed(StepResult step)
     {
         foreach (var (wait, source) in result.Steps.Zip(file.OwnSteps))
         {
@@ -51,11 +138,11 @@ internal sealed class CheckSentences(
         return step.Because ?? step.Details[0];
     }
 
-    public string Describe(Problem problem) => problem.IsFinal
+    private string Describe(Problem problem) => problem.IsFinal
         ? problem.Text
         : $"{problem.Text}; waited for {DurationText.Format(file.Timeout)}";
 
-    public string DescribeLaunches(Damage damage)
+    private string DescribeLaunches(Damage? damage)
     {
         if (damage != Damage.Twice)
         {
@@ -68,7 +155,7 @@ internal sealed class CheckSentences(
 
     /// <summary>Distinguishes a framework that has forgotten its work from one that got no
     /// offer.</summary>
-    public string DescribeOffers()
+    private string DescribeOffers()
     {
         var timeline = result.Timeline;
         var offers = timeline.Count(Timeline.Offers);
@@ -84,7 +171,7 @@ internal sealed class CheckSentences(
             + $"{timeline.Count("RECONCILE")} RECONCILE";
     }
 
-    public string DescribeRecovery()
+    private string DescribeRecovery()
     {
         if (check.MayExit && Framework.HasExited && Framework.ExitCode != facts.Seen.ExitCode)
         {
@@ -120,7 +207,7 @@ internal sealed class CheckSentences(
         return $"subscribed again {Watch.Text(time)} after the failure began";
     }
 
-    public string DescribeRecoveryTime(StepResult step)
+    private string DescribeRecoveryTime(StepResult step)
     {
         // Subtract the quiet period that the step also waited for, unless the framework's process
         // has exited.

@@ -111,26 +111,31 @@ internal sealed record GradeResult(
 
 /// <summary>The result of a check.</summary>
 /// <param name="Check">The check.</param>
-/// <param name="Verdict">The check's verdict; reports call <see cref="Verdict.Unclear"/>
-/// unclear.</param>
+/// <param name="Judgement">The check's verdict.</param>
 /// <param name="Sentence">The reason for the verdict, with names and times.</param>
-internal sealed record CheckResult(Check Check, Verdict Verdict, string Sentence)
+internal sealed record CheckResult(Check Check, Judgement Judgement, string Sentence)
 {
     public const string Unclear = "unclear";
+
+    public Verdict Verdict => Judgement.Verdict;
+
+    /// <summary>What has decided the verdict; null for a plain pass, and if the check was not
+    /// played.</summary>
+    public CheckReason? Reason { get; init; }
 
     /// <summary>The damage that the check found; null unless the check failed.</summary>
     public Damage? Damage { get; init; }
 
     /// <summary>Why the framework was not steady, if that decided the verdict; otherwise
     /// null.</summary>
-    public Problem? Problem { get; init; }
+    public Problem? Problem => Judgement.Problem;
 
     /// <summary>Why the result cannot be blamed on the framework; null for no such
     /// reason.</summary>
-    public Doubt? Doubt { get; init; }
+    public Doubt? Doubt => Judgement.Doubt;
 
     /// <inheritdoc cref="Judgement.Unverified"/>
-    public IReadOnlyList<string> Unverified { get; init; } = [];
+    public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
     /// <summary>The verdict's sentence, without the note on what was not verified.</summary>
     public string Outcome

@@ -407,5 +407,5 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     }
 
     private FrameworkFacts Aborted(string? why = null) =>
-        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckVerdict.WhyStopped(LastRun) };
+        new(FrameworkKind.Service, "") { AbortReason = why ?? CheckSentences.WhyStopped(LastRun) };
 }

@@ -137,7 +137,7 @@ internal sealed class FreshPlayer(
             // Retry once, since the framework may have failed to start only because the computer
             // was busy.
             result = await UseAsync(check, bed => StartAndPlayAsync(bed, check, facts));
-            var reason = CheckVerdict.WhyStopped(result.Played!); // it was played
+            var reason = CheckSentences.WhyStopped(result.Played!); // it was played
             var guess = result.ExitCode is null ? "" : ", as if it had a fixed port";
             await StopIfAsync(
                 result.HasFailedToStart,
@@ -166,7 +166,7 @@ internal sealed class FreshPlayer(
         await StopIfStateIsSharedAsync(started);
         return started.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckVerdict.JudgeFailedStart(check, started);
+            : CheckResults.OfFailedStart(check, started);
     }
 
     private Task StopIfStateIsSharedAsync(ScenarioResult result) => StopIfAsync(
@@ -235,7 +235,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
     /// </summary>
     public static CheckResult ExcuseAbsence(CheckResult unclear, CheckResult? last) =>
         last is { Check.MayExit: true }
-            ? new(unclear.Check, Verdict.NotApplicable, "the framework left in an earlier check")
+            ? new(unclear.Check, Verdicts.NotApplicable, "the framework left in an earlier check")
             : unclear;
 
     private async Task<CheckResult> PlayAfterAsync(Task earlier, Check check, FrameworkFacts facts)
@@ -260,7 +260,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
             return _lastResult;
         }
 
-        return ExcuseAbsence(new(check, Verdict.Unclear, _abortReason), _lastResult);
+        return ExcuseAbsence(new(check, Verdicts.Broken, _abortReason), _lastResult);
     }
 
     /// <returns>Why the framework is not steady again; null if it is.</returns>
@@ -270,7 +270,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
         return IsReady(healed)
             ? null
             : "the framework is not steady since an earlier check, and grade can only restart a "
-                + $"command after --: {CheckVerdict.WhyStopped(healed)}";
+                + $"command after --: {CheckSentences.WhyStopped(healed)}";
     }
 }
 
@@ -290,7 +290,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     {
         if (check.IsFromStart)
         {
-            return new(check, Verdict.NotApplicable, "the check needs a start without old state");
+            return new(check, Verdicts.NotApplicable, "the check needs a start without old state");
         }
 
         await _turn.WaitAsync();
@@ -353,12 +353,12 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
         // the next start fail, too.
         if (_lastStart is { Verdict: not Verdict.Pass } failedStart)
         {
-            return CheckVerdict.JudgeFailedStart(check, failedStart);
+            return CheckResults.OfFailedStart(check, failedStart);
         }
 
         _lastStart = await BaselineRun.StartAsync(bed, facts);
         return _lastStart.Verdict == Verdict.Pass
             ? await bed.PlayAsync(check, facts, isSteady: true)
-            : CheckVerdict.JudgeFailedStart(check, _lastStart);
+            : CheckResults.OfFailedStart(check, _lastStart);
     }
 }

@@ -1,6 +1,7 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Turns the result of a check's scenario into the check's verdict.</summary>
+/// <summary>Turns the result of a check's scenario into the check's verdict, with a typed
+/// reason. <see cref="CheckResults"/> adds the sentence.</summary>
 /// <param name="check">The check.</param>
 /// <param name="file">The check's steps and limits.</param>
 /// <param name="facts">The framework.</param>
@@ -10,8 +11,6 @@ internal sealed class CheckVerdict(
 {
     /// <summary>The lint rule for a framework that resubscribes without its framework id.</summary>
     public const string NewIdRule = "SUB-NEW-ID";
-
-    private CheckSentences Sentences => new(check, file, facts, result);
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
@@ -36,49 +35,52 @@ internal sealed class CheckVerdict(
             .Where(proven => name is null || proven.Finding.Framework == name);
     }
 
-    /// <summary>Why a scenario did not get to its end.</summary>
-    public static string WhyStopped(ScenarioResult result)
-    {
-        var step = result.Steps.FirstOrDefault(HasEndedScenario);
-        if (step is null)
-        {
-            return result.AbortReason ?? "";
-        }
-
-        var judged = step.Doubt?.Text ?? step.Problem?.Text;
-        var exit = CheckSentences.ExitOf(result.Framework);
-        var details = $"{step.Text}: {string.Join("; ", step.Details)}";
-        return judged ?? exit ?? step.Because ?? details;
-    }
-
     /// <summary>The verdict on the baseline, in which no fault was injected.</summary>
     public static CheckResult JudgeBaseline(FrameworkFacts facts, ScenarioResult result)
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
         var calm = CreateResult(CheckCatalogue.Baseline, result, findings);
-        if (facts.AbortReason is not { } abortReason)
+        if (facts.AbortReason is null)
         {
             return JudgeFindings(calm, findings, Severity.Error)
                 ?? JudgeFindings(calm, findings, Severity.Warning)
                 ?? JudgeFlaps(calm, facts.Flaps)
-                ?? calm with { Sentence = "no error and no warning" };
+                ?? calm;
         }
 
         if (result.Framework.HasExited)
         {
-            return Failed(calm, Damage.Dead, abortReason);
+            return Failed(calm, Damage.Dead, new CheckReason.NeverSteady());
         }
 
-        return JudgeFindings(calm, findings, Severity.Error) ?? Unclear(calm, abortReason);
+        return JudgeFindings(calm, findings, Severity.Error)
+            ?? calm with { Judgement = Verdicts.Broken, Reason = new CheckReason.NeverSteady() };
     }
 
     /// <summary>The verdict on a check whose framework did not get steady before it.</summary>
     public static CheckResult JudgeFailedStart(Check check, ScenarioResult start)
     {
-        var advice = StaleState.IsShownBy(start.Framework) ? $"; {StaleState.Advice}" : "";
-        var doubt = Doubt.OfFailedStart(WhyStopped(start) + advice);
+        var doubt = CheckSentences.DoubtOfFailedStart(start);
         var plain = CreateResult(check, start, findings: []);
         return Unclear(plain, doubt) with { HasFailedToStart = true };
+    }
+
+    /// <summary>Weighs a check that was played in the user's own cluster.</summary>
+    /// <param name="judged">The result without outside causes.</param>
+    /// <param name="outside">The user's actions, and other disturbances.</param>
+    /// <inheritdoc cref="Verdicts.Weigh" path="/returns"/>
+    public static Judgement JudgeLive(CheckResult judged, Circumstances outside)
+    {
+        if (judged.Doubt is { Kind: not DoubtKind.NotInjected })
+        {
+            return judged.Judgement;
+        }
+
+        return Verdicts.Weigh(judged.Judgement, outside with
+        {
+            HasCrashed = judged.Problem is { Damage: Damage.Dead },
+            HasLintError = judged is { Verdict: Verdict.Fail, Rule: not null },
+        });
     }
 
     public CheckResult Judge()
@@ -90,7 +92,9 @@ internal sealed class CheckVerdict(
         var isExcusable = judged.Verdict is Verdict.Weak or Verdict.Unclear;
         if (isExcusable && result.Standstill is { } doubt)
         {
-            return Unclear(CreateResult(check, result, findings: []), doubt);
+            var weighed = Verdicts.Weigh(new(judged.Verdict), new() { Disturbance = doubt });
+            var plain = CreateResult(check, result, findings: []);
+            return plain with { Judgement = weighed, Reason = new CheckReason.Excused(doubt) };
         }
 
         return judged;
@@ -132,23 +136,17 @@ internal sealed class CheckVerdict(
             }
         }
 
-        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Error, IsJob)));
-        candidates.Add(MentionRecovery(JudgeFindings(plain, findings, Severity.Warning)));
+        candidates.Add(JudgeFindings(plain, findings, Severity.Error, IsJob));
+        candidates.Add(JudgeFindings(plain, findings, Severity.Warning));
 
-        var worst = candidates.OfType<CheckResult>().MaxBy(RankOf);
-        var judged = worst ?? plain with { Sentence = Sentences.DescribeRecovery() };
+        var judged = candidates.OfType<CheckResult>().MaxBy(RankOf) ?? plain;
         if (judged.Verdict is not (Verdict.Pass or Verdict.Weak))
         {
             return judged;
         }
 
         var unverified = Framework.HasExited && !IsJob ? [] : FindUnverified();
-        return judged with
-        {
-            Unverified = unverified,
-            Outcome = judged.Sentence,
-            Sentence = judged.Sentence + JudgementText.NotVerified(unverified),
-        };
+        return judged with { Judgement = judged.Judgement with { Unverified = unverified } };
     }
 
     private List<string> FindUnverified()
@@ -180,15 +178,8 @@ internal sealed class CheckVerdict(
     }
 
     /// <returns>Null for a single flap, which may be an update of its FrameworkInfo.</returns>
-    private static CheckResult? JudgeFlaps(CheckResult calm, int flaps)
-    {
-        var sentence = $"it did not stay steady: {flaps} times it subscribed again, or launched "
-            + "and killed a second copy of a task";
-        return flaps > 1 ? Weak(calm, WeakReason.Other, sentence) : null;
-    }
-
-    private static bool HasEndedScenario(StepResult step) =>
-        step.Verdict is Verdict.Unclear or Verdict.NotApplicable;
+    private static CheckResult? JudgeFlaps(CheckResult calm, int flaps) =>
+        flaps > 1 ? Weak(calm, WeakReason.Other, new CheckReason.Flapped()) : null;
 
     private static (int Verdict, Damage? Damage) RankOf(CheckResult judged) =>
         (Verdicts.RankOf(judged.Verdict), judged.Damage);
@@ -202,12 +193,6 @@ internal sealed class CheckVerdict(
 
         return true;
     }
-
-    /// <summary>Adds to a verdict based on a lint finding that the framework did recover.</summary>
-    private CheckResult? MentionRecovery(CheckResult? judged) =>
-        judged is { HasRecovered: true, Check.Ending: not Ending.Open }
-            ? judged with { Sentence = $"{Sentences.DescribeRecovery()}, but {judged.Sentence}" }
-            : judged;
 
     /// <returns>Null if the framework has passed the last steps, or had none.</returns>
     private CheckResult? JudgeLiveness(CheckResult plain)
@@ -231,25 +216,22 @@ internal sealed class CheckVerdict(
 
         // The first liveness test fails a task, and the second one restarts the framework's
         // process.
-        var fault = step == steps[0] ? "a task failed" : "its process was restarted";
-        var sentence =
-            $"it seemed to have recovered, but then {fault}: {Sentences.Describe(problem)}";
+        var reason = new CheckReason.NotLive(problem, IsAfterRestart: step != steps[0]);
         plain = plain with
         {
-            Problem = problem,
             HasRecovered = false,
             HasFailedLiveness = true,
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork = true,
         };
         return step.Verdict == Verdict.Fail
-            ? Failed(plain, problem.Damage, sentence)
-            : Weak(plain, WeakReason.Other, $"{sentence}; that may be its policy");
+            ? Failed(plain, problem.Damage, reason, problem)
+            : Weak(plain, WeakReason.Other, reason, problem);
     }
 
     private static CheckResult CreateResult(
         Check check, ScenarioResult result, IReadOnlyList<ProvenFinding> findings) =>
-        new(check, Verdict.Pass, "")
+        new(check, new Judgement(Verdict.Pass), Sentence: "")
         {
             Duration = result.Duration,
             Evidence = result.Evidence,
@@ -272,14 +254,10 @@ internal sealed class CheckVerdict(
         }
 
         var (finding, evidence) = worst;
-        var sentence = $"{finding.Message} ({finding.Rule})";
-        if (found.Length > 1)
-        {
-            sentence += $", and {Counts.Of(found.Length - 1, "more finding")}";
-        }
-
         plain = plain with
         {
+            Judgement = Verdicts.Weigh(plain.Judgement, new() { Finding = severity }),
+            Reason = new CheckReason.Linted(finding, Others: found.Length - 1),
             Evidence = AddContext(evidence, plain.Evidence),
             Rule = finding.Rule,
         };
@@ -288,9 +266,9 @@ internal sealed class CheckVerdict(
         // only its outcome tells whether work is lost.
         var isJobWithNewId = isJob && finding.Rule == NewIdRule;
         var damage = isJobWithNewId ? Damage.Wrong : DamageOf(finding.Rule);
-        return severity == Severity.Error
-            ? Failed(plain, damage, sentence)
-            : Weak(plain, WeakReason.Noisy, sentence);
+        return plain.Verdict == Verdict.Fail
+            ? plain with { Damage = damage }
+            : plain with { WeakReason = WeakReason.Noisy };
     }
 
     /// <summary>Adds the scenario's journal entries to a lint finding's evidence, which alone does
@@ -314,33 +292,33 @@ internal sealed class CheckVerdict(
         _ => Damage.Wrong,
     };
 
-    private static CheckResult Failed(CheckResult plain, Damage damage, string sentence) =>
-        plain with { Verdict = Verdict.Fail, Damage = damage, Sentence = sentence };
+    private static CheckResult Failed(
+        CheckResult plain, Damage damage, CheckReason reason, Problem? problem = null) =>
+        plain with { Judgement = new(Verdict.Fail, problem), Damage = damage, Reason = reason };
 
-    private static CheckResult Weak(CheckResult plain, WeakReason reason, string sentence) =>
-        plain with { Verdict = Verdict.Weak, WeakReason = reason, Sentence = sentence };
+    private static CheckResult Weak(
+        CheckResult plain, WeakReason kind, CheckReason reason, Problem? problem = null) =>
+        plain with { Judgement = new(Verdict.Weak, problem), WeakReason = kind, Reason = reason };
 
-    private static CheckResult Unclear(CheckResult plain, string sentence) =>
-        plain with { Verdict = Verdict.Unclear, Sentence = sentence };
+    private static CheckResult Unclear(CheckResult plain, Doubt doubt, Problem? problem = null) =>
+        plain with
+        {
+            Judgement = new(Verdict.Unclear, problem, doubt),
+            Reason = new CheckReason.Excused(doubt),
+        };
 
-    private static CheckResult Unclear(CheckResult plain, Doubt doubt) =>
-        Unclear(plain, doubt.Text) with { Doubt = doubt };
+    private static CheckResult NotApplicable(CheckResult plain, CheckReason reason) =>
+        plain with { Judgement = Verdicts.NotApplicable, Reason = reason };
 
     private CheckResult JudgeExit(CheckResult plain)
     {
         if (IsJob && check.MayGiveUp && Framework.ExitCode != 0)
         {
-            var gaveUp = $"the job gave up or crashed, with exit code {Framework.ExitCode}";
-            var lastLine = plain.Output is [.., var line] ? $"; it wrote last: {line}" : "";
-            return plain with { Sentence = gaveUp + lastLine };
+            return plain with { Reason = new CheckReason.GaveUp() };
         }
 
-        var sentence = CheckSentences.ExitOf(Framework)!; // it has exited
-        return Failed(plain, Damage.Dead, sentence) with
-        {
-            Problem = Framework.Problem,
-            DecidingProblem = ProblemKind.ProcessEnded,
-        };
+        plain = plain with { DecidingProblem = ProblemKind.ProcessEnded };
+        return Failed(plain, Damage.Dead, new CheckReason.Exited(), Framework.Problem);
     }
 
     /// <returns>Null if the step has nothing to report.</returns>
@@ -353,7 +331,7 @@ internal sealed class CheckVerdict(
 
         if (step.Verdict == Verdict.Unclear && step.Doubt is { } doubt && !WaitsForVolume(step))
         {
-            return Unclear(plain, doubt) with { Problem = step.Problem };
+            return Unclear(plain, doubt, step.Problem);
         }
 
         if (step.Problem is { } problem)
@@ -364,10 +342,10 @@ internal sealed class CheckVerdict(
         // A framework that hangs after the first injected failure never reaches the second one, so
         // it is judged dead.
         var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
-        if (HasEndedScenario(step) && isHung && Framework.Problem is { } death)
+        if (step.HasEndedScenario && isHung && Framework.Problem is { } death)
         {
-            plain = plain with { Problem = death, DecidingProblem = death.Kind };
-            return Failed(plain, Damage.Dead, death.Text);
+            plain = plain with { DecidingProblem = death.Kind };
+            return Failed(plain, Damage.Dead, new CheckReason.Harmed(death), death);
         }
 
         // A short job may end before the fault affects it.
@@ -380,40 +358,32 @@ internal sealed class CheckVerdict(
         plain = plain with { DecidingClaim = step.Step.Because };
         return step.Verdict switch
         {
-            Verdict.NotApplicable =>
-                plain with { Verdict = step.Verdict, Sentence = Sentences.ExplainUnmetNeed(step) },
+            Verdict.NotApplicable => NotApplicable(plain, new CheckReason.UnmetNeed(step)),
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
             _ => JudgeWeakStep(plain, step, source),
         };
     }
 
-    private CheckResult JudgeNotInjected(CheckResult plain)
-    {
-        var sentence = $"the failure could not be injected: {WhyStopped(result)}";
-        return Unclear(plain, sentence) with { Doubt = Doubt.NotInjected };
-    }
+    private static CheckResult JudgeNotInjected(CheckResult plain) =>
+        Unclear(plain, Doubt.NotInjected) with { Reason = new CheckReason.NotInjected() };
 
     private CheckResult JudgeFailedStep(CheckResult plain, StepResult step, CheckStep source)
     {
-        var sentence =
-            CheckSentences.Explain(step, source) + Sentences.DescribeLaunches(source.Damage);
-        return Failed(plain, source.Damage, sentence) with
-        {
-            Problem = Framework.Problem is { EndsByItself: false } lasting ? lasting : null,
-        };
+        var lasting = Framework.Problem is { EndsByItself: false } problem ? problem : null;
+        return Failed(plain, source.Damage, new CheckReason.UnmetClaim(step, source), lasting);
     }
 
     private CheckResult? JudgeWeakStep(CheckResult plain, StepResult step, CheckStep source)
     {
         if (step.Step.Late is null)
         {
-            return Weak(plain, WeakReason.Other, CheckSentences.Explain(step, source));
+            return Weak(plain, WeakReason.Other, new CheckReason.UnmetClaim(step, source));
         }
 
         if (step.Because is not null)
         {
-            return Weak(plain, WeakReason.Slow, CheckSentences.Explain(step, source));
+            return Weak(plain, WeakReason.Slow, new CheckReason.UnmetClaim(step, source));
         }
 
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
@@ -426,9 +396,7 @@ internal sealed class CheckVerdict(
             return null;
         }
 
-        var limit = DurationText.Format(file.Prompt);
-        var sentence = $"{Sentences.DescribeRecoveryTime(step)}; the limit for a pass is {limit}";
-        return Weak(plain, WeakReason.Slow, sentence);
+        return Weak(plain, WeakReason.Slow, new CheckReason.Slow(step));
     }
 
     private TimeSpan FindWaitForReplacement(Lane lost)
@@ -459,12 +427,10 @@ internal sealed class CheckVerdict(
 
     private CheckResult JudgeProblem(CheckResult plain, Problem problem, CheckStep source)
     {
-        var sentence = Sentences.Describe(problem);
         var isWorkDamaged = problem.Damage is Damage.Lost or Damage.Twice;
         var isFinalForService = problem.IsFinal && !IsJob;
         plain = plain with
         {
-            Problem = problem,
             DecidingProblem = problem.Kind,
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork = isWorkDamaged && !isFinalForService,
@@ -472,7 +438,7 @@ internal sealed class CheckVerdict(
         var mayStillRelaunch = problem.Damage == Damage.Lost && !problem.IsFinal;
         if (!mayStillRelaunch)
         {
-            return Failed(plain, problem.Damage, sentence);
+            return Failed(plain, problem.Damage, new CheckReason.Unmended(problem), problem);
         }
 
         var isAtEndOfRound = source.AwaitsRecovery || Closing.Problem is not null;
@@ -482,13 +448,10 @@ internal sealed class CheckVerdict(
         var isExcused = file.MayWait || mayGiveUp;
         if (isAtEndOfRound && isExcused)
         {
-            var excuse = file.IsTimeoutTooShort
-                ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"
-                : "that may be its policy";
-            return Weak(plain, WeakReason.Other, $"{sentence}; {excuse}");
+            return Weak(plain, WeakReason.Other, new CheckReason.MayBePolicy(problem), problem);
         }
 
-        return Failed(plain, Damage.Lost, $"{sentence}; {Sentences.DescribeOffers()}");
+        return Failed(plain, Damage.Lost, new CheckReason.NotRelaunched(problem), problem);
     }
 
     private CheckResult JudgeEarlyEnd(CheckResult plain)
@@ -496,13 +459,10 @@ internal sealed class CheckVerdict(
         var problem = Framework.Job.CompareWith(facts.Seen.Job, Framework.Name ?? "");
         if (problem is not null)
         {
-            return Failed(plain with { IsAboutWork = true }, problem.Damage, problem.Text);
+            plain = plain with { IsAboutWork = true };
+            return Failed(plain, problem.Damage, new CheckReason.Harmed(problem));
         }
 
-        return plain with
-        {
-            Verdict = Verdict.NotApplicable,
-            Sentence = "its work was over before the fault could show",
-        };
+        return NotApplicable(plain, new CheckReason.EndedEarly());
     }
 }

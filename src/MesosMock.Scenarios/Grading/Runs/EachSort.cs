@@ -113,7 +113,7 @@ internal static class EachSort
             Duration = DurationOf(results),
             Outcome = sentence,
             Sentence = sentence + JudgementText.NotVerified(unverified),
-            Unverified = unverified,
+            Judgement = worst.Judgement with { Unverified = unverified },
         };
     }
 

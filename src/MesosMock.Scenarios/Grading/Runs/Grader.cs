@@ -65,14 +65,14 @@ internal sealed class Grader(
         catch (IOException error) when (_baseline is not null)
         {
             // The command of --reset has failed. That must not lose the results so far.
-            return Conclude(findings, Verdict.Unclear, error.Message);
+            return Conclude(findings, Verdicts.Broken, error.Message);
         }
         finally
         {
             await fresh.StopAsync();
         }
 
-        return Conclude(findings, Verdict.Skipped, Interrupted);
+        return Conclude(findings, Verdicts.Skipped, Interrupted);
     }
 
     /// <param name="bed">The mock of the baseline.</param>
@@ -85,7 +85,7 @@ internal sealed class Grader(
             OnHealthyAsStated = facts => early?.StartEarly(facts, plan.Jobs - 1),
         };
         _facts = await run.RunAsync();
-        _baseline = CheckVerdict.JudgeBaseline(_facts, run.Result);
+        _baseline = CheckResults.OfBaseline(_facts, run.Result);
         if (early is not null && _baseline.Verdict is not (Verdict.Pass or Verdict.Weak))
         {
             // Await the checks that started early: their results may never be requested, and a
@@ -165,7 +165,7 @@ internal sealed class Grader(
             return;
         }
 
-        var grade = Conclude([], Verdict.Skipped, Interrupted) with { Baseline = plan.Known };
+        var grade = Conclude([], Verdicts.Skipped, Interrupted) with { Baseline = plan.Known };
         var failures = grade.Causes
             .Select(cause => cause.Simplest)
             .Where(result => result.Check != CheckCatalogue.Baseline)
@@ -189,7 +189,7 @@ internal sealed class Grader(
     /// <summary>Builds the result of <c>grade</c>. Checks that have no result get the given verdict
     /// and reason.</summary>
     private GradeResult Conclude(
-        IEnumerable<ProvenFinding> findings, Verdict verdictOfRest, string why)
+        IEnumerable<ProvenFinding> findings, Judgement ofRest, string why)
     {
         var results = Results.ToDictionary(result => result.Check);
         var countedRules = Results
@@ -198,7 +198,7 @@ internal sealed class Grader(
             .Select(proven => proven.Finding.Rule)
             .ToHashSet();
         var checks = plan.Checks.Select(check =>
-            results.GetValueOrDefault(check) ?? new CheckResult(check, verdictOfRest, why));
+            results.GetValueOrDefault(check) ?? new CheckResult(check, ofRest, why));
         var unplanned = Results
             .Where(result => !plan.Checks.Contains(result.Check))
             .Where(result => result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear);
@@ -231,14 +231,14 @@ internal sealed class Grader(
     {
         if (_facts.AbortReason is { } why)
         {
-            var unclear = new CheckResult(check, Verdict.Unclear, $"it was never steady: {why}");
+            var unclear = new CheckResult(check, Verdicts.Broken, $"it was never steady: {why}");
             return Task.FromResult(Report(unclear));
         }
 
         var ofCluster = player is FreshPlayer ? null : GradeCluster.FindLack(plan.Server, check);
         if ((plan.FindObstacle(check, _facts) ?? ofCluster) is { } lack)
         {
-            return Task.FromResult(Report(new CheckResult(check, Verdict.NotApplicable, lack)));
+            return Task.FromResult(Report(new CheckResult(check, Verdicts.NotApplicable, lack)));
         }
 
         var required = check.Requires.Select(CheckCatalogue.Find).ToList();
@@ -296,7 +296,7 @@ internal sealed class Grader(
         var required = await Task.WhenAll(requiredRuns);
         if (FindUnmetRequirement(check, required) is { } lack)
         {
-            return Report(new CheckResult(check, Verdict.NotApplicable, lack));
+            return Report(new CheckResult(check, Verdicts.NotApplicable, lack));
         }
 
         var facts = await learnedFacts;
@@ -409,7 +409,7 @@ internal sealed class Grader(
             }
 
             var checks = plan.Checks.Select(check => _reported.GetValueOrDefault(check)
-                ?? new CheckResult(check, Verdict.Skipped, Interrupted));
+                ?? new CheckResult(check, Verdicts.Skipped, Interrupted));
             OnFinding?.Invoke(new GradeResult(plan, _facts, [.. checks]) { IsInterrupted = true });
         }
     }

@@ -69,7 +69,7 @@ internal sealed class TestBed(
             await PlayAsync(assumptions, file.Repair);
         }
 
-        return new CheckVerdict(check, file, facts, played).Judge() with { Facts = facts };
+        return CheckResults.Of(check, file, facts, played) with { Facts = facts };
     }
 
     /// <summary>Judges a finished check of a service or a queue again, using facts that were
@@ -84,7 +84,7 @@ internal sealed class TestBed(
 
         var isSamePlay = DescribePlay(earlier) == DescribePlay(facts);
         return isSamePlay
-            ? new CheckVerdict(check, FileOf(facts), facts, played).Judge() with { Facts = facts }
+            ? CheckResults.Of(check, FileOf(facts), facts, played) with { Facts = facts }
             : null;
 
         CheckFile FileOf(FrameworkFacts known) => new(check, known, plan) { IsSteady = true };

@@ -25,6 +25,10 @@ internal static class Verdicts
     /// framework.</summary>
     public static Judgement Broken { get; } = new(Verdict.Unclear);
 
+    /// <summary>The framework that a user's test has started has exited, or has never
+    /// subscribed.</summary>
+    public static Judgement OfAbsentFramework { get; } = new(Verdict.Fail);
+
     /// <summary>Ranks a verdict; a worse verdict has a higher rank.</summary>
     public static int RankOf(Verdict verdict) => Array.IndexOf(BestFirst, verdict);
 
@@ -88,11 +92,6 @@ internal static class Verdicts
         judgement is { Verdict: Verdict.Fail, Problem: { IsOfStatedHealth: true } problem }
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
             : judgement;
-
-    /// <summary>Whether a cause outside the test, such as a stall of the mock or an action of the
-    /// user, makes a verdict unclear. Such a doubt hides no crash and no lint error.</summary>
-    public static bool IsExcusable(Verdict verdict, bool hasCrashed, bool hasLintError) =>
-        verdict is not (Verdict.Pass or Verdict.Skipped) && !hasCrashed && !hasLintError;
 
     private static Judgement With(Judgement pass, string unverified) =>
         pass with { Unverified = [.. pass.Unverified, unverified] };

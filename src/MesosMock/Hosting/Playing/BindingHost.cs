@@ -42,7 +42,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             var reason = live.Supervisor?.Process?.ExitCode is { } code
                 ? FailureText.OfExit(code)
                 : $"no framework subscribed in {DurationText.Format(SubscribeTimeout)}";
-            return new PlayOutcome($"check {id}", Verdict.Fail, reason);
+            return new PlayOutcome($"check {id}", Verdicts.OfAbsentFramework, reason);
         }
 
         var run = new CheckRun(new CheckEntry(id, check.Description), framework.Info.Name)
@@ -80,7 +80,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             {
                 // Fails at once if the framework has exited: the scenario runner would restart it,
                 // and so hide a crash.
-                return new(title, Verdict.Fail, FailureText.OfExit(code));
+                return new(title, Verdicts.OfAbsentFramework, FailureText.OfExit(code));
             }
 
             await using var runner =
@@ -169,10 +169,9 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             PlayFromStart = PlayFromStartAsync,
         };
         var result = await play.RunAsync(cancellationToken);
-        return new PlayOutcome(title, result.Verdict, ShortId.Words(result.Sentence))
+        return new PlayOutcome(title, result.Judgement, ShortId.Words(result.Sentence))
         {
             Details = [.. Explain(result), .. result.Notes, $"the check: {check.Description}"],
-            Unverified = result.Unverified,
             CoversExit = check.MayExit && live.Supervisor?.Process?.ExitCode is not null,
             OtherCluster = otherCluster,
         };

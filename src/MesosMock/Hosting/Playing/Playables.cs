@@ -92,9 +92,9 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
         }
 
         _facts = result.Facts;
-        var sentence = result.Sentence.Length > 0 ? result.Sentence : "no error and no warning";
+        var sentence = result.Sentence.Length > 0 ? result.Sentence : CheckSentences.NoFinding;
         Played = result.Played;
-        return new PlayOutcome(Check.Id, result.Verdict, sentence);
+        return new PlayOutcome(Check.Id, result.Judgement, sentence);
     }
 
     /// <summary>Whether the framework now subscribes differently, as it may after a bug fix. Its

@@ -39,7 +39,7 @@ internal sealed class TestPlayer(
             var endOrReplay = Task.WhenAny(end, _replays.Reader.WaitToReadAsync().AsTask());
             var outcome = problem is null
                 ? await PlayAsync(endOrReplay)
-                : new PlayOutcome(test.Entry.Id, Verdict.Unclear, problem);
+                : new PlayOutcome(test.Entry.Id, Verdicts.Broken, problem);
             if (_cluster is { } cluster)
             {
                 cluster.Checks.EndFirst(outcome);
