@@ -279,13 +279,13 @@ internal sealed class LivePlay(
         }
 
         var weighed = CheckVerdict.JudgeLive(result, outside);
-        if (ReferenceEquals(weighed, result.Judgement))
+        if (weighed.OutsideCause is not { } doubt)
         {
             return result;
         }
 
-        var unclear = weighed with { Problem = null, Unverified = [] };
-        return new(check, unclear, $"{weighed.Doubt?.Text}: {result.Sentence}");
+        var unclear = weighed.Judgement with { Problem = null, Unverified = [] };
+        return new(check, unclear, $"{doubt.Text}: {result.Sentence}");
     }
 
     /// <summary>Looks for disturbances from outside, since a check assumes a cluster of its own.

@@ -57,13 +57,13 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
             HasLintError = hasLintError,
         };
         var weighed = Verdicts.Weigh(outcome.Judgement, circumstances);
-        if (ReferenceEquals(weighed, outcome.Judgement))
+        if (weighed.OutsideCause is not { } doubt)
         {
             return outcome;
         }
 
-        var unclear = weighed with { Unverified = [] };
-        return new(outcome.Title, unclear, $"{weighed.Doubt?.Text}: {outcome.Sentence}");
+        var unclear = weighed.Judgement with { Unverified = [] };
+        return new(outcome.Title, unclear, $"{doubt.Text}: {outcome.Sentence}");
     }
 
     /// <summary>Whether a scenario has run the action of a journal entry, and that breaks

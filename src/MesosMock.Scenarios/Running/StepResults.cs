@@ -69,20 +69,20 @@ internal sealed class StepResults(
 
     private StepResult WithStall(StepResult result)
     {
-        if (subject.FindStall() is not { Disturbance: { } doubt } stall)
+        if (subject.FindStall() is not { } stall)
         {
             return result;
         }
 
         var weighed = StepVerdict.AfterStall(result.Judgement, stall);
-        if (ReferenceEquals(weighed, result.Judgement))
+        if (weighed.OutsideCause is not { } doubt)
         {
             return result;
         }
 
         return result with
         {
-            Judgement = weighed,
+            Judgement = weighed.Judgement,
             Details = [$"unclear: {doubt.Text}", .. result.Details],
         };
     }

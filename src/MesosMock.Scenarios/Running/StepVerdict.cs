@@ -39,12 +39,11 @@ internal static class StepVerdict
 
     /// <summary>The framework may have reacted to a stall of the mock, as by a new SUBSCRIBE. A
     /// verdict on its recovery stands, since that excludes the stalled time.</summary>
-    /// <inheritdoc cref="Verdicts.Weigh" path="/returns"/>
-    public static Judgement AfterStall(Judgement judgement, Circumstances stall)
+    public static Weighed AfterStall(Judgement judgement, Circumstances stall)
     {
         var isBad = judgement.Verdict is Verdict.Weak or Verdict.Fail;
         var isOfRecovery = judgement.Problem is { Kind: not ProblemKind.Removed };
-        return isBad && !isOfRecovery ? Verdicts.Weigh(judgement, stall) : judgement;
+        return isBad && !isOfRecovery ? Verdicts.Weigh(judgement, stall) : new(judgement);
     }
 
     /// <summary>The worst verdict of the steps. An abort makes it at least unclear.</summary>

@@ -66,7 +66,7 @@ internal sealed class TestHandlers(EndpointServices services)
             var failed = new FailedExpectation(
                 $"within {timeout.TotalSeconds:0.###} s", "an exit", [new(Error)], After: null);
             var report = await _answers.ReportAsync(context, failed);
-            return Fail(context, Verdict.Fail, Error, report);
+            return Fail(context, Verdicts.OfUnmetWait(doubt: null).Verdict, Error, report);
         }
 
         services.Loop.Scheduler?.IsExitExpected = true;

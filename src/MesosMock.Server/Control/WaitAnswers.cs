@@ -86,6 +86,7 @@ internal sealed class WaitAnswers(EndpointServices services)
 
         var noOffers = await ExplainOffersAsync(wait);
         var report = await ReportAsync(context, failed with { NoOffers = noOffers });
+        var judgement = Verdicts.OfUnmetWait(wait.Expression.Doubt);
         return ControlAnswer.Create(
             json =>
             {
@@ -94,8 +95,8 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
                 json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
                 json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
-                json.WriteString("unclear"u8, wait.Expression.Doubt?.Text);
-                json.WriteString("verdict"u8, wait.Expression.Doubt is null ? "fail" : "unclear");
+                json.WriteString("unclear"u8, judgement.Doubt?.Text);
+                json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
                 json.WriteString("expected"u8, failed.Expression);
                 json.WriteString("not_met"u8, failed.Time);
                 json.WriteStrings(StateWriter.NoOffers, noOffers);

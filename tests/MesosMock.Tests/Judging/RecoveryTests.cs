@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
@@ -15,22 +16,33 @@ public sealed class RecoveryTests
         Assert.Equal(worst, $"{Verdicts.Worst(verdicts.Split(' ').Select(Enum.Parse<Verdict>))}");
 
     [Theory]
-    [InlineData(false, false, true)]
-    [InlineData(true, false, false)]
-    [InlineData(false, true, false)]
-    public void A_failed_verdict_cannot_be_excused_if_there_was_a_crash_or_a_lint_error(
-        bool crash, bool lint, bool isExcusable)
+    [InlineData(Verdict.Fail, "disturbance", Verdict.Unclear)]
+    [InlineData(Verdict.Fail, "disturbance crash", Verdict.Fail)]
+    [InlineData(Verdict.Fail, "disturbance linter", Verdict.Fail)]
+    [InlineData(Verdict.Fail, "help warning", Verdict.Fail)]
+    [InlineData(Verdict.Pass, "disturbance", Verdict.Pass)]
+    [InlineData(Verdict.Pass, "help", Verdict.Unclear)]
+    [InlineData(Verdict.Pass, "warning", Verdict.Weak)]
+    [InlineData(Verdict.Pass, "warning disturbance", Verdict.Unclear)]
+    [InlineData(Verdict.Pass, "lapse disturbance", Verdict.Fail)]
+    [InlineData(Verdict.Unclear, "warning", Verdict.Weak)]
+    [InlineData(Verdict.Skipped, "disturbance help", Verdict.Skipped)]
+    internal void A_mistake_always_counts_and_an_outside_cause_hides_no_crash_or_error(
+        Verdict before, string seen, Verdict after)
     {
         var circumstances = new Circumstances
         {
-            Disturbance = Doubt.NextAction,
-            HasCrashed = crash,
-            HasLintError = lint,
+            Finding = seen.Contains("warning") ? Severity.Warning : null,
+            HasLapse = seen.Contains("lapse"),
+            HasCrashed = seen.Contains("crash"),
+            HasLintError = seen.Contains("linter"),
+            Disturbance = seen.Contains("disturbance") ? Doubt.NextAction : null,
+            Help = seen.Contains("help") ? Doubt.NextAction : null,
         };
 
-        var weighed = Verdicts.Weigh(new(Verdict.Fail), circumstances);
+        var weighed = Verdicts.Weigh(new(before), circumstances);
 
-        Assert.Equal(isExcusable ? Verdict.Unclear : Verdict.Fail, weighed.Verdict);
+        Assert.Equal(after, weighed.Judgement.Verdict);
     }
 
     [SampledTheory(3)]

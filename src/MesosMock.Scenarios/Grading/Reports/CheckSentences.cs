@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Grading;
@@ -18,9 +19,6 @@ internal sealed class CheckSentences(
     private SeenFramework Framework => result.Framework;
 
     private StepResult Closing => result.Steps[file.ClosingIndex];
-
-    public static string? ExitOf(SeenFramework framework) =>
-        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
 
     /// <summary>Why a scenario did not get to its end.</summary>
     public static string WhyStopped(ScenarioResult result)
@@ -51,7 +49,8 @@ internal sealed class CheckSentences(
             CheckReason.Flapped =>
                 $"it did not stay steady: {facts.Flaps} times it subscribed again, or launched "
                     + "and killed a second copy of a task",
-            _ => NoFinding,
+            null => NoFinding,
+            _ => throw new UnreachableException(),
         };
 
     /// <summary>The sentence of a verdict, without what it has not verified.</summary>
@@ -73,9 +72,13 @@ internal sealed class CheckSentences(
         CheckReason.Unmended(var problem) => Describe(problem),
         CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
-        CheckReason.NotLive notLive => Describe(notLive, judged.Verdict),
-        _ => DescribeRecovery(),
+        CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),
+        null => DescribeRecovery(),
+        _ => throw new UnreachableException(),
     };
+
+    private static string? ExitOf(SeenFramework framework) =>
+        framework.HasExited ? $"the process has exited with code {framework.ExitCode}" : null;
 
     private static string Describe(CheckReason.Linted linted)
     {
@@ -84,11 +87,11 @@ internal sealed class CheckSentences(
         return $"{worst.Message} ({worst.Rule}){more}";
     }
 
-    private string Describe(CheckReason.NotLive notLive, Verdict verdict)
+    private string Describe(CheckReason.FailedLiveness liveness, Verdict verdict)
     {
-        var fault = notLive.IsAfterRestart ? "its process was restarted" : "a task failed";
+        var fault = liveness.IsAfterRestart ? "its process was restarted" : "a task failed";
         var sentence =
-            $"it seemed to have recovered, but then {fault}: {Describe(notLive.Problem)}";
+            $"it seemed to have recovered, but then {fault}: {Describe(liveness.Problem)}";
         return verdict == Verdict.Weak ? $"{sentence}; {Policy}" : sentence;
     }
 

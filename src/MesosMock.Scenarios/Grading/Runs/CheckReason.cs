@@ -51,6 +51,6 @@ internal abstract record CheckReason
 
     /// <summary>Only a liveness test has revealed the problem.</summary>
     /// <param name="Problem">The problem.</param>
-    /// <param name="IsAfterRestart">Whether that test was a restart, and no failed task.</param>
-    public sealed record NotLive(Problem Problem, bool IsAfterRestart) : CheckReason;
+    /// <param name="IsAfterRestart">True after a restart; false after a failed task.</param>
+    public sealed record FailedLiveness(Problem Problem, bool IsAfterRestart) : CheckReason;
 }

@@ -6,10 +6,12 @@ internal static class CheckResults
     public static CheckResult Of(
         Check check, CheckFile file, FrameworkFacts facts, ScenarioResult played)
     {
-        var judged = new CheckVerdict(check, file, facts, played).Judge();
+        var ofFailedStart = CheckSentences.DoubtOfFailedStart(played);
+        var judged = new CheckVerdict(check, file, facts, played).Judge(ofFailedStart);
         var outcome = new CheckSentences(check, file, facts, played).Describe(judged);
         if (judged.Verdict is not (Verdict.Pass or Verdict.Weak))
         {
+            // Its outcome stays the whole sentence, also if a caller adds to that.
             return judged with { Sentence = outcome };
         }
 
@@ -30,7 +32,7 @@ internal static class CheckResults
     /// <inheritdoc cref="CheckVerdict.JudgeFailedStart"/>
     public static CheckResult OfFailedStart(Check check, ScenarioResult start)
     {
-        var judged = CheckVerdict.JudgeFailedStart(check, start);
-        return judged with { Sentence = judged.Doubt!.Text }; // a failed start is a doubt
+        var doubt = CheckSentences.DoubtOfFailedStart(start);
+        return CheckVerdict.JudgeFailedStart(check, start, doubt) with { Sentence = doubt.Text };
     }
 }

@@ -58,9 +58,8 @@ internal sealed class CheckVerdict(
     }
 
     /// <summary>The verdict on a check whose framework did not get steady before it.</summary>
-    public static CheckResult JudgeFailedStart(Check check, ScenarioResult start)
+    public static CheckResult JudgeFailedStart(Check check, ScenarioResult start, Doubt doubt)
     {
-        var doubt = CheckSentences.DoubtOfFailedStart(start);
         var plain = CreateResult(check, start, findings: []);
         return Unclear(plain, doubt) with { HasFailedToStart = true };
     }
@@ -68,12 +67,11 @@ internal sealed class CheckVerdict(
     /// <summary>Weighs a check that was played in the user's own cluster.</summary>
     /// <param name="judged">The result without outside causes.</param>
     /// <param name="outside">The user's actions, and other disturbances.</param>
-    /// <inheritdoc cref="Verdicts.Weigh" path="/returns"/>
-    public static Judgement JudgeLive(CheckResult judged, Circumstances outside)
+    public static Weighed JudgeLive(CheckResult judged, Circumstances outside)
     {
         if (judged.Doubt is { Kind: not DoubtKind.NotInjected })
         {
-            return judged.Judgement;
+            return new(judged.Judgement);
         }
 
         return Verdicts.Weigh(judged.Judgement, outside with
@@ -83,24 +81,23 @@ internal sealed class CheckVerdict(
         });
     }
 
-    public CheckResult Judge()
+    /// <param name="ofFailedStart">The doubt that applies if the opening steps have failed.</param>
+    public CheckResult Judge(Doubt ofFailedStart)
     {
-        var judged = JudgeSteps();
+        var judged = JudgeSteps(ofFailedStart);
 
         // If the mock has stalled, a weak verdict becomes unclear, since a lint warning may be
         // about the framework's reaction to the stall.
         var isExcusable = judged.Verdict is Verdict.Weak or Verdict.Unclear;
         if (isExcusable && result.Standstill is { } doubt)
         {
-            var weighed = Verdicts.Weigh(new(judged.Verdict), new() { Disturbance = doubt });
-            var plain = CreateResult(check, result, findings: []);
-            return plain with { Judgement = weighed, Reason = new CheckReason.Excused(doubt) };
+            return Unclear(CreateResult(check, result, findings: []), doubt);
         }
 
         return judged;
     }
 
-    private CheckResult JudgeSteps()
+    private CheckResult JudgeSteps(Doubt ofFailedStart)
     {
         ProvenFinding[] findings = [.. FindingsOf(result).Where(IsWorseThanBaseline)];
         var plain = CreateResult(check, result, findings) with
@@ -110,7 +107,7 @@ internal sealed class CheckVerdict(
         var openingSteps = result.Steps.Take(file.Opening.Count);
         if (result.HasNoFramework || openingSteps.Any(step => step.Verdict != Verdict.Pass))
         {
-            return JudgeFailedStart(check, result);
+            return JudgeFailedStart(check, result, ofFailedStart);
         }
 
         if (IsJob && plain.HasRecovered && result.Timeline.FirstFailure is null)
@@ -216,7 +213,7 @@ internal sealed class CheckVerdict(
 
         // The first liveness test fails a task, and the second one restarts the framework's
         // process.
-        var reason = new CheckReason.NotLive(problem, IsAfterRestart: step != steps[0]);
+        var reason = new CheckReason.FailedLiveness(problem, IsAfterRestart: step != steps[0]);
         plain = plain with
         {
             HasRecovered = false,
@@ -256,7 +253,7 @@ internal sealed class CheckVerdict(
         var (finding, evidence) = worst;
         plain = plain with
         {
-            Judgement = Verdicts.Weigh(plain.Judgement, new() { Finding = severity }),
+            Judgement = Verdicts.Weigh(plain.Judgement, new() { Finding = severity }).Judgement,
             Reason = new CheckReason.Linted(finding, Others: found.Length - 1),
             Evidence = AddContext(evidence, plain.Evidence),
             Rule = finding.Rule,

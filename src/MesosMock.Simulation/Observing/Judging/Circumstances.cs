@@ -27,3 +27,9 @@ internal sealed record Circumstances
 
     public bool HasMistake => HasLapse || Finding is not null;
 }
+
+/// <summary>The answer of <see cref="Verdicts.Weigh"/>.</summary>
+/// <param name="Judgement">The verdict with all that counts.</param>
+/// <param name="OutsideCause">What has made it unclear from outside the test; null for
+/// nothing.</param>
+internal sealed record Weighed(Judgement Judgement, Doubt? OutsideCause = null);

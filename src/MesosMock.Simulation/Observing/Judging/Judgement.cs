@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Judging;
 /// add new values at the end.</summary>
 /// <param name="Verdict">The verdict.</param>
 /// <param name="Problem">Why the framework is not steady; null if it is.</param>
-/// <param name="Doubt">Why the verdict is unclear; null for every other verdict.</param>
+/// <param name="Doubt">Why the framework may not be to blame; null for no such reason.</param>
 internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt? Doubt = null)
 {
     /// <summary>What a passing verdict could not verify, each as a clause that begins with

@@ -96,7 +96,7 @@ internal sealed class Recovery
         if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
         {
             var failed = Verdicts.Weigh(decision.Judgement, new() { Finding = Severity.Error });
-            return new(failed, IsFinal: true) { LintError = mistake };
+            return new(failed.Judgement, IsFinal: true) { LintError = mistake };
         }
 
         return decision;

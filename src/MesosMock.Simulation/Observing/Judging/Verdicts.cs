@@ -25,7 +25,7 @@ internal static class Verdicts
     /// framework.</summary>
     public static Judgement Broken { get; } = new(Verdict.Unclear);
 
-    /// <summary>The framework that a user's test has started has exited, or has never
+    /// <summary>A user's test finds that its framework has exited, or has never
     /// subscribed.</summary>
     public static Judgement OfAbsentFramework { get; } = new(Verdict.Fail);
 
@@ -48,8 +48,7 @@ internal static class Verdicts
     /// recovered or was excused. A cause outside the test makes the verdict unclear, but hides no
     /// crash and no lint error.
     /// </summary>
-    /// <returns>The same instance if the judgement stands.</returns>
-    public static Judgement Weigh(Judgement judgement, Circumstances circumstances)
+    public static Weighed Weigh(Judgement judgement, Circumstances circumstances)
     {
         var hasError = circumstances.HasLapse || circumstances.Finding == Severity.Error;
         if (circumstances.HasMistake)
@@ -68,9 +67,14 @@ internal static class Verdicts
             _ => circumstances.Disturbance,
         };
         return doubt is null
-            ? judgement
-            : judgement with { Verdict = Verdict.Unclear, Doubt = doubt };
+            ? new(judgement)
+            : new(judgement with { Verdict = Verdict.Unclear, Doubt = doubt }, doubt);
     }
+
+    /// <summary>The verdict on a test's wait that has ended unmet.</summary>
+    /// <param name="doubt">Why the framework is not to blame; null if it is.</param>
+    public static Judgement OfUnmetWait(Doubt? doubt) =>
+        new(doubt is null ? Verdict.Fail : Verdict.Unclear, Doubt: doubt);
 
     /// <summary>Adds to a pass what its failure has not tested.</summary>
     /// <param name="pass">The pass.</param>

@@ -115,7 +115,7 @@ internal sealed record StoryFacts(
     public TimeSpan BlamedFor { get; init; }
 
     /// <summary>Whether the framework had a problem, and has ended it.</summary>
-    public bool HasRecovered { get; init; }
+    public bool HasEndedProblem { get; init; }
 
     public bool IsRecoveryFirm { get; init; }
 
@@ -124,5 +124,5 @@ internal sealed record StoryFacts(
     public LastingProblem? LeftToNextAction { get; init; }
 
     public bool IsDead =>
-        Newest.Doubt is null && Problem is { Damage: Damage.Dead } or { IsFinal: true };
+        Newest.Doubt is null && Problem is ({ Damage: Damage.Dead } or { IsFinal: true });
 }

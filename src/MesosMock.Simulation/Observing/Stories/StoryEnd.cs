@@ -191,7 +191,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             HasCountedFailures = Failures.Count > 0,
             CopesWithRatio = copesWithRatio && cause.Rules is [],
             BlamedFor = _blamedFor,
-            HasRecovered = _recovery is not null,
+            HasEndedProblem = _recovery is not null,
             IsRecoveryFirm = _isRecoveryFirm,
             LeftToNextAction = FindLeftToNextAction(),
         };

@@ -17,7 +17,7 @@ internal static class StoryVerdict
         if (circumstances.HasMistake)
         {
             var weighed = Verdicts.Weigh(recovery.Judgement, circumstances);
-            return new(weighed, recovery) { HasMistake = true };
+            return new(weighed.Judgement, recovery) { HasMistake = true };
         }
 
         return isCallOwed && recovery.IsOver
@@ -101,8 +101,9 @@ internal static class StoryVerdict
 
     private static StoryRecovery DecideSteady(StoryFacts facts) => facts switch
     {
-        { HasRecovered: false, IsFollowed: true } => new(StoryState.UnharmedSoFar, Verdicts.Open),
-        { HasRecovered: false } => new(StoryState.Unharmed, facts.WorstPass),
+        { HasEndedProblem: false, IsFollowed: true } =>
+            new(StoryState.UnharmedSoFar, Verdicts.Open),
+        { HasEndedProblem: false } => new(StoryState.Unharmed, facts.WorstPass),
         { IsRecoveryFirm: false } => new(StoryState.RecoveredSoFar, Verdicts.Open),
 
         // If the framework's problem had lasted long, the user's next action may have fixed it,
