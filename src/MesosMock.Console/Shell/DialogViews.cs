@@ -69,6 +69,18 @@ internal abstract class DialogView : Dialog
     {
     }
 
+    /// <summary>The library draws a frame as it opens a dialog. Filling the dialog before that
+    /// saves the user the wait for a second frame.</summary>
+    protected override void OnIsRunningChanged(bool newIsRunning)
+    {
+        base.OnIsRunningChanged(newIsRunning);
+        if (newIsRunning)
+        {
+            Layout();
+            Show();
+        }
+    }
+
     /// <summary>Height with the frame, limited by the terminal.</summary>
     protected Dim Rows(Func<int> wanted)
     {
