@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Reflection.Emit;
-using MesosMock.Server.Control;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
