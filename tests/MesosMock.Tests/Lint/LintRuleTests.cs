@@ -15,7 +15,7 @@ public partial class LintRuleTests
 {
     public static TheoryData<string> Rules => [.. LintCatalogue.All.Select(rule => rule.Id)];
 
-    [SampledTheory(15)]
+    [Theory]
     [MemberData(nameof(Rules))]
     public void Each_lint_rule_fires_on_violations_and_not_on_similar_valid_cases(string rule)
     {
