@@ -53,14 +53,15 @@ public sealed class SampleTests
         using var configuration = new TemporaryFile(Hurry);
         await using var mock = await MockProcess.StartAsync(
             Commands[0].Split(' ')[^1], "--config", configuration.Path, "--seed", "7");
-        var command = CommandOf(program).Replace(Master, $"http://127.0.0.1:{mock.Port}");
+        var line = await CompileAsync(program);
+        var command = line.Replace(Master, $"http://127.0.0.1:{mock.Port}");
         await using var sample =
             new BackgroundProgram(command.Split(' '), Checkout.Root, NoServers());
         var subscribed = (await sample.LineWithAsync("subscribed as ")).Split(' ')[^1];
         await DoAsync("fault add wire.fragment --target all split=random", ThreeRun);
         await DoAsync("fault add wire.unknown kind=event-type", ThreeRun);
 
-        var actions = Commands.Where(line => line.StartsWith(Ctl, StringComparison.Ordinal));
+        var actions = Commands.Where(one => one.StartsWith(Ctl, StringComparison.Ordinal));
         Assert.Equal(Recoveries.Length, actions.Count());
         foreach (var (action, recovery) in actions.Zip(Recoveries))
         {
@@ -102,7 +103,8 @@ public sealed class SampleTests
         using var configuration = new TemporaryFile(Hurry);
         await using var mock =
             await MockProcess.StartAsync("--like-mesos", "--config", configuration.Path);
-        var command = CommandOf(program).Replace(Master, $"http://127.0.0.1:{mock.Port}");
+        var line = await CompileAsync(program);
+        var command = line.Replace(Master, $"http://127.0.0.1:{mock.Port}");
         await using var sample =
             new BackgroundProgram(command.Split(' '), Checkout.Root, NoServers());
         await sample.LineWithAsync("subscribed as ");
@@ -134,7 +136,7 @@ public sealed class SampleTests
             await MockProcess.StartAsync("--like-mesos", "--config", configuration.Path);
         var line = program == "mesosmock"
             ? $"mesosmock demo-framework {Master}"
-            : CommandOf(program);
+            : await CompileAsync(program);
         var command = line.Replace(Master, $"http://127.0.0.1:{mock.Port}").Split(' ');
         var variables = NoServers();
         variables["MESOSMOCK_STATE_DIR"] = state.Path;
@@ -152,8 +154,26 @@ public sealed class SampleTests
         Assert.True(status == 200, $"{body}\n{sample.Output}");
     }
 
-    private static string CommandOf(string start) =>
-        Commands.Single(line => line.StartsWith(start + " ", StringComparison.Ordinal));
+    /// <summary>The command of a sample. A compiler may take minutes on a busy computer, and longer
+    /// under strace, so it runs here, where no wait for the framework has begun.</summary>
+    private static async Task<string> CompileAsync(string program)
+    {
+        var line = Commands.Single(one => one.StartsWith(program + " ", StringComparison.Ordinal));
+        string[] arguments = line.Split(' ') switch
+        {
+            ["dotnet", "run", var file, ..] => ["build", file, "--disable-build-servers"],
+            ["go", "run", var file, ..] => ["build", "-o", "/dev/null", file],
+            _ => [],
+        };
+        if (arguments is not [])
+        {
+            var (code, output, errors) = await Programs.RunAsync(
+                new(program, arguments) { WorkingDirectory = Checkout.Root });
+            Assert.True(code == 0, output + errors);
+        }
+
+        return line;
+    }
 
     /// <summary>Turns off build servers: a reusable MSBuild node would serve other tests, and be
     /// killed when this test ends.</summary>
