@@ -20,6 +20,7 @@ internal sealed record ConfigurationChanges(
         "emulation.resources.interval",
         "emulation.resources.delay_return",
         "log.level",
+        RunTimes.Key,
     ];
 
     // Configuration keys that are read only when the cluster starts, so a change needs a restart.

@@ -56,6 +56,12 @@ public sealed record MockClusterOptions
     /// <value>Default false. <see cref="Configure"/> can override each implied setting.</value>
     public bool LikeMesos { get; init; }
 
+    /// <summary>How long tasks run before they finish, as with <c>--run-for</c>. Task rules for
+    /// some of the tasks come first.</summary>
+    /// <value>0 and above. Default null: 5 s, or without an end with <see cref="LikeMesos"/>.
+    /// </value>
+    public TimeSpan? RunFor { get; init; }
+
     /// <summary>
     /// Whether tasks run until something breaks or kills them, as services do. Task rules of
     /// <see cref="Configure"/> come first.

@@ -154,6 +154,12 @@ internal static class ServerOptions
         }
 
         cluster = cluster with { Seed = TestRun.Seed ?? cluster.Seed };
+        if (options.RunFor is { } time)
+        {
+            var rules = RunTimes.With(cluster.TaskRules, DurationDistribution.Constant(time));
+            return cluster with { TaskRules = rules };
+        }
+
         var keepsTasks = options.LikeMesos || options.KeepTasksRunning;
         return keepsTasks ? cluster.KeepingTasksRunning() : cluster;
     }

@@ -6,8 +6,6 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>Reads and writes the table <c>[framework]</c>.</summary>
 internal static class DesignReader
 {
-    private const string Unstated = "auto";
-
     private static readonly OptionType<string?> Condition = OptionTypes.OptionalText(
         "a condition such as \"count(task(state=RUNNING)) >= 3\"",
         text => text.Length == 0 ? null : HealthCondition.FindProblem(text));

@@ -18,6 +18,15 @@ internal static class SettingsReader
     private static readonly OptionType<long?> Seed =
         OptionTypes.OrWord(OptionTypes.Long(0, long.MaxValue), "random", value => (long?)value);
 
+    private static readonly OptionType<DurationDistribution?> RunTime = OptionTypes.OrWord(
+        OptionTypes.Distribution with
+        {
+            Text = RunTimes.Type,
+            Format = time => TomlText.Quote(RunTimes.Format(time)),
+        },
+        FrameworkDesign.Unstated,
+        toNullable: time => time);
+
     // The log level names of the original mesosmock tool.
     private static readonly (string Word, LogLevel Meaning)[] Levels =
     [
@@ -139,6 +148,11 @@ internal static class SettingsReader
             RealTasks = RealTaskReader.Read(root.Section("run_tasks")),
             Design = DesignReader.Read(root.Section(FrameworkDesign.Table), cluster.Design),
         };
+        if (root.Read(RunTimes.Key, fallback: null, RunTime) is { } time)
+        {
+            cluster = cluster with { TaskRules = [.. cluster.TaskRules, RunTimes.RuleOf(time)] };
+        }
+
         cluster = isLikeMesos ? KeepTasksRunning(root, cluster) : cluster;
         CheckCounts(root, cluster);
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });
@@ -151,15 +165,12 @@ internal static class SettingsReader
 
     private static ClusterOptions KeepTasksRunning(SectionReader root, ClusterOptions cluster)
     {
-        // The TASK_DROPPED ratio applies before a task starts. The other ratios apply only when a
-        // task's run time ends.
-        var hasEndRatios = cluster.TaskState.EndRatioSum > cluster.TaskState.RatioTaskDropped;
-        if (hasEndRatios && cluster.TaskRules.Count == 0)
+        if (cluster.TaskState.NeedsRunTimes() && cluster.TaskRules.Count == 0)
         {
             root.Warning(
                 LikeMesosKey,
-                "tasks keep running, so ratios such as ratio_task_failed have no effect; "
-                    + "add a [[task_rule]] with run_for");
+                "simulated tasks keep running, so ratios such as ratio_task_failed have no effect "
+                    + $"on them; give {RunTimes.Flag} 10s, or set {RunTimes.Key}");
         }
 
         return cluster.KeepingTasksRunning();

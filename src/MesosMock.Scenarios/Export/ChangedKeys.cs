@@ -12,7 +12,9 @@ internal static class ChangedKeys
     // Configuration keys that are not exported: they concern the terminal, have their own place in
     // a scenario, or only set other keys' defaults.
     private static readonly string[] Unrelated =
-        ["seed", "log.", "console.", "keys.", "realistic", SettingsReader.LikeMesosKey];
+    [
+        "seed", "log.", "console.", "keys.", "realistic", SettingsReader.LikeMesosKey, RunTimes.Key,
+    ];
 
     private static readonly string[] Secrets = ["master.credentials", "master.jwt_secret_key"];
 

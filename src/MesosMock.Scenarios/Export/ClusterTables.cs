@@ -17,6 +17,18 @@ internal static class ClusterTables
             keys.AddRange(KeysOfAgentCount(options.Agents[0].Count));
         }
 
+        // The last rule that is read may only give a run time. Scenarios keep tasks running anyway.
+        var rules = options.TaskRules.TakeWhile(rule => !RunTimes.CoversAll(rule)).ToList();
+        var last = options.TaskRules.FirstOrDefault(RunTimes.CoversAll);
+        if (last is not (null or { End: [], Reason: [], ExitStatus: null, ReadyAfter: null }))
+        {
+            rules.Add(last);
+        }
+        else if (last?.RunFor is { } time && time != RunTimes.Endless)
+        {
+            keys.Add(KeyValuePair.Create(RunTimes.Key, ScenarioWriter.Quote($"{time}")));
+        }
+
         var withheld = keys.Where(key => key.Value is ChangedKeys.Withheld);
         var exported = keys.Where(key => key.Value is not ChangedKeys.Withheld);
         var leftOut = withheld.Select(key => key.Key).ToList();
@@ -28,18 +40,7 @@ internal static class ClusterTables
         }
 
         lines.AddRange(options.Faults.SelectMany(TableOf));
-
-        // The task rule that keeps tasks running need not be exported, since every scenario gets
-        // it.
-        var keepRunning = TableOf(new ClusterOptions().KeepingTasksRunning().TaskRules[0]);
-        foreach (var table in options.TaskRules.Select(TableOf))
-        {
-            if (!table.SequenceEqual(keepRunning))
-            {
-                lines.AddRange(table);
-            }
-        }
-
+        lines.AddRange(rules.SelectMany(TableOf));
         lines.AddRange(options.ExecutorRules.SelectMany(TableOf));
         return lines;
     }

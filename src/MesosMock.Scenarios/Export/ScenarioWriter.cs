@@ -153,13 +153,10 @@ internal static class ScenarioWriter
     private static ClusterOptions WithRunTimes(
         ClusterOptions options, StartState start, ClusterView view)
     {
-        const string AllTasks = "task(*)";
-        var hasRunTimes = options.RunsTasks
-            || options.TaskRules.Any(rule => rule is { Match: AllTasks, RunFor: not null });
+        var hasRunTimes = options.RunsTasks || RunTimes.Find(options.TaskRules) is not null;
         var hasJobs =
             start.Work is { HasOnlyJobs: true } || view.DrawnEnds.Any(end => end.Value > 0);
-        var runTime = options.TaskState.DelayTaskNextState;
-        var rule = new TaskRuleOptions { Match = AllTasks, RunFor = runTime };
+        var rule = RunTimes.RuleOf(options.TaskState.DelayTaskNextState);
         return hasJobs && !hasRunTimes
             ? options with { TaskRules = [.. options.TaskRules, rule] }
             : options;

@@ -50,7 +50,7 @@ internal sealed class LiveFramework(FrameworkId id)
 
         ClusterTask[] services = [.. ServicesOf(framework, simulator)];
         HasJobs = framework.Tasks.Concat(framework.CompletedTasks)
-            .Any(task => !task.IsService(simulator));
+            .Any(task => !task.KeepsRunning(simulator));
         var kind = services.Length > 0 ? FrameworkKind.Service : FrameworkKind.Idle;
         Facts = new FrameworkFacts(kind, How: "")
         {
@@ -89,5 +89,5 @@ internal sealed class LiveFramework(FrameworkId id)
     }
 
     private static IEnumerable<ClusterTask> ServicesOf(Framework framework, Simulator simulator) =>
-        framework.Tasks.Where(task => Steadiness.IsLive(task) && task.IsService(simulator));
+        framework.Tasks.Where(task => Steadiness.IsLive(task) && task.KeepsRunning(simulator));
 }

@@ -180,7 +180,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
         else
         {
-            Finish(task, status);
+            FinishReal(task, status);
         }
     }
 
@@ -191,7 +191,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         task.Healthy = status.Healthy ?? task.Healthy;
         if (status.State.IsTerminal())
         {
-            Finish(task, status);
+            FinishReal(task, status);
             return;
         }
 
@@ -491,6 +491,25 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         simulator.Tasks.Ends.CountDraw(end);
         EndAsDrawn(task, draw, end, followsPlan: true);
+    }
+
+    /// <summary>Reports the end of a real task. One that finishes before its run time is over gets
+    /// its draw now. Only a failure applies: a task that was lost might have to run on.</summary>
+    private void FinishReal(ClusterTask task, TaskStatusInfo status)
+    {
+        var hasFinished = status.State == TaskState.Finished && task.Kill is null;
+        var awaitsDraw = task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true }
+            && !simulator.Options.IsOfRecordUpTo7;
+        var draw = Draw(task, "end");
+        var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
+        if (hasFinished && awaitsDraw && end == TaskState.Failed)
+        {
+            EndByDraw(task);
+        }
+        else
+        {
+            Finish(task, status);
+        }
     }
 
     private TaskState StateToReport(ClusterTask task, TaskState drawn)

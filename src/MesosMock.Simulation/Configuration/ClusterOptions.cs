@@ -45,9 +45,14 @@ public sealed record ClusterOptions
     /// actions found no task on an agent that a new master awaits.</summary>
     internal bool IsOfRecordUpTo6 { get; init; }
 
+    /// <summary>Whether the cluster replays a record of behaviour version 7 or earlier, in which no
+    /// ratio failed a real task as it finished.</summary>
+    internal bool IsOfRecordUpTo7 { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
-    internal bool HasJobRule => TaskRules.Any(rule => rule.RunFor?.Sample(0).TotalHours < 1);
+    internal bool HasJobRule =>
+        TaskRules.Any(rule => rule.RunFor is { } time && !RunTimes.KeepsRunning(time));
 
     /// <summary>
     /// Whether the <c>[framework]</c> table implies that all tasks are jobs. Without a task rule
@@ -315,18 +320,8 @@ public sealed record ClusterOptions
 
     /// <summary>A copy of these options in which tasks that match no task rule run for a
     /// year.</summary>
-    public ClusterOptions KeepingTasksRunning() => this with
-    {
-        TaskRules =
-        [
-            .. TaskRules,
-            new()
-            {
-                Match = "task(*)",
-                RunFor = DurationDistribution.Constant(TimeSpan.FromDays(365)),
-            },
-        ],
-    };
+    public ClusterOptions KeepingTasksRunning() =>
+        this with { TaskRules = [.. TaskRules, RunTimes.RuleOf(RunTimes.Endless)] };
 
     /// <summary>A copy of these options with other values of those that may change at runtime.
     /// </summary>

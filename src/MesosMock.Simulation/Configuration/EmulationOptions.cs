@@ -79,6 +79,10 @@ public sealed record TaskStateOptions
     public double EndRatioSum =>
         RatioTaskFailed + RatioTaskDropped + RatioTaskLost
         + RatioTaskGone + RatioTaskGoneByOperator + RatioTaskUnreachable;
+
+    /// <summary>Whether a ratio applies only when a task's run time ends. That of TASK_DROPPED
+    /// applies before a task starts.</summary>
+    internal bool NeedsRunTimes() => EndRatioSum > RatioTaskDropped;
 }
 
 /// <summary>How agents fail by themselves: the table <c>[emulation.agent]</c>.</summary>

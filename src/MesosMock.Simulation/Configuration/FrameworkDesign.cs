@@ -15,6 +15,9 @@ internal sealed record FrameworkDesign
     public const string CalmTimeKey = "calm_time";
     public const string TimeoutKey = "timeout";
 
+    /// <summary>The value of a key that leaves the matter to the mock.</summary>
+    public const string Unstated = "auto";
+
     public static readonly TimeSpan CalmTimeDefault = TimeSpan.FromSeconds(5);
     public static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
     public static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);

@@ -76,7 +76,7 @@ internal sealed class FailureSources(Simulator simulator)
         task.IsRefused = true;
         simulator.TaskRules.Apply(task, simulator);
         simulator.TaskIdentities.Add(task);
-        task.Framework.Succession.OnOver(task, task.IsService(simulator));
+        task.Framework.Succession.OnOver(task, task.KeepsRunning(simulator));
         simulator.Tasks.Large.OnEnded(task);
         Tell(new($"tasks force {SelectorOf(task)} ERROR", [task])
         {

@@ -73,7 +73,7 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
         }
 
         var hasOutlivedItsDraw = task is { Process: not null, StageTimer.IsWaiting: false };
-        return hasOutlivedItsDraw || task.IsService(simulator);
+        return hasOutlivedItsDraw || task.KeepsRunning(simulator);
     }
 
     /// <summary>Ends one long-running task that a failure ratio chose. One timer per task keeps

@@ -272,19 +272,10 @@ internal sealed class ClusterTask
     /// <summary>The executor id that the agent's and the executor's updates carry.</summary>
     public ExecutorId AgentExecutorId => Executor?.Id ?? new ExecutorId(Info.TaskId.Value);
 
-    /// <summary>Whether the task is a service: the mock lets it run for an hour or more, so in
-    /// practice until it is killed.</summary>
-    public bool IsService(Simulator simulator)
-    {
-        if (IsKnownAsService)
-        {
-            return true;
-        }
-
-        var runTime = Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState;
-        var shortestRunTime = runTime.Sample(0);
-        return shortestRunTime.TotalHours >= 1;
-    }
+    /// <summary>Whether the mock lets the task run until it is killed. A real task may still finish
+    /// by itself.</summary>
+    public bool KeepsRunning(Simulator simulator) => IsKnownAsService
+        || RunTimes.KeepsRunning(Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState);
 
     public void ReplaceInfo(TaskInfo info) => Set(ref _info, info);
 

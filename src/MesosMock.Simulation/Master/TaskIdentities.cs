@@ -139,7 +139,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     {
         // A service that is given up still had its place.
         var replicas = ReplicaChoice.ReplicasOf(tasks.Key)
-            .UnionBy(tasks.Where(task => task.IsService(simulator)), task => task.Replica)
+            .UnionBy(tasks.Where(task => task.KeepsRunning(simulator)), task => task.Replica)
             .OrderBy(task => task.Replica)
             .ToList();
         var names = tasks.Select(task => task.Info.Name).ToHashSet();
@@ -179,7 +179,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
                 LaunchedAt = task.LaunchedAt,
                 HasRun = task.RanAt is not null,
-                IsService = task.IsService(simulator),
+                IsService = task.KeepsRunning(simulator),
                 IsReplacement = task.Replaces is not null,
                 Replica = task.Replica,
                 RanAt = task.RanAt,

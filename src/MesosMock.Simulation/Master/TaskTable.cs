@@ -310,7 +310,7 @@ internal sealed class TaskTable(Simulator simulator)
 
     private void NoteOver(ClusterTask task, TaskState state)
     {
-        var isService = task.IsService(simulator);
+        var isService = task.KeepsRunning(simulator);
         var isDone = state == TaskState.Finished && !isService;
         task.Framework.Succession.OnOver(task, isService, needsReplacement: !isDone);
     }

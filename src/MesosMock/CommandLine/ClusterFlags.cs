@@ -9,6 +9,9 @@ internal sealed class ClusterFlags
     private readonly Option<string?> _agents =
         TextOptions.Create("--agents", "N", "Number of agents.");
 
+    private readonly Option<string?> _runFor = TextOptions.Create(
+        RunTimes.Flag, "D", "Let tasks finish after this time, unless a rule gives them another.");
+
     // The original mesosmock spells this option -config, with one dash.
     public Option<string?> Config { get; } =
         TextOptions.Create("--config", "FILE", "Configuration file (TOML).", "-config", "-c");
@@ -19,7 +22,7 @@ internal sealed class ClusterFlags
             + "second and keep running.",
     };
 
-    public void AddTo(Command command) => command.AddOptions(Config, LikeMesos, _agents);
+    public void AddTo(Command command) => command.AddOptions(Config, LikeMesos, _runFor, _agents);
 
     /// <summary>The keys of the configuration that the options override.</summary>
     public IEnumerable<FlagValue> Read(ParseResult line)
@@ -27,6 +30,11 @@ internal sealed class ClusterFlags
         if (line.GetValue(LikeMesos))
         {
             yield return new(SettingsReader.LikeMesosKey, LikeMesos.Name, "true", IsNumber: false);
+        }
+
+        if (line.GetValue(_runFor) is { } time)
+        {
+            yield return new(RunTimes.Key, _runFor.Name, time, IsNumber: false);
         }
 
         if (line.GetValue(_agents) is { } count)
@@ -38,7 +46,7 @@ internal sealed class ClusterFlags
     /// <summary>The command-line arguments that give a rerun the same cluster.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line, SavedInput saved, string folder)
     {
-        var words = FrameworkOptions.WordsOf(line, [_agents]);
+        var words = FrameworkOptions.WordsOf(line, [_runFor, _agents]);
         if (line.GetValue(Config) is { } path)
         {
             words = [Config.Name, saved.Keep(path, folder), .. words];

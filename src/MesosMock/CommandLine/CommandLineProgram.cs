@@ -182,16 +182,22 @@ internal static class CommandLineProgram
             return Task.FromResult(ExitCodes.Usage);
         }
 
+        // Only the file at the start decides, so that saving a ratio ends no service.
+        bool? keepsTasks = null;
         return RunAsync(options, result, Prepare, context, cancellationToken);
 
         Settings Prepare(Settings settings)
         {
-            var withFlags = settings with
+            keepsTasks ??=
+                command is not null && FrameworkCommand.KeepsTasksRunning(settings.Cluster);
+            return settings with
             {
+                Framework = command,
+                Cluster =
+                    keepsTasks.Value ? settings.Cluster.KeepingTasksRunning() : settings.Cluster,
                 FrameworkFlags = flags,
                 FrameworkVariables = supervisor.VariablesOf(result),
             };
-            return command is null ? withFlags : FrameworkCommand.Prepare(withFlags, command);
         }
     }
 

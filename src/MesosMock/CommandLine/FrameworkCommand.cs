@@ -49,13 +49,11 @@ internal static class FrameworkCommand
             ?? ProgramCheck.FindProblem(framework, folder);
     }
 
-    /// <summary>Adds the framework to the mock's settings. Its tasks keep running, as they do in an
-    /// exported scenario.</summary>
-    public static Settings Prepare(Settings settings, string[] framework) => settings with
-    {
-        Framework = framework,
-        Cluster = settings.Cluster.KeepingTasksRunning(),
-    };
+    /// <summary>Whether the tasks of a framework's command keep running, as they do in a scenario.
+    /// They do not if a ratio needs them to end, and nothing else gives them a run time.</summary>
+    public static bool KeepsTasksRunning(ClusterOptions configured) =>
+        !configured.TaskState.NeedsRunTimes()
+        || configured.TaskRules.Any(rule => rule.RunFor is not null);
 
     /// <summary>Runs a command that starts mocks, and reports why one could not be started.
     /// </summary>

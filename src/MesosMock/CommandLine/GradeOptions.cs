@@ -149,7 +149,10 @@ internal sealed class GradeOptions(string name, CommandContext context)
             ConfigOf(line), line.GetValue(_seed), _cluster.Read(line), context.ReadInput);
         problems.AddRange(loaded.Problems);
         var design = ReadDesign(line, loaded.Settings?.Cluster.Design ?? new(), problems);
-        var keepsRunTimes = GradeCluster.KeepsRunTimes(design, Framework.HasProbe(line));
+        var hasRunTime = loaded.Rows.Any(
+            row => row.Path == RunTimes.Key && row.Source != ConfigurationRow.DefaultSource);
+        var keepsRunTimes =
+            hasRunTime || GradeCluster.KeepsRunTimes(design, Framework.HasProbe(line));
         warnings.AddRange(loaded.Warnings);
         warnings.AddRange(GradeCluster.WarnOfIgnored(loaded, keepsRunTimes));
         var profile = TextOptions.Read(line, _profile, TextTypes.Choice<Profile>(), problems)

@@ -19,7 +19,7 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
             "--jobs"]),
         ("The framework", ["--kind", "--replicas", "--timeout", "--framework", "--wait", "--work",
             "--reset", "--probe", "--supervise", "--cwd", "--env"]),
-        ("The cluster", ["--like-mesos", "--agents", "--config", "--seed", "--speed",
+        ("The cluster", ["--like-mesos", "--run-for", "--agents", "--config", "--seed", "--speed",
             "--from-state", "--with-tasks", "--flags-from", "--scenario"]),
         ("Addresses", ["--url", "--port", "--ip", "--hostname", "--agent-port", "--zk"]),
         ("Scripts and reports", ["--headless", "--port-file", "--file", "--json", "--json-file",

@@ -5,8 +5,6 @@ internal static class DemoCluster
 {
     private const int AgentCount = 5;
 
-    // The lifetime of the demo's services: so long that they end only if the user breaks them.
-    private static readonly TimeSpan ServiceLife = TimeSpan.FromDays(365);
     private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(20);
 
@@ -60,7 +58,7 @@ internal static class DemoCluster
         return cluster with
         {
             TaskState = tasks with { DelayTaskNextState = quick.DelayTaskNextState },
-            TaskRules = [.. rules, new() { Match = "task(*)", RunFor = runTime }],
+            TaskRules = [.. rules, RunTimes.RuleOf(runTime)],
         };
     }
 
@@ -85,7 +83,7 @@ internal static class DemoCluster
         yield return new()
         {
             Match = $"task({services},framework={DemoOptions.NameDefault})",
-            RunFor = DurationDistribution.Constant(ServiceLife),
+            RunFor = RunTimes.Endless,
         };
         yield return new()
         {

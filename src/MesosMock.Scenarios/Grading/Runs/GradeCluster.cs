@@ -29,7 +29,7 @@ internal static class GradeCluster
         new("emulation.task_state.ratio_*"),
     ];
 
-    private static readonly Glob[] RunTimes =
+    private static readonly Glob[] RunTimeKeys =
         [new("task_rule[*].match"), new("task_rule[*].run_for")];
 
     /// <summary>Reads the configuration.</summary>
@@ -73,7 +73,7 @@ internal static class GradeCluster
         var warnedKinds = new HashSet<string>();
         foreach (var row in changed)
         {
-            var isKept = keepsRunTimes && RunTimes.Any(key => key.Matches(row.Path));
+            var isKept = keepsRunTimes && RunTimeKeys.Any(key => key.Matches(row.Path));
             var pattern = isKept ? null : FindDropped(row);
             var starvesFramework = isStarving && row.Path == Competitors;
             var isIgnored = pattern is not null
@@ -167,9 +167,8 @@ internal static class GradeCluster
             return server;
         }
 
-        var keepRunning = new ClusterOptions().KeepingTasksRunning().TaskRules[0];
-        var own = server.Cluster.TaskRules.Where(rule => !Equals(rule.RunFor, keepRunning.RunFor));
-        var finish = keepRunning with { RunFor = DurationDistribution.Constant(JobTaskTime) };
+        var own = server.Cluster.TaskRules.Where(rule => rule.RunFor != RunTimes.Endless);
+        var finish = RunTimes.RuleOf(DurationDistribution.Constant(JobTaskTime));
         return server with { Cluster = server.Cluster with { TaskRules = [.. own, finish] } };
     }
 

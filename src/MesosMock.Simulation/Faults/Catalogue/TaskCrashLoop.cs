@@ -66,7 +66,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
     {
         // Remember first whether the task is long-running, because the crash loop is about to make
         // it short-lived.
-        task.IsKnownAsService = task.IsService(Simulator);
+        task.IsKnownAsService = task.KeepsRunning(Simulator);
         task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime)) with
         {
             ExitStatus = task.Plan?.ExitStatus,

@@ -26,7 +26,7 @@ internal static class TaskCalls
 
         task.IsKillAsked = true;
         framework.Succession.OnOver(
-            task, task.IsService(simulator), needsReplacement: !task.State.IsTerminal());
+            task, task.KeepsRunning(simulator), needsReplacement: !task.State.IsTerminal());
         if (call.AgentId is { } agentId && agentId != task.Agent.Id)
         {
             simulator.Warn(

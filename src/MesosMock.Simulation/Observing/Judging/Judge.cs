@@ -260,7 +260,7 @@ internal sealed class Judge
     }
 
     private bool IsService(ClusterTask task) =>
-        !IsQueue && (_jobsAreReplicas || task.IsService(_simulator));
+        !IsQueue && (_jobsAreReplicas || task.KeepsRunning(_simulator));
 
     private void RestartCalmTime()
     {
@@ -292,7 +292,7 @@ internal sealed class Judge
         var absence = _presence.Poll(mayChangeId);
         if (Design.Replicas is not null && Steady is null)
         {
-            _jobsAreReplicas = !Framework.Tasks.Any(task => task.IsService(_simulator));
+            _jobsAreReplicas = !Framework.Tasks.Any(task => task.KeepsRunning(_simulator));
         }
 
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
@@ -322,7 +322,7 @@ internal sealed class Judge
     }
 
     private bool HasFinishedJob() => Framework.CompletedTasks.Any(
-        task => task.State == TaskState.Finished && (IsQueue || !task.IsService(_simulator)));
+        task => task.State == TaskState.Finished && (IsQueue || !task.KeepsRunning(_simulator)));
 
     private WorkComparison SetBaseline(bool learnsWork)
     {
@@ -477,8 +477,8 @@ internal sealed class Judge
     private bool MayCountJobsAsReplicas()
     {
         var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
-        var isMixed = Framework.Tasks.Any(task => task.IsService(_simulator))
-            && allTasks.Any(task => task.Plan is not null && !task.IsService(_simulator));
+        var isMixed = Framework.Tasks.Any(task => task.KeepsRunning(_simulator))
+            && allTasks.Any(task => task.Plan is not null && !task.KeepsRunning(_simulator));
         if (Expected.IgnoresJobs || isMixed)
         {
             return false;

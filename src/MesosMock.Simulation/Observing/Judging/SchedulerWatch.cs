@@ -74,6 +74,6 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         return simulator.FrameworkTable.Known
             .Where(framework => framework.Info.Name == Name)
             .SelectMany(framework => framework.Tasks)
-            .Any(task => Steadiness.IsLive(task) && task.IsService(simulator));
+            .Any(task => Steadiness.IsLive(task) && task.KeepsRunning(simulator));
     }
 }

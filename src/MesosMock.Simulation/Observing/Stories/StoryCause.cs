@@ -187,7 +187,7 @@ internal sealed class StoryCause(Simulator simulator)
         {
             { Process: not null } => "real tasks end as their commands do",
             { Plan.Ends: not null } => "a task rule or a label says how the tasks end",
-            _ when task.IsService(simulator) => "the tasks keep running; give them a "
+            _ when task.KeepsRunning(simulator) => "the tasks keep running; give them a "
                 + "[[task_rule]] with run_for, or set the ratio with --every",
             _ => null,
         }).ToList();

@@ -548,7 +548,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             foreach (var story in _followed)
             {
                 story.End.Failures.OnLaunch(task);
-                if (!OnlyCounts && (task.IsService(simulator) || story.IsContinuedBy(task)))
+                if (!OnlyCounts && (task.KeepsRunning(simulator) || story.IsContinuedBy(task)))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);

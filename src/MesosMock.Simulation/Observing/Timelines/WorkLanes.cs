@@ -118,8 +118,8 @@ internal sealed class WorkLanes(Simulator simulator)
     {
         TaskState.Running => followsFailure && task.OverAt is null
             && task.Statuses is not [.., { State: TaskState.Running }]
-            && task.IsService(simulator),
-        TaskState.Finished => task.IsService(simulator),
+            && task.KeepsRunning(simulator),
+        TaskState.Finished => task.KeepsRunning(simulator),
         _ => task.State == TaskState.Unreachable || task.State.IsTerminal(),
     };
 
@@ -145,7 +145,7 @@ internal sealed class WorkLanes(Simulator simulator)
             return null;
         }
 
-        var work = new Work(ChooseName(task), task.Framework.Id, task.IsService(simulator));
+        var work = new Work(ChooseName(task), task.Framework.Id, task.KeepsRunning(simulator));
         PoolOf(work).Works.Add(work, work);
         Index(task, work);
         return work;

@@ -1,0 +1,60 @@
+namespace MesosMock.Simulation.Configuration;
+
+/// <summary>How long the tasks run that no other rule covers: the key <c>run_for</c>. It is kept as
+/// the first task rule that matches all tasks, so records and snapshots need nothing new.</summary>
+internal static class RunTimes
+{
+    public const string Key = "run_for";
+    public const string Flag = "--run-for";
+
+    private const string Never = "never";
+    private const string AllTasks = "task(*)";
+
+    private static readonly string[] MatchesOfAll = [AllTasks, "task:*", "all"];
+
+    /// <summary>The run time of a task that keeps running.</summary>
+    public static DurationDistribution Endless { get; } =
+        DurationDistribution.Constant(TimeSpan.FromDays(365));
+
+    public static TextType<DurationDistribution> Type { get; } =
+        new($"a duration such as 10s, a distribution such as 5s +- 2s, or {Never}", Read);
+
+    /// <summary>Whether a task with this run time keeps running, in practice until it is killed.
+    /// </summary>
+    public static bool KeepsRunning(DurationDistribution time) => time.Sample(0).TotalHours >= 1;
+
+    public static string Format(DurationDistribution time) => time == Endless ? Never : $"{time}";
+
+    public static TaskRuleOptions RuleOf(DurationDistribution time) =>
+        new() { Match = AllTasks, RunFor = time };
+
+    /// <summary>Whether a rule decides how all tasks end, so that no later rule is read.</summary>
+    public static bool CoversAll(TaskRuleOptions rule) =>
+        MatchesAll(rule.Match) && rule is { RunFor: not null } or { End.Count: > 0 };
+
+    public static bool MatchesAll(string match) => MatchesOfAll.Contains(match);
+
+    /// <returns>Null if no rule gives all tasks a run time.</returns>
+    public static DurationDistribution? Find(IEnumerable<TaskRuleOptions> rules) =>
+        rules.FirstOrDefault(CoversAll)?.RunFor;
+
+    /// <summary>The rules with another run time for the tasks that no other rule covers.</summary>
+    public static IReadOnlyList<TaskRuleOptions> With(
+        IReadOnlyList<TaskRuleOptions> rules, DurationDistribution time)
+    {
+        var ofSome = rules.TakeWhile(rule => !CoversAll(rule));
+        var ofAll = rules.FirstOrDefault(CoversAll) ?? RuleOf(time);
+        return [.. ofSome, ofAll with { RunFor = time }];
+    }
+
+    /// <summary>Whether the configuration lets no task end by itself.</summary>
+    public static bool KeepsAllRunning(ClusterOptions options) =>
+        options is { RunsTasks: false, AllowTaskDirectives: false, HasJobRule: false }
+        && Find(options.TaskRules) is not null;
+
+    private static string? Read(string text, out DurationDistribution value)
+    {
+        value = Endless;
+        return DurationText.IsNone(text) ? null : TextTypes.Distribution.Read(text, out value);
+    }
+}
