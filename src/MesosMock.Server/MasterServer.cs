@@ -368,7 +368,7 @@ public sealed class MasterServer : IAsyncDisposable
             Scheduler = options.Scheduler is { } scheduler
                 ? new SchedulerDriver(scheduler, cluster.Simulator, journal, lint)
                 : null,
-            Files = new FileEffects(options.SaveRatios, journal),
+            Files = new FileEffects(options.SaveRatios, options.SaveExpectation, journal),
         };
         opened.Add(loop);
         var streams = new StreamContext(

@@ -123,6 +123,9 @@ public abstract record Effect
     /// <summary>Writes settings to the configuration file.</summary>
     public sealed record SaveRatios(IReadOnlyList<SavedRatio> Values) : Effect;
 
+    /// <summary>Writes the user's changes of the expectation to the configuration file.</summary>
+    internal sealed record SaveExpectation(ExpectationChanges Changes) : Effect;
+
     /// <summary>Copies the journal to a separate file from now on; null stops that.</summary>
     public sealed record RecordJournal(string? FileName) : Effect;
 

@@ -199,6 +199,30 @@ public sealed class RatioActions
         _control.ActAsync("ratio save", cancellationToken);
 }
 
+/// <summary>Changes what the mock expects of the framework, and how long tasks run.</summary>
+public sealed class ExpectationActions
+{
+    private readonly ControlClient _control;
+
+    internal ExpectationActions(ControlClient control) => _control = control;
+
+    /// <summary>Changes one value at once, also for running tasks.</summary>
+    /// <param name="key"><c>run_for</c>, <c>kind</c>, <c>replicas</c>, <c>retries_jobs</c> or
+    /// <c>timeout</c>.</param>
+    /// <param name="value">As in a configuration file, such as <c>10s</c>.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> SetAsync(
+        string key, string value, CancellationToken cancellationToken = default) =>
+        _control.ActAsync("expect set", new ActionParameters { { key, value } }, cancellationToken);
+
+    /// <summary>
+    /// Saves the changed values to the configuration file. A mock in a test has no such file.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> SaveAsync(CancellationToken cancellationToken = default) =>
+        _control.ActAsync("expect save", cancellationToken);
+}
+
 /// <summary>Records the journal to a file on demand.</summary>
 public sealed class RecordActions
 {

@@ -36,6 +36,7 @@ public sealed class MockCluster : IAsyncDisposable
         Waits = expectations;
         Faults = new(control);
         Ratios = new(control);
+        Expectation = new(control);
         Time = new(control);
         Record = new(control);
         Messages = new(control);
@@ -73,6 +74,9 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>The actions that change how often tasks and agents fail by themselves.</summary>
     public RatioActions Ratios { get; }
+
+    /// <summary>The actions that change what the mock expects of the framework.</summary>
+    public ExpectationActions Expectation { get; }
 
     /// <summary>The actions that control simulated time.</summary>
     public TimeActions Time { get; }
@@ -117,6 +121,7 @@ public sealed class MockCluster : IAsyncDisposable
             Flags = new(IsSupervised: options.Supervise),
             RunProbe = probe is null ? null : probe.RunAsync,
         };
+        Array.ForEach(ExpectationText.WarningsOf(settings.Cluster), System.Console.WriteLine);
         var loggers = options.Loggers ?? NullLoggerFactory.Instance;
         settings = settings with { SpareControlPort = 0 };
         var mock = await SupervisedMock

@@ -24,6 +24,8 @@ internal sealed record ListedRun(
 
     public string? Note { get; init; }
 
+    public double? SecondsLeft { get; init; }
+
     public bool OfCommand { get; init; }
 
     /// <summary>The steps of the check run; null from an older mock.</summary>

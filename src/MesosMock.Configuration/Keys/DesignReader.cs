@@ -13,7 +13,7 @@ internal static class DesignReader
     private static readonly OptionType<FrameworkKind?> Kinds = Optional(OptionTypes.Choice(
         [.. Enum.GetValues<FrameworkKind>().Select(kind => (TextTypes.WordOf(kind), kind))]));
 
-    private static readonly OptionType<int?> Count = Optional(OptionTypes.Integer(1, 1_000_000));
+    private static readonly OptionType<int?> Count = Optional(OptionTypes.Integer(1, CountMax));
     private static readonly OptionType<bool?> Fact = Optional(OptionTypes.Boolean);
 
     private static readonly OptionType<TimeSpan?> Wait =

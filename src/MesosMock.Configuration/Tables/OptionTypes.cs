@@ -57,22 +57,8 @@ internal static class OptionTypes
         new(TextTypes.Integer(least, most), value => value is TomlInteger, value => $"{value}");
 
     /// <summary>An option whose value is a duration between two bounds.</summary>
-    public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most)
-    {
-        var type = TextTypes.DurationFrom(least);
-        var longest = DurationText.Format(most);
-        return FromDuration(new TextType<TimeSpan>($"{type.Allowed}, at most {longest}", Read));
-
-        string? Read(string text, out TimeSpan value)
-        {
-            if (type.Read(text, out value) is { } error)
-            {
-                return error;
-            }
-
-            return value > most ? $"is longer than {longest}" : null;
-        }
-    }
+    public static OptionType<TimeSpan> Between(TimeSpan least, TimeSpan most) =>
+        FromDuration(TextTypes.DurationBetween(least, most));
 
     /// <summary>An option whose value is a number, with or without a decimal point.</summary>
     public static OptionType<double> Number(double least, double most) => new(

@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Export;
 /// They are read from a snapshot, since a console in another process has nothing else.</summary>
 internal static class ClusterTables
 {
-    private const string Root = "cluster";
+    public const string Root = "cluster";
 
     public static IEnumerable<string> LinesOf(ClusterView view) => LinesOf(view, view.Options);
 

@@ -111,6 +111,8 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
 
     public string Line => Entry.Detail ?? "";
 
+    public bool IsOfExpectation => Parsed.Action.Info.Noun == SetExpectation.Noun;
+
     /// <summary>The failure from another source that the action repeats; null if somebody ran the
     /// action.</summary>
     public StoryHit? Hit { get; init; }

@@ -133,7 +133,7 @@ internal sealed class RepeatedFailures
             live = live with { TaskState = live.TaskState with { DelayTaskStaging = staging } };
         }
 
-        var design = _start.Complete(options.Design);
+        var design = _start.Expectation.ToDesign();
         if (OnlyAwaitsFault && design.NeedsLearning() && AwaitedFault is { Replicas: > 0 } hit)
         {
             design = design with { Replicas = hit.Replicas };

@@ -8,12 +8,13 @@ namespace MesosMock.Scenarios.Export;
 internal sealed class ScenarioSteps(
     StepList steps, SeenBugs bugs, RepeatedFailures repeated, StartState start, ClusterView view)
 {
-    private const string Within = "60s";
+    private const string StartWithin = "60s";
     private const string JobWithin = "5m";
     private const string RelaunchWithin = "2m";
     private const string Optional = "optional";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
+    private const string Steady = "steady";
     private const string Duel = "framework.duel";
 
     // A shorter pause would be rounded to 0s.
@@ -31,16 +32,15 @@ internal sealed class ScenarioSteps(
 
     /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private string Healthy =>
-        IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : "steady";
-
-    /// <summary>The time limit of a wait; null if the table <c>[framework]</c> has it.</summary>
-    private string? Limit => IsStated(FrameworkDesign.TimeoutKey) ? null : Within;
+        IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : Steady;
 
     /// <summary>The time limit for a start that took long; null if the usual one is enough.
     /// </summary>
     private string? SlowStartLimit => start.Time > Steadiness.RecoveryTimeout / 4
         ? Seconds(Durations.RoundUpToSeconds(start.Time + Steadiness.RecoveryTimeout))
         : null;
+
+    private TimeSpan Timeout => start.Expectation.Timeout;
 
     private WrittenStep? First => steps.Steps.FirstOrDefault(step => step.Line is not null);
 
@@ -54,13 +54,19 @@ internal sealed class ScenarioSteps(
     private bool IsStated(string key) => ChangedKeys.OfRunningCluster(view, view.Options)
         .Exists(changed => changed.Key == $"{FrameworkDesign.Table}.{key}");
 
+    /// <summary>The time limit of a recovery; null if the step takes it from <c>[framework]</c>.
+    /// </summary>
+    private string? LimitOf(string healthy) => healthy == Steady ? null : Seconds(Timeout);
+
     private IEnumerable<string> WriteOpening()
     {
         if (view.Lint.IsEnabled)
         {
-            foreach (var rule in bugs.Rules.Prepend("error"))
+            yield return Table(("never", "lint(error)"));
+            foreach (var (rule, severity) in bugs.Rules)
             {
-                yield return Table(("never", $"lint({rule})"));
+                var verdict = severity == Severity.Error ? null : "weak";
+                yield return Table(("never", $"lint({rule})"), ("otherwise", verdict));
             }
         }
 
@@ -79,11 +85,12 @@ internal sealed class ScenarioSteps(
             // The framework never became steady, which is its failure. A "wait" step would report
             // the test itself as broken.
             var pause = PauseOf(bugs.FirstPause);
-            yield return Table(("after", pause), ("expect", Healthy), ("within", Within));
+            yield return Table(("after", pause), ("expect", Healthy), ("within", StartWithin));
         }
         else if (FindStart() is { } condition)
         {
-            var usual = condition == Healthy ? Limit : Within;
+            var hasStatedLimit = condition == Steady && IsStated(FrameworkDesign.TimeoutKey);
+            var usual = hasStatedLimit ? null : StartWithin;
             yield return Table(("wait", condition), ("within", SlowStartLimit ?? usual));
         }
     }
@@ -163,10 +170,9 @@ internal sealed class ScenarioSteps(
                 // step times out while the framework has the bug.
                 waited = problem.From + (problem.Length * steps.Speed);
                 yield return Comment($"{problem.Text}; delete the next step if that is meant");
+                var limit = problem.Length < Timeout ? Seconds(problem.Length) : LimitOf(healthy);
                 yield return Table(
-                    ("after", PauseOf(problem.From)),
-                    ("expect", healthy),
-                    ("within", Seconds(problem.Length)));
+                    ("after", PauseOf(problem.From)), ("expect", healthy), ("within", limit));
             }
         }
 
@@ -201,7 +207,7 @@ internal sealed class ScenarioSteps(
         var pause = PauseOf(Durations.Max(bugs.LastPause - waited, pauseMin));
         if (bugs.Obstacle is not { } obstacle)
         {
-            return [Table(("after", pause), ("expect", healthy), ("within", Limit))];
+            return [Table(("after", pause), ("expect", healthy), ("within", LimitOf(healthy)))];
         }
 
         var cures = string.Join(", ", RemediesOf(obstacle).Select(Quote));
@@ -209,7 +215,7 @@ internal sealed class ScenarioSteps(
         [
             Comment($"unclear without the next step: {obstacle.Text}"),
             $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
-            Table(("expect", healthy), ("within", Limit)),
+            Table(("expect", healthy), ("within", LimitOf(healthy))),
         ];
     }
 

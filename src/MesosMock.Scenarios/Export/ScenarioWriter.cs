@@ -21,7 +21,8 @@ internal static class ScenarioWriter
 
         if (source.View.Scheduler?.Played is { } played && played.HasMade(number))
         {
-            return (AddHead(played.Body, played.Title, source), Problem: "");
+            var body = WithChanges(played.Body, source.View.Options.Changes);
+            return (AddHead(body, played.Title, played.IsAboutWeakness, source), Problem: "");
         }
 
         var story = source.View.Stories.FirstOrDefault(known => known.Sequence == number);
@@ -70,7 +71,7 @@ internal static class ScenarioWriter
         var start = new StartState(scope, view);
         var repeated = new RepeatedFailures(scope, start, run, view);
         var steps = new StepList(run, view, scope, start, repeated);
-        var bugs = new SeenBugs(steps, run, view, scope);
+        var bugs = new SeenBugs(steps, run, view, scope, start.Expectation.Timeout);
         var count = steps.Steps.Count(step => step.Line is not null);
         var isMarked = !scope.IsWholeRun && title is null;
         var testsWithoutAction = repeated.AwaitedFault is not null
@@ -87,7 +88,7 @@ internal static class ScenarioWriter
             return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
         }
 
-        List<string> notes = [.. bugs.Describe(), .. WarningsOf(steps, run, view)];
+        List<string> notes = [.. bugs.Describe(), .. WarningsOf(steps, run)];
         var leftOut = scope.CountEarlierLeftOut(view);
         if (leftOut > 0)
         {
@@ -119,13 +120,32 @@ internal static class ScenarioWriter
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
         var body = string.Join('\n', lines) + "\n";
-        var text = AddHead(body, title ?? what, source);
+        var text = AddHead(body, title ?? what, bugs.HasWeakness, source);
         return (text with { LacksMessageChange = steps.LacksMessageChange }, Problem: "");
     }
 
-    private static ScenarioText AddHead(string body, string what, ScenarioSource source)
+    /// <summary>The user may have changed the expectation since a scenario was written.</summary>
+    private static string WithChanges(string body, ExpectationChanges changes)
     {
-        var flags = source.View.Options.RunsTasks ? "--run-tasks " : "";
+        var document = TomlDocument.Read(body);
+        var runTimePath = $"{ClusterTables.Root}.{RunTimes.Key}";
+        foreach (var (path, value) in ExpectationToml.KeysOf(changes, document, runTimePath))
+        {
+            document = document.WithValue(path.Split('.'), value);
+        }
+
+        return document.Text;
+    }
+
+    private static ScenarioText AddHead(
+        string body, string what, bool isAboutWeakness, ScenarioSource source)
+    {
+        var flags = isAboutWeakness ? "--fail-on warning " : "";
+        if (source.View.Options.RunsTasks)
+        {
+            flags += "--run-tasks ";
+        }
+
         if (source.View.Options.IgnoresImages)
         {
             flags += "--ignore-images ";
@@ -145,7 +165,11 @@ internal static class ScenarioWriter
             Comment($"  {runLine}"),
             body,
         ];
-        return new ScenarioText(string.Join('\n', parts), what, runLine) { Body = body };
+        return new ScenarioText(string.Join('\n', parts), what, runLine)
+        {
+            Body = body,
+            IsAboutWeakness = isAboutWeakness,
+        };
     }
 
     /// <summary>The tasks of a scenario keep running, unless a rule says that they are jobs.
@@ -192,7 +216,7 @@ internal static class ScenarioWriter
             : "nothing was done or found yet; break something first";
     }
 
-    private static IEnumerable<string> WarningsOf(StepList steps, PastRun run, ClusterView view)
+    private static IEnumerable<string> WarningsOf(StepList steps, PastRun run)
     {
         if (steps.LacksMessageChange)
         {
@@ -202,13 +226,6 @@ internal static class ScenarioWriter
         if (run.HasGaps)
         {
             yield return "Older entries of the journal are gone, so actions may be missing.";
-        }
-
-        if (view.Options.RunsTasks)
-        {
-            yield return "This file expects a service. For a batch job, add a table [job] with";
-            yield return "finishes = [the names of its tasks], and let the first wait be";
-            yield return "count(task(state=RUNNING)) > 0.";
         }
     }
 

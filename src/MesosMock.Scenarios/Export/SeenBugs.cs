@@ -23,19 +23,23 @@ internal sealed class SeenBugs
     // The linter measures real time, which kept passing while simulated time was paused.
     private static readonly TimeSpan PausedLintTime = TimeSpan.FromSeconds(130);
 
-    private static readonly TimeSpan RecoveryTime = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ObstacleTimeMax = TimeSpan.FromSeconds(60);
 
     private readonly StepList _steps;
     private readonly WrittenStep[] _written;
     private readonly Finding[] _findings;
     private readonly Instant? _frameworkLeftAt;
+    private readonly TimeSpan _timeout;
 
     /// <param name="steps">The actions of the run.</param>
     /// <param name="run">The run's journal.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="scope">The part that is exported.</param>
-    public SeenBugs(StepList steps, PastRun run, ClusterView view, ExportScope scope)
+    /// <param name="timeout">The time limit of a recovery.</param>
+    public SeenBugs(
+        StepList steps, PastRun run, ClusterView view, ExportScope scope, TimeSpan timeout)
     {
+        _timeout = timeout;
         var isPart = !scope.IsWholeRun;
         _steps = steps;
         _written = [.. steps.Steps.Where(step => step.Line is not null)];
@@ -91,7 +95,7 @@ internal sealed class SeenBugs
         {
             // In the exported scenario, what blocks the recovery lasts about as long as it did
             // while the user watched.
-            var length = Durations.Min(view.Now - lastStepAt, RecoveryTime);
+            var length = Durations.Min(view.Now - lastStepAt, ObstacleTimeMax);
             LastPause = Durations.Max(length, LastPause);
         }
     }
@@ -106,7 +110,13 @@ internal sealed class SeenBugs
 
     /// <summary>The lint rules with a warning or an error, in the order of their
     /// findings.</summary>
-    public IEnumerable<string> Rules => _findings.Select(finding => finding.Rule);
+    public IEnumerable<(string Rule, Severity Severity)> Rules =>
+        _findings.Select(finding => (finding.Rule, finding.Severity));
+
+    /// <summary>Whether a story was weak, which fails a scenario only with <c>--fail-on</c>.
+    /// </summary>
+    public bool HasWeakness => _findings.Any(finding => finding.Severity == Severity.Warning)
+        || _written.Any(step => step.Story?.Verdict == Verdict.Weak);
 
     /// <summary>Whether the framework showed a bug before the first action.</summary>
     public bool IsFoundAtStart { get; }
@@ -125,7 +135,7 @@ internal sealed class SeenBugs
         {
             var pauses = (FirstPause + LastPause) / _steps.Speed;
             var unrecoveredSteps = _written.Count(step => FindUnrecovered(step) is not null);
-            return pauses + (RecoveryTime * unrecoveredSteps);
+            return pauses + (_timeout * (unrecoveredSteps + 1));
         }
     }
 
@@ -143,6 +153,11 @@ internal sealed class SeenBugs
         if (_frameworkLeftAt is not null)
         {
             reasons.Add("the framework went away by itself");
+        }
+
+        if (reasons is [] && HasWeakness)
+        {
+            reasons.Add("the recovery is slow");
         }
 
         if (reasons.Count > 0)
@@ -182,14 +197,14 @@ internal sealed class SeenBugs
             return null;
         }
 
-        var length = RecoveryTime;
+        var length = _timeout;
         if (laterChanges.Count > 0)
         {
             var untilChange = laterChanges.Min() - start - Moment;
-            length = Durations.Min(untilChange / _steps.Speed, RecoveryTime);
+            length = Durations.Min(untilChange / _steps.Speed, _timeout);
         }
 
-        return length < LastingProblem.LengthMin
+        return length < Durations.Min(LastingProblem.LengthMin, _timeout)
             ? null
             : problem with { From = from, Length = length };
     }

@@ -7,11 +7,11 @@ internal sealed class StartState
     // A job that began later than this is not waited for, unless its place in the queue matters.
     private static readonly TimeSpan JobWaitMax = TimeSpan.FromMinutes(1);
 
-    private readonly bool _isFinishedJob;
+    private readonly ClusterView _view;
 
     public StartState(ExportScope scope, ClusterView view)
     {
-        _isFinishedJob = PastRun.IsFinishedJob(view);
+        _view = view;
         var stories = view.Stories.Where(story => story.Work is not null
             && scope.Includes(story.Sequence)
             && !(scope.IsWholeRun && story.Source == StorySource.Configuration)).ToList();
@@ -29,8 +29,12 @@ internal sealed class StartState
         var running = settled.Min(seen => seen.Running);
         var isSame = settled.Concat(later)
             .All(seen => !seen.MayGrow && seen.Services == work.Services);
-        Work = work with { Running = running };
-        IsExact = isSame && work.Services > 0 && (running == work.Services || main.Hits is not []);
+        var isComplete = running == work.Services || main.Hits is not [];
+
+        // Real tasks may yet finish, so their number is stated only where a surplus is the bug.
+        var mayBeJobs = view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
+        IsExact = isSame && work.Services > 0 && isComplete && !mayBeJobs;
+        Work = work with { Running = running, MayGrow = !IsExact };
         Time = work.StartTime;
 
         var jobs = stories.SelectMany(story => story.Told).Where(told => !told.IsService).ToList();
@@ -60,14 +64,11 @@ internal sealed class StartState
     /// not select jobs by number.</summary>
     public int? JobsSkipped { get; }
 
-    /// <summary>Adds what the stories have shown to what the user has stated.</summary>
-    public FrameworkDesign Complete(FrameworkDesign design)
-    {
-        if (Work?.HasOnlyJobs ?? _isFinishedJob)
+    /// <summary>What the stories expected, by what is stated now.</summary>
+    public Expectation Expectation => field ??= Expectation.Of(
+        _view.Options.Design,
+        Work ?? SeenWork.Of(_view.Options) with
         {
-            return design with { Kind = design.Kind ?? FrameworkKind.Batch };
-        }
-
-        return IsExact ? design with { Replicas = Work?.Services } : design;
-    }
+            End = PastRun.IsFinishedJob(_view) ? WorkEnd.Reached : WorkEnd.Unknown,
+        });
 }

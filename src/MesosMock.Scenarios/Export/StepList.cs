@@ -52,7 +52,8 @@ internal sealed class StepList
         {
             var isChosen = action.IsRepeated
                 || (scope.Includes(action.Entry.Sequence) && !repeated.Replaces(action));
-            return isChosen && !action.Parsed.Action.Info.IsQuestion && !IsDebugging(action);
+            var isStep = !action.Parsed.Action.Info.IsQuestion && !action.IsOfExpectation;
+            return isChosen && isStep && !IsDebugging(action);
         }
 
         _scope = scope;

@@ -50,9 +50,9 @@ internal sealed class LiveFramework(FrameworkId id)
 
         ClusterTask[] services = [.. ServicesOf(framework, simulator)];
         HasJobs = framework.Tasks.Concat(framework.CompletedTasks)
-            .Any(task => !task.KeepsRunning(simulator));
-        var kind = services.Length > 0 ? FrameworkKind.Service : FrameworkKind.Idle;
-        Facts = new FrameworkFacts(kind, How: "")
+            .Any(task => !simulator.Observers.IsService(task));
+        var ofServices = Expectation.Of(new(), SeenWork.None with { Services = services.Length });
+        Facts = new FrameworkFacts(ofServices.Kind, How: "")
         {
             Seen = new SeenFramework(framework.Info, services.Length, Naming: null)
             {
@@ -89,5 +89,5 @@ internal sealed class LiveFramework(FrameworkId id)
     }
 
     private static IEnumerable<ClusterTask> ServicesOf(Framework framework, Simulator simulator) =>
-        framework.Tasks.Where(task => Steadiness.IsLive(task) && task.KeepsRunning(simulator));
+        framework.Tasks.Where(Steadiness.IsLive).Where(simulator.Observers.IsService);
 }

@@ -158,7 +158,7 @@ internal sealed class LivePlay(
         var file = new CheckFile(check, facts, plan);
         if (check.IsFromStart && live.Replays is { } replays)
         {
-            var refusal = replays.Replay(ScenarioOf(file, rule: null, before));
+            var refusal = replays.Replay(ScenarioOf(file, result: null, before));
             return new(check, Verdicts.Skipped, refusal ?? "it goes on in a fresh cluster");
         }
 
@@ -167,15 +167,19 @@ internal sealed class LivePlay(
         // Store the check's scenario now, since the user may ask to replay it before the verdict.
         var process = facts.HasProcess ? live.Supervisor?.Process : null;
         var toKeep = process?.View.Played;
-        process?.Keep(ScenarioOf(file, rule: null, before));
+        process?.Keep(ScenarioOf(file, result: null, before));
         try
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
             var weighed = Weigh(result, before, await FindUserActionsAsync());
             if (weighed.Verdict is Verdict.Fail or Verdict.Weak)
             {
-                var failed = ScenarioOf(file, weighed.Rule, before);
-                toKeep = failed with { LastEntry = Server.Journal.Last };
+                var failed = ScenarioOf(file, weighed, before);
+                toKeep = failed with
+                {
+                    LastEntry = Server.Journal.Last,
+                    IsAboutWeakness = weighed.Verdict == Verdict.Weak,
+                };
             }
 
             return weighed;
@@ -190,9 +194,9 @@ internal sealed class LivePlay(
     /// <summary>The check as a scenario file for this cluster. Its actions alone would not do,
     /// since they lack its waits and crash points.</summary>
     /// <param name="file">The steps of the check.</param>
-    /// <param name="rule">The linter's rule that has decided the verdict; null for none.</param>
+    /// <param name="result">The check's verdict; null before it has one.</param>
     /// <param name="view">The cluster.</param>
-    private PlayedScenario ScenarioOf(CheckFile file, string? rule, ClusterView view)
+    private PlayedScenario ScenarioOf(CheckFile file, CheckResult? result, ClusterView view)
     {
         List<CheckStep> steps = [];
         if (view.Lint.IsEnabled)
@@ -200,9 +204,10 @@ internal sealed class LivePlay(
             steps.Add(CheckStep.Never("lint(error)"));
         }
 
-        if (rule is not null)
+        if (result?.Rule is { } rule)
         {
-            steps.Add(CheckStep.Never($"lint({rule})"));
+            var never = CheckStep.Never($"lint({rule})");
+            steps.Add(result.Verdict == Verdict.Weak ? never.OtherwiseWeak() : never);
         }
 
         if (_framework.Facts.NeedsWork)

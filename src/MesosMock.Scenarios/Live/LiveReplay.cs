@@ -41,7 +41,11 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         process.Keep(played);
         await using var runner = watched.CreateRunner(new RunPlan { OnProgress = onProgress });
         var result = await runner.PlayAsync(scenario, cancellationToken);
-        process.Keep(played with { LastEntry = live.Server.Journal.Last });
+        process.Keep(played with
+        {
+            LastEntry = live.Server.Journal.Last,
+            IsAboutWeakness = played.IsAboutWeakness || result.Verdict == Verdict.Weak,
+        });
         if (cancellationToken.IsCancellationRequested)
         {
             return PlayOutcome.Cancelled;

@@ -33,7 +33,8 @@ internal sealed class ReplayRequest : IReplayHost
 
         if (scenario is not null)
         {
-            return Replay(new PlayedScenario(scenario.What, scenario.Body));
+            return Replay(
+                new(scenario.What, scenario.Body) { IsAboutWeakness = scenario.IsAboutWeakness });
         }
 
         var isUntouched = source.Story is null
@@ -58,7 +59,7 @@ internal sealed class ReplayRequest : IReplayHost
     private static PlayedScenario WriteStartOnly(ClusterView view)
     {
         var start = new StartState(new(Actions: new HashSet<long>(), Stories: []), view);
-        var design = start.Complete(view.Options.Design);
+        var design = start.Expectation.ToDesign();
         string[] steps =
         [
             """{ never = "lint(error)" },""",

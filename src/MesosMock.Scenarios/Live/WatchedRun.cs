@@ -86,7 +86,8 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         return runner;
     }
 
-    /// <summary>The user's actions, except those that set a breakpoint.</summary>
+    /// <summary>The user's actions, except those that set a breakpoint or the expectation.
+    /// </summary>
     public async Task<DoneAction[]> FindUserActionsAsync()
     {
         // A scenario may end before its last action has a reply, and therefore a sequence number.
@@ -94,7 +95,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
         var ofUser = run.Actions.Where(action => !IsOwn(action.Entry.Sequence));
-        return [.. ofUser.Where(action => action.Name != BreakActions.Noun)];
+        return [.. ofUser.Where(one => one.Name != BreakActions.Noun && !one.IsOfExpectation)];
     }
 
     private void OnAction(long sequence, string line)

@@ -39,6 +39,7 @@ internal sealed class ScenarioReports(
         json.WriteString("name", result.Framework.Name);
         json.WriteNumberOrNull("level", result.Framework.Replicas);
         json.WriteString("compared_by", result.Framework.Naming);
+        json.WriteString("expects", DescribeExpectation(result));
         json.WriteNumberOrNull("exit_code", result.Framework.ExitCode);
         json.WriteStrings("output", result.Output);
         json.WriteEndObject();
@@ -127,6 +128,15 @@ internal sealed class ScenarioReports(
         }
     }
 
+    /// <summary>Without a stated time limit, each step has its own.</summary>
+    private static string? DescribeExpectation(ScenarioResult result) =>
+        result.Framework.Expectation switch
+        {
+            null => null,
+            { Stated.Timeout: null } expectation => ExpectationText.WithoutLimit(expectation),
+            var expectation => ExpectationText.Of(expectation),
+        };
+
     private static string[] CauseOf(ScenarioResult result) =>
         result.LikelyCause is { } cause ? [$"likely cause: {cause}"] : [];
 
@@ -150,10 +160,12 @@ internal sealed class ScenarioReports(
         var sentence = worst is null
             ? result.AbortReason ?? "all steps passed"
             : $"step {worst.Step.Number}: {Why(worst)}";
+        var expects = DescribeExpectation(result) is { } text ? $"; the mock {text}" : "";
         return new(
             result.Scenario.Name, result.Verdict, ScenarioResult.WordOf(result.Verdict), sentence)
         {
-            Description = $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}",
+            Description =
+                $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}{expects}",
             Duration = result.Duration,
             Notes = [.. result.Steps.Select(NoteOf), .. CauseOf(result)],
             Timeline = result.Timeline,

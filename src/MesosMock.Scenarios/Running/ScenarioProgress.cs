@@ -14,6 +14,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
     /// <summary>Why the framework is not steady; null if it is.</summary>
     public Problem? Problem { get; init; }
 
+    /// <inheritdoc cref="Watch.TimeLeft"/>
+    public TimeSpan? TimeLeft { get; init; }
+
     public static ScenarioProgress Of(ScenarioRun run, NeverSteps nevers)
     {
         var steps = run.Scenario.AllSteps.Select(step => ViewOf(step, run, nevers));
@@ -22,6 +25,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
             Framework = run.Subject.Name,
             AwaitsWork = run.CurrentWatch is { AsksJudge: true } && run.Subject.LacksWork,
             Problem = run.Subject.Problem,
+            TimeLeft = run.CurrentWatch?.TimeLeft is { } left
+                ? run.Cluster.Simulator.Observers.Cut(left)
+                : null,
         };
     }
 

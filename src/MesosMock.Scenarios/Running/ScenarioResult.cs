@@ -59,14 +59,15 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
     /// <summary>The exit code of the program after these scenarios.</summary>
-    public static int ExitCodeOf(IReadOnlyList<ScenarioResult> results)
+    public static int ExitCodeOf(
+        IReadOnlyList<ScenarioResult> results, Verdict failOn = Verdict.Fail)
     {
         if (results.Any(result => result.IsInternalError))
         {
             return ExitCodes.Internal;
         }
 
-        if (results.Any(result => result.HasFailure))
+        if (results.Any(result => result.HasFailure || result.Verdict == failOn))
         {
             return ExitCodes.Refused;
         }
@@ -100,6 +101,9 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     public static SeenFramework None { get; } = new(Info: null, Replicas: null, Naming: null);
 
     public string? Name => Info?.Name;
+
+    /// <summary>What the judge expected at the end; null without a framework.</summary>
+    public Expectation? Expectation { get; init; }
 
     /// <summary>Why the framework was not steady; null if it was.</summary>
     public Problem? Problem { get; init; }

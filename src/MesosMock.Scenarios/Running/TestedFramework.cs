@@ -348,6 +348,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>The facts currently known about the framework.</summary>
     public SeenFramework Describe() => new(Info, Replicas, _judge?.Steady?.Naming)
     {
+        Expectation = _judge?.Expectation,
         Problem = Problem,
         DeadFor = Now - _blamelessAt,
         IsByNumber = IsByNumber,

@@ -138,16 +138,20 @@ internal sealed class WaitSteps(ScenarioRun run)
             Hold = step.Hold,
         };
 
-        var soFar = question with { FailuresAfter = null };
         run.CurrentWatch = watch;
-        while (!watch.TryDecide(MayHitLater() ? soFar : question, run))
+        while (!watch.TryDecide(MayHitLater() ? SoFar() : question, run))
         {
             var stoppedBefore = run.Stops.Total;
             yield return true;
             watch.Skip(run.Stops.Total - stoppedBefore);
+
+            // A user who is watching may change the time limit.
+            question = question with { Limits = FindLimits(watch) };
         }
 
         run.CurrentWatch = null;
+
+        RecoveryQuestion SoFar() => question with { FailuresAfter = null };
 
         // FinishRecovery judges such a failure when it is over.
         bool MayHitLater() => !isWhole && AwaitsEnd && run.Subject.IsFailureUnderWay;

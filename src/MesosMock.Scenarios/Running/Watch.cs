@@ -47,6 +47,10 @@ internal sealed class Watch(
     /// <summary>The reasons for the verdict.</summary>
     public IReadOnlyList<string> Details { get; private set; } = [];
 
+    /// <summary>The real time until the framework's problem fails the step; null unless it has one
+    /// that it must end itself.</summary>
+    public TimeSpan? TimeLeft { get; private set; }
+
     public bool AsksJudge => expression.Steady is not null;
 
     public bool IsOnlySteady => expression.IsOnlySteady;
@@ -120,6 +124,9 @@ internal sealed class Watch(
         var revival = run.HasBackgroundSteps ? Revival.Any : Revival.None;
         var history = RecordPoll(holds, run.Subject);
         var decision = Recovery.Decide(history, question with { Revival = revival });
+        var isHarmed = step.Verb == Verb.Expect
+            && decision.Judgement.Problem is { EndsByItself: false };
+        TimeLeft = isHarmed ? decision.Judgement.TimeLeft : null;
         if (decision is { SoFar: not null, LintError: null })
         {
             if (decision.IsFinal)

@@ -189,6 +189,17 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         return starved;
     }
 
+    public IReadOnlySet<string>? ListProcesses()
+    {
+        if (Process?.Id is not { } id || OperatingSystem.IsWindows())
+        {
+            return null;
+        }
+
+        var descendants = ProcessTable.FindDescendants(id, known: [], OperatingSystem.IsLinux());
+        return descendants.Select(process => $"{process.Id}").Append($"{id}").ToHashSet();
+    }
+
     public string? Change(SchedulerChange change) =>
         Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;
 

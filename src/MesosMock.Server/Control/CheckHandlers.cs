@@ -191,6 +191,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteNumberOrNull("end_seq", run.IsOver ? run.LastEntry : null);
         json.WriteNumbers("other_actions", run.OtherActions);
         json.WriteString("note"u8, run.Note);
+        json.WriteNumberOrNull("seconds_left", run.IsOver ? null : run.TimeLeft?.TotalSeconds);
         json.WriteBoolean("of_command"u8, run.IsOfCommand);
         json.WriteObjects("steps", run.Steps, step => Write(step, json));
     }

@@ -17,7 +17,8 @@ internal sealed record OverviewQuery(string Match, long After, long Story);
 /// Writes all that the web page shows: counts of everything, and short lists. Its size does not
 /// grow with the cluster.
 /// </summary>
-internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, OverviewQuery query)
+internal sealed class OverviewWriter(
+    ClusterView view, Utf8JsonWriter json, OverviewQuery query, TestedWork? tested)
 {
     private const int AgentsMax = 48;
     private const int CellsMax = 30;
@@ -297,5 +298,10 @@ internal sealed class OverviewWriter(ClusterView view, Utf8JsonWriter json, Over
         json.WriteString("state"u8, StateWriter.StateOf(framework));
         json.WriteNumber("tasks"u8, framework.LivingTasks);
         json.WriteNumber("offers"u8, framework.Offers.Count);
+        if (tested is not null && tested.Framework == framework.Id)
+        {
+            var expectation = Expectation.Of(view.Options.Design, tested.Work);
+            json.WriteString("expects"u8, ExpectationText.Of(expectation));
+        }
     }
 }

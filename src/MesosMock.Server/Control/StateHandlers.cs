@@ -70,6 +70,9 @@ internal sealed class StateHandlers(EndpointServices services)
             ? null
             : await services.Loop.ReadAsync(
                 cluster => cluster.Simulator.Observers.Timeline?.Read());
+        var tested = overview is null
+            ? null
+            : await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveTested());
         return ControlAnswer.Create(json =>
         {
             var writer = new StateWriter(view, json, offset, limit) { Reasons = reasons };
@@ -80,7 +83,8 @@ internal sealed class StateHandlers(EndpointServices services)
 
             if (overview is not null)
             {
-                new OverviewWriter(view, json, overview).Write(_run, notes, timeline, services);
+                new OverviewWriter(view, json, overview, tested)
+                    .Write(_run, notes, timeline, services);
             }
         });
     }

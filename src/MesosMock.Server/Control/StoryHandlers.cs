@@ -57,7 +57,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         {
             return ControlAnswer.Refuse(
                 StatusCodes.Status404NotFound,
-                $"action {seq} has no story; the last {StoryRecorder.StoriesMax} actions have one, "
+                $"action {seq} has no story; the last {KeptStories.StoriesMax} actions have one, "
                     + "except those on time and on files");
         }
 

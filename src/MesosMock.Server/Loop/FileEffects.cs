@@ -2,9 +2,13 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>Carries out the simulator's effects that need file I/O. This rare, short work runs
 /// within the loop's turn, so that the user's action can be refused if it fails.</summary>
-/// <param name="save">Writes settings into the configuration file; null without one.</param>
+/// <param name="saveRatios">Writes ratios into the configuration file; null without one.</param>
+/// <param name="saveExpectation">Does the same for the expectation.</param>
 /// <param name="journal">The journal, which can also be written to a file.</param>
-internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, JournalStore journal)
+internal sealed class FileEffects(
+    Action<IReadOnlyList<SavedRatio>>? saveRatios,
+    Action<ExpectationChanges>? saveExpectation,
+    JournalStore journal)
 {
     /// <summary>Carries out a simulator effect that needs file I/O.</summary>
     /// <returns>Why the effect failed; null if it succeeded.</returns>
@@ -15,7 +19,10 @@ internal sealed class FileEffects(Action<IReadOnlyList<SavedRatio>>? save, Journ
             switch (effect)
             {
                 case Effect.SaveRatios { Values: var values }:
-                    save?.Invoke(values);
+                    saveRatios?.Invoke(values);
+                    return null;
+                case Effect.SaveExpectation { Changes: var changes }:
+                    saveExpectation?.Invoke(changes);
                     return null;
                 case Effect.RecordJournal { FileName: { } name }:
                     return journal.TryBeginRecord(name)

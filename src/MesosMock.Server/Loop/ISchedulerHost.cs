@@ -17,6 +17,9 @@ internal interface ISchedulerHost
     /// called.</summary>
     TimeSpan TakeStarvedTime();
 
+    /// <summary>The framework's process and its descendants; null if they are unknown.</summary>
+    IReadOnlySet<string>? ListProcesses();
+
     /// <returns>Why the change is not possible now; null if it has begun.</returns>
     string? Change(SchedulerChange change);
 

@@ -17,6 +17,9 @@ internal sealed class SchedulerDriver(
 
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
+    private Func<string, IReadOnlySet<string>?> ListProcesses =>
+        field ??= name => name == Watch.Name ? host.ListProcesses() : null;
+
     public void Update()
     {
         var view = host.BeginTurn(Watch);
@@ -33,6 +36,7 @@ internal sealed class SchedulerDriver(
 
         Watch.Update(view);
         Watch.Flags = _flags;
+        Watch.ListProcesses = ListProcesses;
         simulator.Observers.Probe = host.NewestProbe;
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
     }

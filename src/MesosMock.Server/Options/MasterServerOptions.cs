@@ -101,6 +101,9 @@ public sealed record MasterServerOptions
     /// <value>Default null: there is no configuration file.</value>
     public Action<IReadOnlyList<SavedRatio>>? SaveRatios { get; init; }
 
+    /// <summary>Like <see cref="SaveRatios"/>, for the values of <c>expect set</c>.</summary>
+    internal Action<ExpectationChanges>? SaveExpectation { get; init; }
+
     /// <summary>Whether the hosting program calls <see cref="MasterServer.BeginRecord"/>
     /// itself.</summary>
     internal bool BeginsRecordLater { get; init; }

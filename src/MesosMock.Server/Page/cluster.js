@@ -193,7 +193,8 @@ function frameworkRow() {
   return [element("li", "", button, badge, note), framework => {
     pick(framework, framework.name || shorten(framework.id));
     setBadge(badge, toneOf(framework.state), framework.state);
-    setText(note, `${counted(framework.tasks, "task")}, ${counted(framework.offers, "offer")}`);
+    const counts = `${counted(framework.tasks, "task")}, ${counted(framework.offers, "offer")}`;
+    setText(note, framework.expects ? `${counts}; the mock ${framework.expects}` : counts);
   }];
 }
 

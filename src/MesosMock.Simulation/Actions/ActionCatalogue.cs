@@ -26,6 +26,8 @@ public static class ActionCatalogue
         ClusterActions.FailOverMaster,
         new SetRatios(),
         .. RatioLines.Actions,
+        new SetExpectation(),
+        SetExpectation.Save,
         new AddFault(),
         .. FaultAction.All,
         FaultAction.List,

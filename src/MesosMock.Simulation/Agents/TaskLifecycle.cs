@@ -150,6 +150,17 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
+    public void ChangeRunTime(ClusterTask task, DurationDistribution time)
+    {
+        task.Plan = (task.Plan ?? new()) with { RunFor = time };
+        task.IsKnownAsService = false;
+        var hasHadDraw = task is { Process: not null, StageTimer.IsWaiting: false };
+        if (task is { Stage: TaskStage.Running, Kill: null } && !hasHadDraw)
+        {
+            Wait(task, "delay_end", time);
+        }
+    }
+
     /// <summary>Moves a task to the starting stage: its executor has it, and a real command's
     /// process is started.</summary>
     public void ReportStarting(ClusterTask task)
@@ -498,6 +509,11 @@ internal sealed class TaskLifecycle(Simulator simulator)
     private void FinishReal(ClusterTask task, TaskStatusInfo status)
     {
         var hasFinished = status.State == TaskState.Finished && task.Kill is null;
+        if (hasFinished)
+        {
+            simulator.Observers.OnFinishedByItself(task);
+        }
+
         var awaitsDraw = task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true }
             && !simulator.Options.IsOfRecordUpTo7;
         var draw = Draw(task, "end");

@@ -34,6 +34,10 @@ public sealed record ClusterOptions
     /// <summary>What healthy means for the framework under test.</summary>
     internal FrameworkDesign Design { get; init; } = new();
 
+    /// <summary>The user's changes, which <see cref="Design"/> and <see cref="TaskRules"/> include.
+    /// </summary>
+    internal ExpectationChanges Changes { get; init; } = ExpectationChanges.None;
+
     /// <summary>Gives the masters other ids than the seed alone would.</summary>
     internal ulong MasterIdOffset { get; init; }
 
@@ -53,13 +57,6 @@ public sealed record ClusterOptions
     /// jobs.</summary>
     internal bool HasJobRule =>
         TaskRules.Any(rule => rule.RunFor is { } time && !RunTimes.KeepsRunning(time));
-
-    /// <summary>
-    /// Whether the <c>[framework]</c> table implies that all tasks are jobs. Without a task rule
-    /// that makes some of them jobs, <c>retries_jobs</c> can only apply to all tasks.
-    /// </summary>
-    internal bool StatesQueue => Design.Kind == FrameworkKind.Queue
-        || (Design is { RetriesJobs: not null, Kind: null, Replicas: null } && !HasJobRule);
 
     /// <summary>Host name that the master advertises. Mesos flag <c>--hostname</c>.</summary>
     /// <value>Not empty. Default <c>localhost</c>.</value>
@@ -325,7 +322,7 @@ public sealed record ClusterOptions
 
     /// <summary>A copy of these options with other values of those that may change at runtime.
     /// </summary>
-    internal ClusterOptions With(LiveOptions live) => this with
+    internal ClusterOptions With(LiveOptions live) => Changes.After(live).ApplyTo(this with
     {
         TaskState = live.TaskState,
         Agent = live.Agent,
@@ -335,7 +332,7 @@ public sealed record ClusterOptions
         ExecutorRules = live.ExecutorRules ?? [],
         RealTasks = live.RealTasks ?? RealTasks,
         Design = live.Design ?? Design,
-    };
+    });
 
     /// <summary>A copy of these options that behaves like real Mesos wherever the mock's defaults
     /// differ.</summary>

@@ -14,6 +14,7 @@ internal sealed record FrameworkDesign
     public const string UnreachableWaitKey = "unreachable_wait";
     public const string CalmTimeKey = "calm_time";
     public const string TimeoutKey = "timeout";
+    public const int CountMax = 1_000_000;
 
     /// <summary>The value of a key that leaves the matter to the mock.</summary>
     public const string Unstated = "auto";

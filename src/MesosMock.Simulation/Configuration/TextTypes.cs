@@ -59,6 +59,23 @@ internal static class TextTypes
         }
     }
 
+    public static TextType<TimeSpan> DurationBetween(TimeSpan least, TimeSpan most)
+    {
+        var type = DurationFrom(least);
+        var longest = DurationText.Format(most);
+        return new TextType<TimeSpan>($"{type.Allowed}, at most {longest}", Read);
+
+        string? Read(string text, out TimeSpan value)
+        {
+            if (type.Read(text, out value) is { } error)
+            {
+                return error;
+            }
+
+            return value > most ? $"is longer than {longest}" : null;
+        }
+    }
+
     public static TextType<long> Long(long least, long most)
     {
         return new TextType<long>($"an integer from {least} to {most}", Read);

@@ -18,6 +18,27 @@ internal static class Reconfiguration
         simulator.Faults.Reconfigure(options.Faults);
     }
 
+    /// <summary>Gives the tasks that exist the run time that the rules have now. That of a running
+    /// task counts from this moment. Ended tasks get it too, so that they count as what follows
+    /// them.</summary>
+    public static void ApplyRunTimes(Simulator simulator)
+    {
+        var before = simulator.TaskRules;
+        simulator.TaskRules = new(simulator.Options);
+        var ended = simulator.FrameworkTable.Known.SelectMany(known => known.CompletedTasks);
+        var tasks = simulator.AgentTable.All.SelectMany(agent => agent.Tasks).Union(ended);
+        foreach (var task in tasks.ToList())
+        {
+            // A label or a fault may have given the task its own run time.
+            var old = task.Plan?.RunFor;
+            var isOfRules = task.Plan is not { IsOfFault: true } && before.RunTimeOf(task) == old;
+            if (isOfRules && simulator.TaskRules.RunTimeOf(task) is { } time && time != old)
+            {
+                simulator.TaskLifecycle.ChangeRunTime(task, time);
+            }
+        }
+    }
+
     /// <summary>Reloading the configuration starts and stops no background framework. The file's
     /// values for them count only if they are already in use, as after <c>ratio save</c>.</summary>
     private static ResourceEmulationOptions KeepCompetitors(

@@ -94,6 +94,9 @@ internal sealed class TaskRules(ClusterOptions options)
         }
     }
 
+    /// <returns>Null if no rule gives the task a run time.</returns>
+    public DurationDistribution? RunTimeOf(ClusterTask task) => FindPlan(task)?.RunFor;
+
     private TaskPlan? FindPlan(ClusterTask task)
     {
         var plan = _rules.Find(rule => rule.Match.Matches(task))?.Plan;

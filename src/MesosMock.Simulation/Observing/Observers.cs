@@ -12,6 +12,7 @@ internal sealed class Observers
 {
     private readonly Simulator _simulator;
     private readonly RelatedActions _related;
+    private readonly Judges _judges;
 
     // The journal entry of the command that is being applied.
     private long _commandEntry;
@@ -21,11 +22,12 @@ internal sealed class Observers
         _simulator = simulator;
         RealTime = new RealTime(simulator);
 
-        var judges = new Judges(simulator);
-        Scheduler = new SchedulerWatch(simulator, judges);
-        Stories = new StoryRecorder(simulator, judges);
+        FinishedWork = new FinishedWork(simulator);
+        _judges = new Judges(simulator);
+        Scheduler = new SchedulerWatch(simulator, _judges);
+        Stories = new StoryRecorder(simulator, _judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
-        Awaited = judges.Awaited;
+        Awaited = _judges.Awaited;
         Timeline = simulator.Journal.IsKept ? new TimelineHistory(simulator, Stories) : null;
         if (simulator.Options.Design.Healthy is { } condition)
         {
@@ -52,6 +54,8 @@ internal sealed class Observers
     /// the setting <c>healthy</c>.</summary>
     public HealthCondition? Health { get; }
 
+    public FinishedWork FinishedWork { get; }
+
     public RealTime RealTime { get; }
 
     public SchedulerWatch Scheduler { get; }
@@ -63,6 +67,19 @@ internal sealed class Observers
     /// <summary>Whether the linter or another observer needs simulator turns because it waits for
     /// real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.NeedsTurns;
+
+    /// <inheritdoc cref="FinishedWork.IsService"/>
+    public bool IsService(ClusterTask task) => FinishedWork.IsService(task);
+
+    /// <inheritdoc cref="Judges.Observe"/>
+    public TestedWork ObserveTested() => _judges.Observe();
+
+    /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
+    /// </summary>
+    public TimeSpan? Cut(TimeSpan? timeLeft) =>
+        timeLeft is { } left && Linter?.FindTimeToError() is { } sooner
+            ? Durations.Min(left, sooner)
+            : timeLeft;
 
     /// <summary>Polls the judges for a wait. The open stories see the same poll, so they have their
     /// verdicts before the test changes its framework again.</summary>
@@ -183,10 +200,21 @@ internal sealed class Observers
         Health?.OnLaunch(task);
         Stories.OnLaunch(task);
         History?.OnLaunch(task);
+        FinishedWork.OnLaunch(task);
     }
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
-    public void OnTaskChanged(ClusterTask task) => Timeline?.OnTaskChanged(task);
+    public void OnTaskChanged(ClusterTask task)
+    {
+        FinishedWork.OnTaskChanged(task);
+        Timeline?.OnTaskChanged(task);
+    }
+
+    /// <summary>A real task has finished, and nobody has told it to.</summary>
+    public void OnFinishedByItself(ClusterTask task) => FinishedWork.OnFinishedByItself(task);
+
+    /// <summary>The user has changed what the mock expects, or how long tasks run.</summary>
+    public void OnExpectationChanged() => Stories.OnExpectationChanged();
 
     /// <summary>The master no longer knows a task, and has sent no update about that.</summary>
     public void OnTaskUnknown(ClusterTask task) => Timeline?.OnTaskUnknown(task);

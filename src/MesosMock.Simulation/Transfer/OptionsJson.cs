@@ -18,7 +18,14 @@ internal sealed partial class OptionsJson : JsonSerializerContext
         var options = Copy(codec, source, released, Default.ClusterOptions);
         var changedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
             source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys"));
-        return options with { ChangedKeys = changedKeys };
+        var design = codec.PartOrNull(source?.Design, ExpectationCopies.CopyDesign);
+        var changes = codec.PartOrNull(source?.Changes, ExpectationCopies.CopyChanges);
+        return options with
+        {
+            ChangedKeys = changedKeys,
+            Design = design ?? new(),
+            Changes = changes ?? ExpectationChanges.None,
+        };
     }
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) =>

@@ -40,5 +40,6 @@ internal static class SchedulerCopies
             FirstEntry = codec.Number(source?.FirstEntry),
             LastEntry = codec.Number(source?.LastEntry),
             HasSeenExit = codec.Flag(source?.HasSeenExit),
+            IsAboutWeakness = codec.Flag(source?.IsAboutWeakness),
         };
 }

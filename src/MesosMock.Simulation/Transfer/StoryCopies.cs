@@ -31,14 +31,23 @@ internal static class StoryCopies
         Told = codec.List(source?.Told, CopyTold),
         HasMoreHits = codec.Flag(source?.HasMoreHits),
         Summary = codec.Text(source?.Summary),
+        LacksRunTime = codec.Flag(source?.LacksRunTime),
     };
 
-    private static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(
+    public static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(
         codec.Number(source?.Running),
         codec.Number(source?.Services),
         codec.Flag(source?.MayGrow),
         codec.Flag(source?.HasOnlyJobs),
-        codec.Number(source?.StartTime));
+        codec.Number(source?.StartTime))
+    {
+        End = codec.Number(source?.End),
+        HasFinishedJob = codec.Flag(source?.HasFinishedJob),
+        IsFollowedByOtherWork = codec.Flag(source?.IsFollowedByOtherWork),
+        HasJobRule = codec.Flag(source?.HasJobRule),
+        CannotEnd = codec.Flag(source?.CannotEnd),
+        IsProbed = codec.Flag(source?.IsProbed),
+    };
 
     private static ToldFailure CopyTold(ViewCodec codec, ToldFailure? source) => new(
         codec.Name(source?.Framework),

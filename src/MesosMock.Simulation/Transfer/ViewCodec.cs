@@ -37,6 +37,14 @@ internal abstract class ViewCodec
         return CopyFlag(value ?? false);
     }
 
+    public bool? FlagOrNull(
+        bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    {
+        Begin(name);
+        var isPresent = CopyFlag(value is not null);
+        return isPresent ? CopyFlag(value ?? false) : null;
+    }
+
     /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration; 0
     /// if missing.</summary>
     public T Number<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")

@@ -71,6 +71,10 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// say.</summary>
     public string? Note { get; init; }
 
+    /// <summary>The real time until the framework's problem fails a replay; null if no limit runs.
+    /// </summary>
+    public TimeSpan? TimeLeft { get; init; }
+
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
 
     /// <summary>Whether the <c>grade</c> check, rather than a user, ran the action with this

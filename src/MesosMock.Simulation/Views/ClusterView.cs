@@ -122,6 +122,10 @@ public sealed partial class ClusterView
     /// mock.</summary>
     internal Timeline? Timeline { get; init; }
 
+    /// <summary>The framework under test; null if the snapshot is not for a console, or comes from
+    /// an older mock.</summary>
+    internal TestedWork? Tested { get; init; }
+
     /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
 
@@ -261,6 +265,7 @@ public sealed partial class ClusterView
     {
         OfferReport = OfferReport.Of(simulator, described),
         Timeline = simulator.Observers.Timeline?.Read(),
+        Tested = simulator.Observers.ObserveTested(),
     };
 
     /// <summary>The same snapshot, with a different MasterInfo.</summary>
@@ -307,6 +312,10 @@ public sealed partial class ClusterView
         ArgumentNullException.ThrowIfNull(wait);
         return Now - wait.Since > FrameworkWait.UsualFor(wait.Kind) * Clock.Speed;
     }
+
+    /// <returns>Null without <see cref="Tested"/>.</returns>
+    internal Expectation? FindExpectation() =>
+        Tested is null ? null : Expectation.Of(Options.Design, Tested.Work);
 
     internal bool IsUnknown(TaskView task) => UnknownTaskSet.Contains(task);
 

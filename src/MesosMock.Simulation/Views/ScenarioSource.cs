@@ -22,6 +22,10 @@ internal sealed record ScenarioText(string Text, string What, string RunLine)
     /// <summary>The scenario's text without its first comment, which says how to run it.</summary>
     public string Body { get; init; } = "";
 
+    /// <summary>Whether the bug may only make the scenario weak, which its command then counts as a
+    /// failure.</summary>
+    public bool IsAboutWeakness { get; init; }
+
     /// <summary>Whether the user has edited or dropped a held call or event, which the exported
     /// scenario cannot repeat.</summary>
     public bool LacksMessageChange { get; init; }

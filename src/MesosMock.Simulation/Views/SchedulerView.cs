@@ -123,5 +123,8 @@ internal sealed record PlayedScenario(string Title, string Body)
     /// <summary>Whether the framework's process had exited when the scenario ended.</summary>
     public bool HasSeenExit { get; init; }
 
+    /// <inheritdoc cref="ScenarioText.IsAboutWeakness"/>
+    public bool IsAboutWeakness { get; init; }
+
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }

@@ -47,6 +47,7 @@ public sealed partial class ClusterView
         TemporaryAmounts = codec.List(source?.TemporaryAmounts, RecordCopies.Of);
         Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
+        Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -225,7 +225,9 @@ internal static class CommandLineProgram
             if (current.Settings is not null)
             {
                 var withRows = current.Settings with { Rows = current.Rows };
-                return current with { Settings = prepare(withRows) };
+                var prepared = prepare(withRows);
+                var warnings = current.Warnings.Union(ExpectationText.WarningsOf(prepared.Cluster));
+                return current with { Settings = prepared, Warnings = [.. warnings] };
             }
 
             return current;

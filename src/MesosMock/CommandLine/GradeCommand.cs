@@ -12,12 +12,6 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
     private static readonly TimeSpan ManualStartTimeout = TimeSpan.FromMinutes(10);
 
-    private static readonly TextType<Verdict> FailOn = TextTypes.Choice(
-        ("error", Verdict.Fail),
-        ("warning", Verdict.Weak),
-        ("fail", Verdict.Fail),
-        ("weak", Verdict.Weak));
-
     private readonly GradeOptions _options = new(Name, context);
     private readonly ReportOptions _reports = new();
     private readonly ConsoleOption _console = new("check");
@@ -27,9 +21,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
     private readonly Option<string?> _show =
         TextOptions.Create("--show", "ID", "Print a check as a scenario file.");
 
-    private readonly Option<string?> _failOn = TextOptions.Create(
-        "--fail-on", "SEVERITY", "What causes exit code 1: error (a failed check; the default) or "
-            + "warning (a weak one, too).");
+    private readonly FailOnOption _failOn = new("check");
 
     private readonly Option<string?> _baseline = TextOptions.Create(
         "--baseline", "FILE", "Known failures, which do not cause exit code 1.");
@@ -55,7 +47,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         handler._reports.AddTo(command);
         command.AddOptions(
             handler._github,
-            handler._failOn,
+            handler._failOn.Option,
             handler._baseline,
             handler._writeBaseline,
             handler._list,
@@ -75,11 +67,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
             CancellationToken.None);
         var (plan, baseline) = await reading.WaitAsync(cancellationToken);
-        var failOn = TextOptions.Read(line, _failOn, FailOn, problems) ?? Verdict.Fail;
+        var failOn = _failOn.Read(line, problems);
         var idToShow = line.GetValue(_show) is { } id ? CheckIds.Current(id) : null;
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
         var runsChecks = idToShow is null && !line.GetValue(_list);
-        Option[] ofRun = [.. _reports.Options, _github, _failOn, _baseline, _writeBaseline];
+        Option[] ofRun = [.. _reports.Options, _github, _failOn.Option, _baseline, _writeBaseline];
         if (idToShow is not null && shown is null)
         {
             problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(idToShow)}");

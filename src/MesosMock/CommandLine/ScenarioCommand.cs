@@ -24,6 +24,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private readonly Option<string?> _seed = TextOptions.Create(
         "--seed", "N", "Seed of all IDs and random draws, in place of the file's.");
 
+    private readonly FailOnOption _failOn = new("scenario");
     private readonly ClusterFlags _cluster = new();
     private readonly FrameworkOptions _frameworkOptions = new();
     private readonly ReportOptions _reports = new();
@@ -41,6 +42,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         {
             handler._files, handler._set, handler._seed,
         };
+        run.Add(handler._failOn.Option);
         handler._console.AddTo(run);
         handler._cluster.AddTo(run);
         handler._frameworkOptions.AddTo(run);
@@ -72,6 +74,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     {
         var problems = new List<string>();
         var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
+        var failOn = _failOn.Read(line, problems);
 
         // Loads the scenarios on another thread, so that Ctrl-C works even if a pipe blocks.
         var loading =
@@ -87,6 +90,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
 
         Print(context.Error, _frameworkOptions.Warnings(line));
+        Print(context.Error, scenarios.SelectMany(scenario => WarningsOf(line, scenario)));
         if (_console.IsGiven(line))
         {
             return await PlayInConsoleAsync(line, scenarios[0], seed, cancellationToken);
@@ -118,7 +122,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         Print(context.Output, TextReport.Total(results, scenarios.Count));
         var reports = new ScenarioReports(results, scenario => RerunCommandOf(line, scenario));
         var areWritten = _reports.Write(line, reports, context.Error);
-        var code = ScenarioResult.ExitCodeOf(results);
+        var code = ScenarioResult.ExitCodeOf(results, failOn);
         if (cancellationToken.IsCancellationRequested)
         {
             return ExitCodes.Interrupted;
@@ -131,6 +135,10 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
 
         return areWritten ? ExitCodes.Good : ExitCodes.Usage;
     }
+
+    private IEnumerable<string> WarningsOf(ParseResult line, Scenario scenario) =>
+        ExpectationText.WarningsOf(Prepare(line, scenario).Server.Cluster)
+            .Select(warning => SafeText.Of($"{scenario.File}: {warning}"));
 
     private void OnListening(string url)
     {
@@ -161,7 +169,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private async Task<int> PlayInConsoleAsync(
         ParseResult line, Scenario first, long? seed, CancellationToken cancellationToken)
     {
-        Print(context.Error, _console.WarnOfIgnored(line, _reports.Options));
+        Print(context.Error, _console.WarnOfIgnored(line, [.. _reports.Options, _failOn.Option]));
         using var folder = new PrivateFolder();
         return await ConsoleOption.PlayAsync(
             new PlayableScenario(Prepare(line, first), Reload),
@@ -289,6 +297,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var file = _saved.Keep(scenario.File, Folder);
         List<string> words = [.. OwnProgram.Printed, Name, "run", file];
         words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
+        words.AddRange(FrameworkOptions.WordsOf(line, [_failOn.Option]));
         words.AddRange(_cluster.RerunArguments(line, _saved, Folder));
         foreach (var pair in line.GetValue(_set) ?? [])
         {

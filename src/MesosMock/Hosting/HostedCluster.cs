@@ -135,15 +135,17 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return cluster;
     }
 
-    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints. The
-    /// connection that waits for the response to its replay request stays open until this cluster
-    /// is disposed.</summary>
+    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints and
+    /// changes of the expectation. The connection that waits for the response to its replay request
+    /// stays open until this cluster is disposed.</summary>
     /// <param name="detach">Ends the use of this cluster.</param>
     /// <param name="start">Starts the fresh cluster, given options for the same addresses.</param>
     public async Task<HostedCluster> ReplaceAsync(
         Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
         var options = OptionsOfSuccessor;
+        var changes = await Server.ReadAsync(cluster => cluster.Simulator.Options.Changes);
+        options = options with { Cluster = options.Cluster with { Changes = changes } };
         var breakpoints = await Server.ReadAsync(cluster =>
             cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray());
 
@@ -253,8 +255,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         var start = progress.Problem is { } problem
             ? $"it waits until {progress.Framework} is steady: {ShortId.Words(problem.Text)}"
             : "the failure comes next";
-        Checks.ChangeFirst(run =>
-            run with { Note = run.State == CheckState.Learning ? advice ?? start : null });
+        Checks.ChangeFirst(run => run with
+        {
+            Note = run.State == CheckState.Learning ? advice ?? start : null,
+            TimeLeft = progress.TimeLeft,
+        });
     }
 
     /// <summary>Pauses the cluster while the framework waits at a debugger prompt.</summary>

@@ -129,12 +129,12 @@ internal static class RunCommand
         using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink);
         SocketThreads.UseInlineCompletions();
         var time = TimeProvider.System;
-        var ratios = settings.File is { } path ? new RatioFile(path) : null;
+        var saved = settings.File is { } path ? new SavedSettings(path) : null;
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
         var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var hasConsole = console is not null;
-        var options = OptionsOf(settings, ratios, production, folder, loggers, hasConsole) with
+        var options = OptionsOf(settings, saved, production, folder, loggers, hasConsole) with
         {
             RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
         };
@@ -144,7 +144,7 @@ internal static class RunCommand
         using var announcement =
             new Announcement(settings with { Server = options }, server, first.Setup, production);
         using var watcher =
-            Watch(settings, ratios, clusters.Configuration, level, loggers, reloadsOnHangUp);
+            Watch(settings, saved, clusters.Configuration, level, loggers, reloadsOnHangUp);
         announcement.WriteForScripts();
         server.BeginRecord();
         var logger = loggers.CreateLogger("MesosMock");
@@ -192,7 +192,7 @@ internal static class RunCommand
 
     private static MasterServerOptions OptionsOf(
         Settings settings,
-        RatioFile? ratios,
+        SavedSettings? saved,
         ProductionDemo? production,
         PrivateFolder folder,
         RunLoggers loggers,
@@ -201,7 +201,8 @@ internal static class RunCommand
         var options = settings.Server with
         {
             ControlToken = settings.Server.ControlToken ?? MockAddress.Token,
-            SaveRatios = ratios is null ? null : ratios.Save,
+            SaveRatios = saved is null ? null : saved.Save,
+            SaveExpectation = saved is null ? null : saved.SaveExpectation,
             LogFile = settings.Log.File,
             ServedLog = loggers.Served,
             BeginsRecordLater = true,
@@ -299,19 +300,19 @@ internal static class RunCommand
     /// <returns>Watches the configuration file; null if there is none.</returns>
     private static ConfigurationWatcher? Watch(
         Settings settings,
-        RatioFile? ratios,
+        SavedSettings? saved,
         LiveConfiguration live,
         LoggingLevelSwitch level,
         RunLoggers loggers,
         bool reloadsOnHangUp)
     {
-        if (settings.File is null || settings.Read is null || ratios is null)
+        if (settings.File is null || settings.Read is null || saved is null)
         {
             return null;
         }
 
         var logger = loggers.CreateLogger("MesosMock.Configuration");
-        var reload = new ConfigurationReload(settings, ratios, level, logger)
+        var reload = new ConfigurationReload(settings, saved, level, logger)
         {
             Read = settings.Read,
             Reconfigure = live.ApplyAsync,

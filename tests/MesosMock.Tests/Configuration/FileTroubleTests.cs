@@ -15,7 +15,7 @@ public sealed class FileTroubleTests
         var level = new LoggingLevelSwitch();
         var log = new HeardLogger(() => level.MinimumLevel <= LogEventLevel.Information);
         var reload = new ConfigurationReload(
-            before.Settings! with { Rows = before.Rows }, new RatioFile("f"), level, log)
+            before.Settings! with { Rows = before.Rows }, new SavedSettings("f"), level, log)
         {
             Read = () => Load("[log]\nlevel = \"warn\""),
             Reconfigure = _ => Task.CompletedTask,

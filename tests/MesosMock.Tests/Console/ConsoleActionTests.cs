@@ -66,7 +66,12 @@ public sealed class ConsoleActionTests
     {
         var info = InfoOf(name);
         var words = info.Parameters.Where(one => one.IsRequired).Select(SampleOf);
-        var pairs = name == "ratio set" ? "task_failed=0.5" : "";
+        var pairs = name switch
+        {
+            "ratio set" => "task_failed=0.5",
+            "expect set" => "timeout=10s",
+            _ => "",
+        };
         var line = string.Join(' ', [name, .. words, pairs]).TrimEnd();
 
         using var console = DrivenConsole.ReadyFor(name);

@@ -60,7 +60,7 @@ public sealed class EmulationConsoleTests
         var overrides = cluster.Simulator.SettingOverrides;
         var path = Path.GetTempFileName();
 
-        new RatioFile(path).Save([.. overrides.ToSave.Select(key => new SavedRatio(
+        new SavedSettings(path).Save([.. overrides.ToSave.Select(key => new SavedRatio(
             key.FullKey, key.Read(overrides.Lasting), key.Read(EmulationValues.Defaults)))]);
         var loaded = ConfigurationLoader.Load(path, []);
         File.Delete(path);

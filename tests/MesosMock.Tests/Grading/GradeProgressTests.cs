@@ -37,6 +37,19 @@ public sealed class GradeProgressTests : IDisposable
     }
 
     [Fact]
+    public void Grade_shows_progress_and_a_new_estimate_while_it_observes_a_long_batch_job()
+    {
+        using var progress = new GradeProgress(_plan, _output, isTerminal: false, _time);
+
+        progress.OnObserving("run 1 of its whole work", jobTime: TimeSpan.Zero);
+        _time.Advance(TimeSpan.FromSeconds(40));
+        progress.OnObserving("run 2 of its whole work", TimeSpan.FromMinutes(2));
+
+        Assert.Matches(@"run 1 of its whole work: \d+ s so far", $"{_output}");
+        Assert.Contains("its work takes 2 min, so the rest will take about 8 min", $"{_output}");
+    }
+
+    [Fact]
     public void Grade_prints_a_new_time_estimate_for_a_long_batch_job()
     {
         using var progress = new GradeProgress(_plan, _output, isTerminal: false, _time);

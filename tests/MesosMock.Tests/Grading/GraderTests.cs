@@ -7,7 +7,7 @@ public sealed class GraderTests
 {
     [Theory]
     [InlineData(Purpose.Service, 42, "a service: keeps 3 tasks running (work-0 ran again after")]
-    [InlineData(Purpose.Queue, 42, "a service: keeps 3 tasks running (its work did not end")]
+    [InlineData(Purpose.Queue, 38, "a queue: its tasks come and go (other work followed when")]
     [InlineData(Purpose.Batch, 38, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
     [InlineData(Purpose.OnDemand, 39, "a batch job: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
@@ -19,6 +19,31 @@ public sealed class GraderTests
 
         Assert.StartsWith($"flawed is {expected}", GradeText.DescribeFramework(grade.Facts));
         Assert.Equal(("", passed), (Problems(grade), grade.Count(Verdict.Pass)));
+    }
+
+    [Fact]
+    public async Task Grade_says_within_a_minute_that_the_tasks_of_a_queue_are_jobs()
+    {
+        var plan = Only("task-failed");
+        var listener = new SimulatedGrade(new(Purpose: Purpose.Queue), plan);
+
+        var grade = await new Grader(plan, listener.StartAsync, listener, default).RunAsync();
+
+        var note = listener.Notes.First(note => note.Text.Contains("its tasks are jobs"));
+        Assert.InRange(note.At, TimeSpan.Zero, TimeSpan.FromMinutes(1));
+        Assert.Equal(("", FrameworkKind.Queue), (NotPassed(grade), grade.Facts.Kind));
+    }
+
+    [Fact]
+    public async Task Grade_fails_a_queue_that_drops_a_failed_job_if_it_is_said_to_retry()
+    {
+        var plan = Only("task-failed");
+        plan = plan.Stating(plan.Design with { RetriesJobs = true });
+
+        var correct = await RunAsync(new(Purpose: Purpose.Queue), plan);
+        var broken = await RunAsync(new(Bug.DropsFailedWork, Purpose.Queue), plan);
+
+        Assert.Equal(("", "task-failed lost"), (NotPassed(correct), NotPassed(broken)));
     }
 
     [Theory]

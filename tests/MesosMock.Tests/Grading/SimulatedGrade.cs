@@ -13,6 +13,14 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
     /// <c>learned</c> when the framework had been observed.</summary>
     public List<string> Events { get; } = [];
 
+    public List<string> Activities { get; } = [];
+
+    /// <summary>The virtual time that all mocks have run so far.</summary>
+    public TimeSpan Elapsed => TimeSpan.FromMinutes(_minutes + _minutesOfLast());
+
+    /// <summary>The notes, each with the virtual time at which it came.</summary>
+    public List<(TimeSpan At, string Text)> Notes { get; } = [];
+
     /// <summary>A grade plan with the profile <c>full</c> on the default test cluster.</summary>
     public static GradePlan Full(int seed = 1) =>
         new(GradeCluster.Calm(GradeCluster.Load(null, $"{seed}").Settings!.Server),
@@ -81,9 +89,9 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
         return explorer.RunAsync(() => listener._minutes > minutes * plan.Jobs);
     }
 
-    public void OnNote(string text)
-    {
-    }
+    public void OnNote(string text) => Notes.Add((Elapsed, text));
+
+    public void OnObserving(string activity, TimeSpan jobTime) => Activities.Add(activity);
 
     public void OnLearned(FrameworkFacts facts) => Events.Add("learned");
 

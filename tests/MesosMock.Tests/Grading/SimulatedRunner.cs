@@ -44,6 +44,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
         _linter = _cluster.StartLinter(options.Lint);
         _subject = new(this, _journal);
+        _cluster.Simulator.Observers.Scheduler.ListProcesses =
+            _ => IsStarted ? new HashSet<string> { $"{_stops}" } : null;
         _heartbeatInterval = options.Cluster.HeartbeatInterval;
         _cluster.Simulator.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
     }

@@ -31,9 +31,6 @@ public sealed partial class AgreementTests
         emulation.task_state = { delay_task_starting = '250ms', delay_task_next_state = '250ms' }
         """;
 
-    // An export has the limits of a story only if the table states them.
-    private const string Timed = $"{Roomy}\nframework.timeout = '2m'";
-
     private const string Finite = """
         realistic = true
         master.heartbeat_interval = '3s'
@@ -74,11 +71,12 @@ public sealed partial class AgreementTests
             new(Bug.KeepsReplacedTasks, Return, "Fail WorkTwice") { Lasts = 21 },
         ["it waits for a dead agent"] = new(Bug.WaitsForUnreachable, Kill, "Fail WorkMissing"),
         ["it waits for the return"] =
-            new(Bug.WaitsForUnreachable, $"{Cut} --detect 1s --return-after 50s", "Weak", Timed)
+            new(Bug.WaitsForUnreachable, $"{Cut} --detect 1s --return-after 50s", "Weak")
             {
                 Lasts = 51,
             },
-        ["it replaces a task late"] = new(Bug.RelaunchesLate, Fail, "Weak", Timed),
+        ["it recovers after 45 s"] = new(Bug.RelaunchesLate, Fail, "Weak") { Lateness = 45 },
+        ["it recovers after 90 s"] = new(Bug.RelaunchesLate, Fail, "Weak") { Lateness = 90 },
 
         // A pass needs evidence.
         ["it hangs after its return"] =
@@ -152,6 +150,25 @@ public sealed partial class AgreementTests
         }
     }
 
+    [Theory]
+    [InlineData(Bug.None, "Pass")]
+    [InlineData(Bug.NeverReconciles, "Weak")]
+    public async Task A_lint_warning_makes_a_story_its_replay_and_a_check_weak(
+        Bug bug, string expected)
+    {
+        var row = new Row(bug, "master failover", expected);
+        var run = new HandRun(row.Traits, row.Options);
+
+        var story = run.Act(row.Failure, 140);
+        var replay = await HandRun.PlayAsync(run.Export(story.Sequence), row.Traits);
+        var grade =
+            await SimulatedGrade.RunAsync(row.Traits, SimulatedGrade.Only("master-failover"));
+
+        Assert.Equal(
+            $"{expected} {expected} {expected}",
+            $"{story.Verdict} {replay.Verdict} {grade.Checks[0].Verdict}");
+    }
+
     internal static async Task<(Judgement[] Judgements, string Export)> JudgeInAllWaysAsync(Row row)
     {
         var run = new HandRun(row.Traits, row.Options);
@@ -222,6 +239,9 @@ public sealed partial class AgreementTests
 
         public Stall? Stall { get; init; }
 
+        /// <inheritdoc cref="FrameworkTraits.Lateness"/>
+        public double? Lateness { get; init; }
+
         /// <summary>The seconds from the actions to the end of the failure.</summary>
         public int Lasts { get; init; }
 
@@ -232,6 +252,7 @@ public sealed partial class AgreementTests
         {
             Bug = Bug,
             Stall = Stall,
+            Lateness = Lateness ?? (Design ?? new()).Lateness,
             StarvedFor = TimeSpan.FromSeconds(StarvedSeconds),
         };
 

@@ -60,7 +60,7 @@ public sealed class ExportTests
               #   seen: unclear: nothing was hit
               { after = "3s", do = "frameworks no-offers framework({framework}) --for 20s" },
               #   seen: no harm so far, 1 of 1 running
-              { after = "21s", expect = "steady", within = "60s" },
+              { after = "21s", expect = "steady" },
             ]
             """,
             _text[_text.IndexOf("step = [", StringComparison.Ordinal)..(
@@ -185,7 +185,7 @@ public sealed class ExportTests
         var scenario = Export();
 
         Assert.Contains("""{ after = "1200s", do = "panic" }""", _text);
-        Assert.Equal(TimeSpan.FromMinutes(25), scenario.Timeout);
+        Assert.Equal(TimeSpan.FromMinutes(27), scenario.Timeout);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ internal static class Preconditions
                 DelayTaskNextState = DurationDistribution.Constant(TimeSpan.Zero),
             },
         },
-        "ratio save" => usual with { HasFile = true },
+        "ratio save" or "expect save" => usual with { HasFile = true },
         "auth.expire" => usual with { HostFlags = [new("authenticate_http_frameworks", "true")] },
         "offer.hoard-pressure" or "resources shortage" =>
             usual with { Capacity = CapacityMode.Finite },

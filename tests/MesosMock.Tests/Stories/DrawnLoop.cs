@@ -19,6 +19,7 @@ internal sealed class DrawnLoop
     private readonly Failure _failure;
     private readonly double _delay;
     private readonly int _victim;
+    private readonly double _lateness;
 
     public DrawnLoop(int seed)
     {
@@ -32,6 +33,7 @@ internal sealed class DrawnLoop
         _failure = Draw(Enum.GetValues<Failure>());
         _delay = Draw<double>(2, 7, 25);
         _victim = random.Next(3);
+        _lateness = Draw<double>(35, 45, 70, 90, 110);
 
         T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
     }
@@ -94,6 +96,27 @@ internal sealed class DrawnLoop
         return run;
     }
 
+    /// <summary>Fails a task of a service that replaces it slowly, but within the default limit.
+    /// </summary>
+    public HandRun BreakSlowService()
+    {
+        var options = new MasterServerOptions { Cluster = Configure() };
+        var run = new HandRun(NextSlowRun(isMended: false), options, seconds: 0);
+        run.Wait(1 + (2 * _ramp) + _delay);
+        run.AwaitRunningTask();
+        run.Act("tasks force task({task}) FAILED", _lateness + 40);
+        return run;
+    }
+
+    /// <summary>Whether the cluster of this seed fails nothing by itself, and runs services.
+    /// </summary>
+    public bool IsCalmService => !_isBatch && _failure is Failure.FailKey or Failure.PartitionKey;
+
+    public FrameworkTraits NextSlowRun(bool isMended) => NextRun(isMended: true) with
+    {
+        Backoff = _ => isMended ? 0 : _lateness,
+    };
+
     public static bool IsRed(HandRun run) =>
         run.Stories.Any(story => story.Judgement?.Verdict == Verdict.Fail);
 
@@ -103,12 +126,15 @@ internal sealed class DrawnLoop
 
     /// <summary>Plays a file as the console does: on a fresh cluster with its own configuration.
     /// </summary>
-    public Task<ScenarioResult> ReplayAsync(string text, bool isMended)
+    public Task<ScenarioResult> ReplayAsync(string text, bool isMended) =>
+        ReplayAsync(text, NextRun(isMended));
+
+    public Task<ScenarioResult> ReplayAsync(string text, FrameworkTraits traits)
     {
         var played = new PlayedScenario("story", text);
         var options = Configure();
         var live = new ReplayCluster(played).Adapt(LiveOptions.Of(options));
-        var runner = new SimulatedRunner(new() { Cluster = options.With(live) }, NextRun(isMended));
+        var runner = new SimulatedRunner(new() { Cluster = options.With(live) }, traits);
         return runner.PlayAsync(LiveReplay.Prepare(played, isSupervised: false), default);
     }
 

@@ -128,6 +128,11 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
+    /// <summary>Whether the command in the file's head exits with 1.</summary>
+    private static bool FailsByItsCommand(string text, ScenarioResult result) =>
+        result.Verdict == Verdict.Fail
+        || (result.Verdict == Verdict.Weak && text.Contains(" --fail-on warning "));
+
     private static string WithoutTold(string text) =>
         Regex.Replace(text, @"\[told\]\n(.+\n)+", "");
 
@@ -146,7 +151,7 @@ public sealed class ExportedBugTests
         var details = mended.AbortReason
             ?? string.Join("; ", mended.Steps.SelectMany(step => step.Details));
         Assert.True(mended.Verdict == Verdict.Pass, $"without {bug}: {details}\n{text}");
-        var hasFailed = (await HandRun.PlayAsync(text, bug)).Verdict == Verdict.Fail;
+        var hasFailed = FailsByItsCommand(text, await HandRun.PlayAsync(text, bug));
         Assert.True(hasFailed || text.Contains("if it passes with the bug"), text);
         return hasFailed;
     }
@@ -189,7 +194,7 @@ public sealed class ExportedBugTests
         var mended = await HandRun.PlayAsync(text, Bug.None);
 
         Assert.True(
-            (flawed.Verdict, mended.Verdict) == (Verdict.Fail, Verdict.Pass),
+            FailsByItsCommand(text, flawed) && mended.Verdict == Verdict.Pass,
             $"{flawed.Verdict} with {bug}, {mended.Verdict} without it:\n{text}");
     }
 }

@@ -1,7 +1,8 @@
 namespace MesosMock.Tests.Stories;
 
 /// <summary>The laws of the loop, for frameworks and failures that a seed draws: a story is red
-/// only for a mistake, and its replay and its export tell unchanged from mended code.</summary>
+/// only for a mistake, and its replay and its export tell unchanged from mended code. No
+/// configuration states a time limit.</summary>
 public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [Fact]
@@ -10,6 +11,41 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(9, 322);
+
+    [Fact]
+    public Task A_weak_story_stays_weak_until_it_is_mended_for_a_few_frameworks() =>
+        AssertWeakLawAsync(2);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task A_weak_story_stays_weak_until_it_is_mended_for_many_frameworks() =>
+        AssertWeakLawAsync(40);
+
+    private static async Task AssertWeakLawAsync(int count)
+    {
+        List<string> broken = [];
+        var loops = Enumerable.Range(1, 100 * count).Select(seed => new DrawnLoop(seed));
+        foreach (var loop in loops.Where(loop => loop.IsCalmService).Take(count))
+        {
+            var run = loop.BreakSlowService();
+            var text = run.ExportFailed();
+            Verdict?[] verdicts =
+            [
+                run.Stories[^1].Verdict,
+                (await loop.ReplayAsync(text, loop.NextSlowRun(isMended: false))).Verdict,
+                (await HandRun.PlayAsync(text, loop.NextSlowRun(isMended: false))).Verdict,
+                (await loop.ReplayAsync(text, loop.NextSlowRun(isMended: true))).Verdict,
+                (await HandRun.PlayAsync(text, loop.NextSlowRun(isMended: true))).Verdict,
+            ];
+            var found = string.Join(' ', verdicts);
+            if (found != "Weak Weak Weak Pass Pass")
+            {
+                broken.Add($"{loop}: {found}\n{text}");
+            }
+        }
+
+        Assert.True(broken is [], string.Join('\n', broken));
+    }
 
     private async Task AssertLawsAsync(int first, int count)
     {

@@ -167,7 +167,7 @@ public sealed class TypedActionTests
         object[] places =
         [
             cluster, cluster.Faults, cluster.Ratios, cluster.Time, cluster.Record,
-            cluster.Messages,
+            cluster.Messages, cluster.Expectation,
             cluster.Agents("S1"), cluster.Tasks("web-*"), cluster.Offers("O1"),
             cluster.Frameworks("web"),
         ];

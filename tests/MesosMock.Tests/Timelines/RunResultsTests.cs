@@ -87,14 +87,14 @@ public sealed class RunResultsTests
 
         for (var count = 1; count <= stories.Count; count += 10)
         {
-            var kept = stories.Take(count).TakeLast(StoryRecorder.StoriesMax);
+            var kept = stories.Take(count).TakeLast(KeptStories.StoriesMax);
             _results.Update(new(Instant.Epoch, [.. kept], Checks: [], LintView.Off));
         }
 
         var lines = _results.Describe(listed: []).ToList();
         Assert.Equal("711 verdicts: 710 pass, 1 fail", lines[0]);
         Assert.Matches(@"^fail #\d+ force FAILED", lines[1]);
-        Assert.Equal(StoryRecorder.StoriesMax + RunResults.EarlierMax, _results.All.Count());
+        Assert.Equal(KeptStories.StoriesMax + RunResults.EarlierMax, _results.All.Count());
     }
 
     [Fact]

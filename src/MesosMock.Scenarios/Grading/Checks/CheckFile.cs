@@ -123,9 +123,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>Whether the framework may have batch tasks, which the mock keeps running
     /// forever.</summary>
-    public bool HoldsJobs => facts.Kind == FrameworkKind.Service
-        && plan.Kind is null
-        && (facts.MayBeQueue || plan.IgnoresRunTimes);
+    public bool HoldsJobs =>
+        facts.Kind == FrameworkKind.Service && plan.Kind is null && plan.IgnoresRunTimes;
 
     public TimeSpan CalmTime => plan.Design.CalmTime;
 

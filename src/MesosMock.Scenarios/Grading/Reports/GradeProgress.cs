@@ -26,6 +26,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private readonly ITimer _timer;
     private readonly List<(Check Check, long Start)> _running = [];
     private HashSet<Check> _pending;
+    private (string Activity, long Start)? _observation;
     private TimeSpan _jobTime;
     private int _jobs;
     private int _statusLength;
@@ -77,11 +78,28 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         OnNote($"{Counts.Of(_plan.Checks.Count, "check")} will take {time}");
     }
 
-    public void OnLearned(FrameworkFacts facts)
+    public void OnObserving(string activity, TimeSpan jobTime)
     {
-        OnNote(GradeText.DescribeFramework(facts));
         lock (_lock)
         {
+            _observation = (activity, _time.GetTimestamp());
+            if (jobTime > TimeSpan.Zero && _jobTime == TimeSpan.Zero && _pending.Count > 1)
+            {
+                _jobTime = jobTime;
+                var rest = DescribeTime(before: jobTime);
+                OnNote($"its work takes {Text(jobTime)}, so the rest will take {rest}");
+            }
+
+            Redraw();
+        }
+    }
+
+    public void OnLearned(FrameworkFacts facts)
+    {
+        lock (_lock)
+        {
+            _observation = null;
+            OnNote(GradeText.DescribeFramework(facts));
             _jobTime = facts.JobTime;
             var leftOut =
                 _pending.RemoveWhere(check => _plan.FindObstacle(check, facts) is not null);
@@ -146,6 +164,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         lock (_lock)
         {
             _running.Clear();
+            _observation = null;
             Redraw();
         }
     }
@@ -255,6 +274,17 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
             : line[..(StatusLengthMax - rest.Length)] + rest;
     }
 
+    private string DescribeObservation()
+    {
+        if (_observation is not var (activity, start))
+        {
+            return "";
+        }
+
+        var usual = _jobTime > TimeSpan.Zero ? $"; its work takes {Text(_jobTime)}" : "";
+        return $"{activity}: {SpanText.Rough(_time.GetElapsedTime(start))} so far{usual}";
+    }
+
     private void Redraw() => Show(lines: []);
 
     /// <summary>Prints the lines and the status. The caller may hold the lock.</summary>
@@ -262,7 +292,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     {
         lock (_lock)
         {
-            var status = _running.Count > 0 ? DescribeRunning() : "";
+            var status = _running.Count > 0 ? DescribeRunning() : DescribeObservation();
             var isStatusDue = !_isTerminal && status.Length > 0
                 && _time.GetElapsedTime(_printedAt) > SilenceMax;
             List<string> all = [.. lines];

@@ -34,6 +34,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteNumberOrNull("level", Facts.Seen.Replicas);
         json.WriteString("found_out", Facts.How);
         json.WriteString("compared_by", Facts.Seen.Naming);
+        json.WriteString("expects", GradeText.DescribeExpectation(grade));
         json.WriteStrings("others", Facts.Seen.Others);
         json.WriteEndObject();
         json.WriteObjects("checks", grade.Checks, check => Write(json, check));
@@ -64,7 +65,9 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         [
             string.Join("; ", GradeText.Tally(grade).Select(DescribeTally)),
             GradeText.DescribeFramework(Facts),
-            GradeText.Settings(grade),
+            GradeText.DescribeExpectation(grade) is { } expects
+                ? $"{GradeText.Settings(grade)}; the mock {expects}"
+                : GradeText.Settings(grade),
             .. GradeText.Rest(grade),
         ],
         [.. NoteworthyFirst.Select(SectionOf)]);

@@ -63,10 +63,7 @@ internal sealed record GradeResult(
             {
                 HasTimeLimit = Checks.Any(check => check.Facts is { HasTimeLimit: true }),
             };
-            var design = facts.AddTo(Plan.Design);
-            return Facts.MayBeQueue
-                ? design with { Kind = FrameworkKind.Queue, Replicas = null }
-                : design;
+            return facts.AddTo(Plan.Design);
         }
     }
 

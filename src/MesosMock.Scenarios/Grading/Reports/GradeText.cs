@@ -54,6 +54,12 @@ internal static partial class GradeText
         return text;
     }
 
+    /// <returns>Null if the framework was never steady.</returns>
+    public static string? DescribeExpectation(GradeResult grade) =>
+        grade.Facts is { AbortReason: null, Seen.Expectation: { } expectation } facts
+            ? ExpectationText.Of(expectation.Inheriting(facts.Kind))
+            : null;
+
     public static string Settings(GradeResult grade)
     {
         var checks = grade.Plan.IsSelection

@@ -1,12 +1,12 @@
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Learns about a framework: its kind, its replicas, and the lint rules that it always
-/// breaks.</summary>
+/// <summary>Observes a framework: its work, its replicas, and the lint rules that it always breaks.
+/// <see cref="Expectation"/> makes the kind from that.</summary>
 internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener listener)
 {
     private const string Given = "you have stated its kind";
     private const string NoEnd = "its work was not over after 2 min";
-    private const string RealEnd = "its tasks finished by themselves, and its work came to an end";
+    private const string ForService = "; if it is a service, give --kind service";
     private const int RoundsMax = 8;
 
     private static readonly CheckStep Steady = CheckStep.Wait(CheckStep.Steady, TimeLimit.Timeout);
@@ -15,6 +15,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private bool _needsWork;
     private TimeSpan _firstTaskTime;
     private int _flaps;
+    private int _jobRuns;
+    private TimeSpan _jobTime;
     private bool? _hasStatePerMock;
 
     /// <summary>Waits two minutes for the work of a job, plus the quiet time that shows the end of
@@ -35,6 +37,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     };
 
     private ScenarioResult LastRun => _results[^1];
+
+    private SeenWork Seen => LastRun.Framework.Expectation?.Seen ?? SeenWork.None;
 
     /// <summary>Whether the last scenario ended because a <c>need</c> timed out.</summary>
     private bool IsNeedUnmet => LastRun.Verdict == Verdict.NotApplicable;
@@ -81,6 +85,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         facts = AddObservations(facts);
         if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
         {
+            listener.OnObserving("testing whether its copies share their progress", _jobTime);
             var sharesCheckpoint = await StaleState.SharesCheckpointAsync(bed, facts);
             return facts with { SharesCheckpoint = sharesCheckpoint };
         }
@@ -140,8 +145,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             return await RunWholeJobAsync(Given) ?? Aborted(NoEnd);
         }
 
-        var isQueue = plan.Server.Cluster.StatesQueue;
-        await bed.StartAsync(isQueue ? FrameworkKind.Queue : FrameworkKind.Service);
+        // Until something shows jobs, the mock keeps the tasks running.
+        var kind = plan.Kind ?? FrameworkKind.Service;
+        await bed.StartAsync(kind);
         if (plan.Kind == FrameworkKind.Idle)
         {
             return await LearnReplicasAsync(new FrameworkFacts(FrameworkKind.Idle, Given));
@@ -164,15 +170,13 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             if (mayBeIdle && IsNeedUnmet && !LastRun.Framework.HasExited)
             {
                 var limit = DurationText.Format(bed.LearningTime);
-                var idle = new FrameworkFacts(
-                    FrameworkKind.Idle, $"no task ran in {limit}; --timeout allows more");
+                var idle = FactsOf(SeenWork.None, $"no task ran in {limit}; --timeout allows more");
                 return await LearnReplicasAsync(idle);
             }
 
             return await ReconsiderAsJobAsync(Aborted());
         }
 
-        var kind = isQueue ? FrameworkKind.Queue : FrameworkKind.Service;
         var isStated = plan.Replicas is not null || LastRun.Framework.HasStatedHealth;
         var facts = isStated
             ? await ObserveStatedAsync(new FrameworkFacts(kind, Given))
@@ -189,8 +193,10 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             var isStated = seen.HasStatedHealth || plan.Design.RetriesJobs is not null;
             if (seen is { HasJobs: true, Replicas: 0 })
             {
-                var ending = new FrameworkFacts(FrameworkKind.Queue, "all its tasks end");
-                return isStated ? ending : await ReconsiderAsJobAsync(ending);
+                const string Ending = "all its tasks end";
+                return isStated || plan.IsByHand
+                    ? FactsOf(Seen with { End = WorkEnd.NotReached }, Ending)
+                    : await FindEndAsync(Seen, Ending);
             }
 
             return isStated
@@ -209,12 +215,17 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
 
         const string How = "it kept no set of tasks; for a service that scales, state healthy";
-        var queue = await RestartAsync(new FrameworkFacts(FrameworkKind.Queue, How));
+        var changing = Seen with { IsFollowedByOtherWork = true, End = WorkEnd.NotReached };
+        var queue = await RestartAsync(FactsOf(changing, How));
         return queue.AbortReason is null ? queue : facts;
     }
 
+    private FrameworkFacts FactsOf(SeenWork seen, string how) =>
+        new(Expectation.Of(plan.Design, seen).Kind, how);
+
     private async Task<FrameworkFacts> RestartAsync(FrameworkFacts facts)
     {
+        listener.OnObserving(GradeText.Observing, jobTime: TimeSpan.Zero);
         _results.Add(await StartAsync(bed, facts with { NeedsWork = _needsWork }));
         return LastRun.Verdict == Verdict.Pass ? await LearnReplicasAsync(facts) : Aborted();
     }
@@ -233,7 +244,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             return facts;
         }
 
-        return await RunWholeJobAsync(RealEnd) ?? facts;
+        const string How = "its tasks finished by themselves, and its work came to an end";
+        return await RunWholeJobAsync(How) ?? facts;
     }
 
     /// <summary>Observes a framework with a user-defined health condition. Nothing needs learning,
@@ -295,38 +307,53 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var finished = endedTask?.Work;
         var hasRunAgain = LastRun.Framework.Naming != WorkCensus.NumbersOnly
             && LastRun.Timeline.Launches.Any(lane => lane.Work == finished);
-        if (isAsBefore && hasRunAgain)
+        var seen = Seen;
+        if (isAsBefore && hasRunAgain && !seen.IsFollowedByOtherWork)
         {
-            return new(FrameworkKind.Service, $"{finished} ran again after it had finished");
+            const string Doubt = "for periodic jobs, give --kind queue";
+            return FactsOf(seen, $"{finished} ran again after it had finished; {Doubt}");
         }
 
-        if (isAsBefore && plan.IsByHand)
+        if (isAsBefore && !seen.IsFollowedByOtherWork && plan.IsByHand)
         {
-            return new(FrameworkKind.Service, "as many tasks ran after one had finished");
+            return FactsOf(seen, "as many tasks ran after one had finished");
         }
 
-        listener.OnNote("it may be a batch job: waiting up to 3 min for its work to end; "
-            + "--kind skips this wait");
-        const string How = "its work came to an end when tasks took 3 s; if it is a service, give "
-            + "--kind service";
-        if (await RunJobAsync(How) is { } job)
+        if (isAsBefore && !seen.IsFollowedByOtherWork)
         {
-            if (job.AbortReason is not null)
-            {
-                return job;
-            }
-
-            // Rerun the batch job: if it saves its progress externally, it had one task less to do
-            // this time.
-            return await RunJobAsync(How) ?? Aborted(NoEnd);
+            var afterFailure = await new WorkTrials(bed).FailTaskAsync(limit);
+            var isOtherWork = afterFailure is { IsFollowedByOtherWork: true };
+            seen = seen with { IsFollowedByOtherWork = isOtherWork };
         }
 
-        var queue = new FrameworkFacts(
-            FrameworkKind.Service, "its work did not end in 2 min when tasks took 3 s")
+        return await FindEndAsync(seen, seen.IsFollowedByOtherWork
+            ? $"other work followed when {finished} had finished{ForService}"
+            : "its work did not end, and its tasks look alike; for jobs, give --kind queue");
+    }
+
+    /// <summary>Tells a batch job from work that does not end.</summary>
+    /// <param name="seen">What is seen so far.</param>
+    /// <param name="how">How the kind was found, if the work does not end.</param>
+    private async Task<FrameworkFacts> FindEndAsync(SeenWork seen, string how)
+    {
+        var endless = FactsOf(seen with { End = WorkEnd.NotReached }, how);
+        var isReal = plan.Server.Cluster.RunsTasks;
+        var what = endless.Kind == FrameworkKind.Queue ? "its tasks are jobs" : "it may run jobs";
+        var time = isReal ? "up to 3 min" : SpanText.Rough(WorkTrials.EndTime);
+        listener.OnNote($"{what}: watching for {time} whether its work ends; --kind skips this");
+        var mayEnd = isReal || !await new WorkTrials(bed).KeepsLaunchingAsync();
+        if (mayEnd && await RunWholeJobAsync($"its work came to an end{ForService}") is { } job)
         {
-            MayBeQueue = true,
-        };
-        return await RestartAsync(queue);
+            return job;
+        }
+
+        if (endless.Kind == FrameworkKind.Queue)
+        {
+            listener.OnNote("its work does not end, so it is a queue; for a long batch job, give "
+                + "--kind batch");
+        }
+
+        return await RestartAsync(endless);
     }
 
     private bool MayHaveCheckpoint(FrameworkFacts? facts) =>
@@ -344,6 +371,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     /// <returns>Null if the job's work does not end.</returns>
     private async Task<FrameworkFacts?> RunJobAsync(string how)
     {
+        _jobRuns++;
+        listener.OnObserving($"run {_jobRuns} of its whole work", _jobTime);
         await bed.StartAsync(FrameworkKind.Batch);
         var isOver = await TryStepsAsync(
             new Assumptions { Kind = FrameworkKind.Batch },
@@ -380,7 +409,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             time -= quiet;
         }
 
-        return new(FrameworkKind.Batch, how) { JobTime = time };
+        _jobTime = time;
+        return FactsOf(Seen with { End = WorkEnd.Reached }, how) with { JobTime = time };
     }
 
     private Task<bool> TryWaitForTaskAsync(TimeLimit limit) => TryStepsAsync(

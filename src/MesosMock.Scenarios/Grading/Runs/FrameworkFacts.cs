@@ -81,10 +81,6 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     public int GangSize => KnownGangSize ?? 1;
 
-    /// <summary>Whether the framework may be a job queue that looks like a service only because the
-    /// mock lets no task finish.</summary>
-    public bool MayBeQueue { get; init; }
-
     public bool IsGang => GangSize > 1;
 
     /// <summary>How often the framework has resubscribed, or killed a new copy of a healthy task,
@@ -113,8 +109,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// Whether the framework must replace a task that finishes. With several task categories, or in
     /// a pod, the task may be a batch task that only the mock keeps running.
     /// </summary>
-    public bool MustReplaceFinished =>
-        Seen.HasStatedHealth || (Seen.Sorts is [{ IsInPod: false }] && !MayBeQueue);
+    public bool MustReplaceFinished => Seen.HasStatedHealth || Seen.Sorts is [{ IsInPod: false }];
 
     public bool HasProcess => Seen.HasProcess;
 

@@ -16,8 +16,11 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     public TimeSpan Timeout => Design.Timeout ?? Steadiness.RecoveryTimeout;
 
-    /// <summary>The kind of framework; null to detect it.</summary>
-    public FrameworkKind? Kind => Design.Replicas is null ? Design.Kind : FrameworkKind.Service;
+    /// <summary>The kind of framework that is stated or implied; null to detect it.</summary>
+    public FrameworkKind? Kind =>
+        Expectation.Of(Design, SeenWork.Of(Server.Cluster)) is { IsKindStated: true } stated
+            ? stated.Kind
+            : null;
 
     /// <summary>The number of replicas; null to detect it.</summary>
     public int? Replicas => Design.Replicas;

@@ -421,6 +421,11 @@ internal interface IGradeListener
     /// <summary>Called with a note for the user, such as why <c>grade</c> takes longer.</summary>
     void OnNote(string text);
 
+    /// <summary>Called when a long part of the observation begins.</summary>
+    /// <param name="activity">What <c>grade</c> does now.</param>
+    /// <param name="jobTime">How long a batch job's work has taken; zero if unknown.</param>
+    void OnObserving(string activity, TimeSpan jobTime);
+
     void OnLearned(FrameworkFacts facts);
 
     /// <summary>Called when a mock is started for a check.</summary>

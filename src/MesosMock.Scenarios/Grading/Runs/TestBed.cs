@@ -53,6 +53,18 @@ internal sealed class TestBed(
         return PlayScenarioAsync(scenario.ToScenario(plan.Server, assumptions));
     }
 
+    /// <summary>Runs steps that only show what kind of framework it is. No check would treat it so,
+    /// and the linter's findings do not count.</summary>
+    public async Task<ScenarioResult> TryOutAsync(
+        Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
+    {
+        var before = _findings.ToList();
+        var result = await PlayAsync(assumptions, steps);
+        _findings.Clear();
+        before.ForEach(finding => _findings.Add(finding.Key, finding.Value));
+        return result;
+    }
+
     /// <summary>Runs a check on the current mock, without restarting it.</summary>
     /// <param name="check">The check.</param>
     /// <param name="facts">The framework.</param>

@@ -51,6 +51,10 @@ internal sealed class ExpectedWork(
         return new(kind, framework) { Found = tasks.Running, Expected = replicas };
     }
 
+    /// <summary>Compares with the same baseline by other statements.</summary>
+    public ExpectedWork Restate(FrameworkDesign stated) =>
+        new(baseline, stated, health, isService, _since) { Examples = Examples };
+
     public void OnAction(TaskSurvey tasks, Instant now)
     {
         _doubled = [];

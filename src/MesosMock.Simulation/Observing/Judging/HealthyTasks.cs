@@ -45,6 +45,9 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     public void OnAction() => _hasHadAction = true;
 
+    public void ForgetJobs(Func<ClusterTask, bool> isService) =>
+        Tasks = [.. Tasks.Where(isService)];
+
     /// <summary>Allows the framework to replace healthy tasks until it is steady again.</summary>
     public void AllowReplacing()
     {

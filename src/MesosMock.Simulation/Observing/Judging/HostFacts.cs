@@ -24,10 +24,6 @@ internal sealed record HostFacts
     /// itself.</summary>
     public int? ExitCode { get; init; }
 
-    /// <summary>Whether an exit with 0 may be the end of the work, although nothing says that the
-    /// framework is a batch job.</summary>
-    public bool MayFinish { get; init; }
-
     /// <summary>The tasks of a batch job that have finished.</summary>
     public IReadOnlyList<FinishedTask> Finished { get; init; } = [];
 

@@ -11,6 +11,7 @@ internal sealed class Judge
 {
     private readonly Simulator _simulator;
     private readonly Presence _presence;
+    private readonly TaskKinds _kinds;
     private readonly HealthyTasks _healthy;
     private readonly StatedHealth _health;
     private readonly Excuses _excuses;
@@ -19,7 +20,10 @@ internal sealed class Judge
     private readonly CallRate _calls = new();
     private ExpectedWork? _workload;
     private TaskSurvey _tasks;
-    private bool _jobsAreReplicas;
+
+    // The statements and the observations by which the baseline has counted services.
+    private (FrameworkDesign Design, DurationDistribution? RunTime) _countedBy;
+    private (bool, bool, long) _countedOn;
     private TimeSpan _changedAt;
     private long _launchesWhenSteady;
     private bool _wasUnhealthyAfterKill;
@@ -34,18 +38,21 @@ internal sealed class Judge
         _simulator = simulator;
         _presence = new(framework, simulator);
         _presence.Poll(mayChangeId: false);
+        _kinds = new(_presence, simulator);
         _healthy = new(simulator);
         _health = new(simulator);
         _excuses = new(_presence, simulator);
         _answers = new(_presence, simulator);
         _recorder = new(history, simulator);
         Evidence = new(_presence, _answers, simulator);
-        Expect(expected, learnsAnew: false);
         _tasks = new TaskSurvey(framework, simulator, IsService);
+        Expect(expected, learnsAnew: false);
         _changedAt = Now;
     }
 
     public JudgeSettings Expected { get; private set; } = new();
+
+    public Expectation Expectation => _kinds.Expectation;
 
     public HealthHistory History => _recorder.History;
 
@@ -63,7 +70,7 @@ internal sealed class Judge
 
     /// <summary>The user's <c>[framework]</c> settings, which describe the framework's
     /// design.</summary>
-    public FrameworkDesign Design { get; private set; } = new();
+    public FrameworkDesign Design => Expectation.Stated;
 
     /// <summary>Whether a condition or a probe defines when the framework is healthy.</summary>
     public bool HasStatedHealth => !Expected.IsBystander && _health.IsGiven;
@@ -89,8 +96,8 @@ internal sealed class Judge
     /// <summary>Whether its process has exited as <see cref="AllowsExit"/> says.</summary>
     public bool HasAllowedExit { get; private set; }
 
-    /// <summary>Whether the framework has had tasks that end by themselves.</summary>
-    public bool HasJobs { get; private set; }
+    /// <inheritdoc cref="TaskKinds.HasJobs"/>
+    public bool HasJobs => _kinds.HasJobs;
 
     /// <summary>Whether the framework runs only batch tasks, and some of them have not
     /// finished.</summary>
@@ -99,9 +106,11 @@ internal sealed class Judge
     /// <summary>How long the framework's stream and services have stayed the same.</summary>
     public TimeSpan UnchangedFor => Now - _changedAt;
 
-    private bool IsQueue { get; set; }
+    private bool IsQueue => Expectation is { IsKindKnown: true, Kind: FrameworkKind.Queue };
 
-    private bool IsIdle => Expected.Kind == FrameworkKind.Idle || Design.Kind == FrameworkKind.Idle;
+    private bool IsIdle => Expectation is { IsKindKnown: true, Kind: FrameworkKind.Idle };
+
+    private bool ExpectsWholeJob => Expected.Kind == FrameworkKind.Batch;
 
     private string Name => Framework.Info.Name;
 
@@ -117,11 +126,7 @@ internal sealed class Judge
     public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
-        Design = expected.IsBystander ? new() : expected.Design ?? _simulator.Options.Design;
-        IsQueue = expected.Kind == FrameworkKind.Queue
-            || (expected is { IsBystander: false, Kind: FrameworkKind.Service }
-                && _simulator.Options.StatesQueue);
-        _healthy.Design = Design;
+        UpdateExpectation();
         if (learnsAnew)
         {
             _workload = null;
@@ -181,7 +186,11 @@ internal sealed class Judge
     /// again.</param>
     public void AssumeBaseline(bool learnsWork, int earlierReplicas)
     {
-        _jobsAreReplicas &= Design.Replicas is not null;
+        if (Design.Replicas is null)
+        {
+            _kinds.FollowStatement();
+        }
+
         Refresh(HostFacts.Unknown);
         _answers.Learn();
         _healthy.Poll(_presence, _tasks, copies: []);
@@ -213,7 +222,7 @@ internal sealed class Judge
 
     /// <inheritdoc cref="ActionStory.Work"/>
     public SeenWork? DescribeWork() => !IsWorkStated && Steady is { } steady
-        ? _tasks.Describe(steady, hasOnlyJobs: HasJobs && steady.Replicas == 0)
+        ? _tasks.Describe(steady, Expectation.Seen)
         : null;
 
     /// <summary>Checks before a failure is injected that the user's health condition holds.
@@ -259,8 +268,39 @@ internal sealed class Judge
         _recorder.Write(this);
     }
 
-    private bool IsService(ClusterTask task) =>
-        !IsQueue && (_jobsAreReplicas || task.KeepsRunning(_simulator));
+    /// <summary>The whole work of a batch job is steady only once no task changes any more.
+    /// </summary>
+    public bool IsService(ClusterTask task) => ExpectsWholeJob || _kinds.IsService(task);
+
+    private void UpdateExpectation()
+    {
+        var options = _simulator.Options;
+        var stated = Expected.Design is { } own ? options.Changes.ApplyTo(own) : options.Design;
+        var services = Steady?.Replicas ?? _tasks.Services.Count;
+        _kinds.Update(Expected, Expected.IsBystander ? new() : stated, services);
+        _healthy.Design = Design;
+    }
+
+    /// <summary>Counts the services of the baseline again if the user has changed what they are, or
+    /// some have turned out to be jobs. What was lost since the baseline stays lost.</summary>
+    private void FollowExpectation()
+    {
+        var statements = (Design with { Timeout = null }, _simulator.Options.Changes.RunTime);
+        var isRestated = statements != _countedBy;
+        var hasNewJobs = _kinds.Basis != _countedOn && Steady is { HasJobs: true };
+        _countedBy = statements;
+        _countedOn = _kinds.Basis;
+        if (_workload is not { } workload || !(isRestated || hasNewJobs))
+        {
+            return;
+        }
+
+        _kinds.FollowStatement();
+        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        workload.Baseline.Recount(_tasks, Design.Replicas);
+        _workload = workload.Restate(Design);
+        _healthy.ForgetJobs(IsService);
+    }
 
     private void RestartCalmTime()
     {
@@ -287,21 +327,15 @@ internal sealed class Judge
         // A framework without any launch may change its id: its first SUBSCRIBE may time out before
         // it has read the id.
         var isUnused = Steady is null && Framework is { Launches: 0, Tasks.Count: 0 };
-        var keepsTasks = Expected.Kind is FrameworkKind.Service or FrameworkKind.Queue;
+        var keepsTasks = Expected.Kind is not (FrameworkKind.Batch or FrameworkKind.Idle);
         var mayChangeId = !keepsTasks || (HasNoWork && !IsQueue) || isUnused;
         var absence = _presence.Poll(mayChangeId);
-        if (Design.Replicas is not null && Steady is null)
-        {
-            _jobsAreReplicas = !Framework.Tasks.Any(task => task.KeepsRunning(_simulator));
-        }
-
-        _tasks = new TaskSurvey(Framework, _simulator, IsService);
-        HasJobs = HasJobs || _tasks.Jobs.Count > 0 || (_tasks.Services is [] && HasFinishedJob());
-        _health.Update(Framework, isTested: !Expected.IsBystander);
+        SurveyTasks();
+        _health.Update(Framework, isTested: !Expected.IsBystander, Expectation.LacksRunTime);
         _calls.Sample(Now, Framework.Metrics.AllCalls);
 
         // If the user defined a health condition, tasks may come and go as long as it holds.
-        var followsTasks = !HasStatedHealth || Expected.Kind == FrameworkKind.Batch;
+        var followsTasks = !HasStatedHealth || ExpectsWholeJob;
         var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
         var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
         var isStopped = host.IsStopped || (_simulator.Breakpoints.IsStopped && !host.SkipsStop);
@@ -321,8 +355,20 @@ internal sealed class Judge
         return absence;
     }
 
-    private bool HasFinishedJob() => Framework.CompletedTasks.Any(
-        task => task.State == TaskState.Finished && (IsQueue || !task.KeepsRunning(_simulator)));
+    private void SurveyTasks()
+    {
+        UpdateExpectation();
+        if (Design.Replicas is not null && Steady is null)
+        {
+            _kinds.FollowStatement();
+        }
+
+        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        _kinds.Observe(_tasks, isLearning: Steady is null);
+        UpdateExpectation();
+        FollowExpectation();
+        UpdateExpectation();
+    }
 
     private WorkComparison SetBaseline(bool learnsWork)
     {
@@ -340,6 +386,7 @@ internal sealed class Judge
         {
             Examples = _workload?.Examples ?? default,
         };
+        UpdateExpectation();
         OnSteady();
         return baseline;
     }
@@ -360,18 +407,17 @@ internal sealed class Judge
     }
 
     private Problem? Examine(Problem? absence, HostFacts host) =>
-        Expected.Kind == FrameworkKind.Batch
-            ? ExamineBatchJob(absence, host)
-            : ExamineService(absence, host.MayFinish || Design.Kind == FrameworkKind.Batch);
+        ExpectsWholeJob ? ExamineBatchJob(absence, host) : ExamineService(absence);
 
-    private Problem? ExamineService(Problem? absence, bool mayFinish)
+    private Problem? ExamineService(Problem? absence)
     {
-        var hasLeft = absence is { Kind: ProblemKind.Left }
-            || (mayFinish && absence is { Kind: ProblemKind.ProcessEnded, Found: 0 });
+        var hasLeft = Expectation.MayFinish && absence
+            is { Kind: ProblemKind.Left }
+            or { Kind: ProblemKind.ProcessEnded, Found: 0 };
         if (_workload is not { } workload)
         {
-            var isDone = hasLeft && Design.Kind == FrameworkKind.Batch && HasFinishedJob();
-            return isDone && !Undone.Any() ? null : absence ?? ExamineStart();
+            var hasWorked = Expectation is { IsKindStated: true, Seen.HasFinishedJob: true };
+            return hasLeft && hasWorked && !Undone.Any() ? null : absence ?? ExamineStart();
         }
 
         workload.TakesCensus = TakesCensus;
@@ -380,7 +426,7 @@ internal sealed class Judge
             shouldRunWork ? workload.Examine(Framework, _tasks, Expected.IgnoresJobs) : null;
         var harm = TrackHarm(workload.Baseline, workProblem);
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
-        if (hasOnlyJobs && !IsQueue && hasLeft && absence is not null)
+        if (hasOnlyJobs && hasLeft && absence is not null)
         {
             // A framework that has only jobs may leave or exit when they are done.
             return HasNoWork ? FindUnmetCondition() : absence with { Tasks = [.. Undone] };
@@ -451,7 +497,7 @@ internal sealed class Judge
     private Problem? ExamineStart()
     {
         _answers.Learn();
-        _jobsAreReplicas = MayCountJobsAsReplicas();
+        _kinds.Learn(Expected.IgnoresJobs);
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         if (HasStatedHealth && _health.FindProblem(Name) is { } unhealthy)
         {
@@ -459,7 +505,8 @@ internal sealed class Judge
             return unhealthy;
         }
 
-        if (!IsIdle && FindWrongReplicas() is { } wrong)
+        var learning = new Learning(this, _kinds);
+        if (!IsIdle && learning.FindWrongReplicas(_tasks) is { } wrong)
         {
             return wrong;
         }
@@ -469,60 +516,11 @@ internal sealed class Judge
             return WorkComparison.Changing(busy);
         }
 
-        return _answers.FindLateAcknowledgement() ?? FindRecentChange(FindLearningTime());
-    }
-
-    /// <summary>Tasks that end by themselves count as replicas if the framework has no others, and
-    /// none of them has finished yet.</summary>
-    private bool MayCountJobsAsReplicas()
-    {
-        var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
-        var isMixed = Framework.Tasks.Any(task => task.KeepsRunning(_simulator))
-            && allTasks.Any(task => task.Plan is not null && !task.KeepsRunning(_simulator));
-        if (Expected.IgnoresJobs || isMixed)
-        {
-            return false;
-        }
-
-        var hasJobsByDesign = HasStatedHealth
-            || Design is { RetriesJobs: not null } or { Kind: FrameworkKind.Batch };
-        return Design.Replicas is not null || !(hasJobsByDesign || HasFinishedJob());
-    }
-
-    private TimeSpan FindLearningTime()
-    {
-        if (Expected.Replicas is not null)
-        {
-            return Steadiness.StartTime;
-        }
-
-        if (!Design.NeedsLearning())
-        {
-            // Wait a little if there are jobs: a health condition on finished jobs first holds just
-            // as the other jobs are ending.
-            return HasJobs ? Steadiness.StartTime : TimeSpan.Zero;
-        }
-
-        // Wait before learning the baseline even if a probe passes: the framework may not have
-        // launched its tasks yet.
-        return IsWorkStated ? Design.CalmTime : Steadiness.LearningTime;
-    }
-
-    private Problem? FindWrongReplicas()
-    {
-        var learned = HasStatedHealth ? null : Expected.Replicas;
-        if ((Design.Replicas ?? learned) is { } replicas and > 0)
-        {
-            return ExpectedWork.CompareCount(_tasks, replicas, Name);
-        }
-
-        var hasRunTasks = _tasks.Running > 0 || (HasJobs && !_jobsAreReplicas);
-        return hasRunTasks || IsWorkStated ? null : new(ProblemKind.NoTask, Name);
+        return _answers.FindLateAcknowledgement() ?? FindRecentChange(learning.FindTime());
     }
 
     private Problem? ExamineBatchJob(Problem? absence, HostFacts host)
     {
-        _jobsAreReplicas = true;
         if (new BatchJob(_presence, Expected.Job).Examine(absence, host) is { } problem)
         {
             return problem;

@@ -20,7 +20,11 @@ internal sealed class Judges(Simulator simulator)
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
     private readonly List<WatchedFramework> _watched = [];
+    private readonly WorkGlance _glance = new(simulator);
     private TimeSpan _nextPollAt;
+
+    // The judge of the tested framework, while no other has taken the place that it left.
+    private Judge? _departed;
 
     public AwaitedFramework Awaited => field ??= new(simulator, this);
 
@@ -49,6 +53,10 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
+    /// <summary>Whether the tested framework is gone because its jobs are done.</summary>
+    public bool IsWorkDone => _watched is []
+        && _departed is { Problem: null, HasAllowedExit: false, Expectation.IsOfJobs: true };
+
     /// <summary>Whether enough time has passed for the judges to poll again without slowing the
     /// cluster.</summary>
     public bool MayPoll => simulator.Observers.RealTime.Now >= _nextPollAt;
@@ -66,6 +74,7 @@ internal sealed class Judges(Simulator simulator)
         }
 
         var shared = ServesWaits ? FindSharedJudge(isBeforeAction: learnsWork) : null;
+        _departed = _watched is [{ HasFailed: false } first, ..] ? first.Judge : _departed;
         _watched.RemoveAll(watched => !watched.Judge.Framework.CanAnswer);
         _watched.RemoveAll(watched => watched.Judge.Framework == shared?.Framework);
         if (shared is not null)
@@ -89,6 +98,28 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewFrameworks(learnsWork && takesCensus);
+        _departed = _watched is [] ? _departed : null;
+    }
+
+    /// <summary>What is seen of the tested framework, for people to read.</summary>
+    public TestedWork Observe()
+    {
+        if (_watched is [var tested, ..])
+        {
+            var seen = tested.Judge.Expectation.Seen;
+            var services = Math.Max(seen.Services, tested.ReplicasAtFailure);
+            var hasOnlyJobs = seen.HasOnlyJobs && services == 0;
+            var work = seen with { Services = services, HasOnlyJobs = hasOnlyJobs };
+            return new(tested.Judge.Framework.Id, work);
+        }
+
+        var table = simulator.FrameworkTable;
+        if (table.Known.FirstOrDefault(known => !known.IsPhantom) is not { } framework)
+        {
+            return new(Framework: null, SeenWork.Of(simulator.Options));
+        }
+
+        return new(framework.Id, _glance.Take(framework));
     }
 
     /// <inheritdoc cref="ActionStory.Work"/>
@@ -138,7 +169,7 @@ internal sealed class Judges(Simulator simulator)
     {
         PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
-        foreach (var judge in All)
+        foreach (var judge in _watched is [] && _departed is not null ? [_departed] : All)
         {
             judge.TakesCensus = takesCensus;
             judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
@@ -222,8 +253,7 @@ internal sealed class Judges(Simulator simulator)
         watched.HasFailed = judgement.Verdict == Verdict.Fail;
         if (watched.HasFailed)
         {
-            var replicas = watched.Judge.Steady?.Replicas ?? 0;
-            watched.ReplicasAtFailure = Math.Max(watched.ReplicasAtFailure, replicas);
+            watched.OnFailure();
             if (ServesWaits && watched.Judge.Expected.IsBystander)
             {
                 BystanderFailure = judgement.Problem;
@@ -239,6 +269,8 @@ internal sealed class Judges(Simulator simulator)
         // The framework's launch count and stream id when its time limit began.
         private (long Launches, string? Stream) _progress = ProgressOf(judge);
 
+        private (int Count, ClusterTask? Example) _servicesAtFailure;
+
         public Judge Judge { get; set; } = judge;
 
         /// <summary>When the framework's time limit began.</summary>
@@ -249,8 +281,18 @@ internal sealed class Judges(Simulator simulator)
         public bool HasFailed { get; set; }
 
         /// <summary>The expected replica count when the framework failed to recover. It is kept,
-        /// since the unreplaced tasks may still come back.</summary>
-        public int ReplicasAtFailure { get; set; }
+        /// since the unreplaced tasks may still come back, unless they turn out to be jobs.
+        /// </summary>
+        public int ReplicasAtFailure =>
+            _servicesAtFailure is (var count, { } task) && Judge.IsService(task) ? count : 0;
+
+        public void OnFailure()
+        {
+            if (Judge.Steady is { } steady && steady.Replicas > ReplicasAtFailure)
+            {
+                _servicesAtFailure = (steady.Replicas, steady.Services.FirstOrDefault());
+            }
+        }
 
         public void RestartLimit()
         {

@@ -211,7 +211,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
         // New failures of other tasks are no excuse for one that the framework has passed over.
         var lost = framework.Succession.Open
-            .Where(task => task.OverAt >= Since && task.KeepsRunning(simulator));
+            .Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
         var isBackingOff = lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
         return hitting is not null && isBackingOff ? Doubt.OfRatio(hitting.Ratio.Name) : null;
 

@@ -18,6 +18,10 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
+    /// <summary>Lists the running processes of the framework with a name; null if they are unknown.
+    /// That takes milliseconds.</summary>
+    public Func<string, IReadOnlySet<string>?> ListProcesses { get; set; } = _ => null;
+
     private IEnumerable<Judge> OwnJudges => judges.All.Append(simulator.Observers.Awaited.Judge)
         .OfType<Judge>()
         .Where(judge => judge.Framework.Info.Name == Name);
@@ -57,7 +61,6 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
             HasProcess = true,
             IsStopped = view.IsStopped || view.State == SchedulerState.Starting,
             ExitCode = view.ExitCode,
-            MayFinish = true,
         };
     }
 
@@ -65,7 +68,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// </summary>
     private bool RunsServices()
     {
-        if (OwnJudges.Any(judge => judge.Steady is { Replicas: > 0 }))
+        if (OwnJudges.Any(judge => judge.Steady is { Replicas: > 0, HasJobs: false }))
         {
             return true;
         }
@@ -74,6 +77,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         return simulator.FrameworkTable.Known
             .Where(framework => framework.Info.Name == Name)
             .SelectMany(framework => framework.Tasks)
-            .Any(task => Steadiness.IsLive(task) && task.KeepsRunning(simulator));
+            .Where(Steadiness.IsLive)
+            .Any(simulator.Observers.IsService);
     }
 }

@@ -12,6 +12,7 @@ internal sealed class StatedHealth(Simulator simulator)
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(15);
 
     private long _runNeeded;
+    private bool _lacksRunTime;
     private List<ClusterTask> _starting = [];
     private TimeSpan _calmTimeLeftAt;
 
@@ -24,8 +25,10 @@ internal sealed class StatedHealth(Simulator simulator)
 
     /// <param name="framework">The judge's framework.</param>
     /// <param name="isTested">Whether the user's statements are about that framework.</param>
-    public void Update(Framework framework, bool isTested)
+    /// <param name="lacksRunTime">Whether it has jobs that the mock does not let finish.</param>
+    public void Update(Framework framework, bool isTested, bool lacksRunTime)
     {
+        _lacksRunTime = lacksRunTime;
         HasProbeHeld |= Probe is { State: ProbeState.Healthy };
         if (isTested)
         {
@@ -66,7 +69,8 @@ internal sealed class StatedHealth(Simulator simulator)
     {
         if (simulator.Observers.Health?.FindUnmet() is { } unmet)
         {
-            return new(ProblemKind.Unhealthy, framework) { Detail = unmet };
+            var cause = _lacksRunTime ? $"{ExpectationText.NoRunTime}; " : "";
+            return new(ProblemKind.Unhealthy, framework) { Detail = cause + unmet };
         }
 
         if (Probe is not { State: not (ProbeState.Healthy or ProbeState.Pending) } probe)

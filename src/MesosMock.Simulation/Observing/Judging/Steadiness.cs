@@ -36,10 +36,12 @@ internal static class Steadiness
     public static bool IsLive(ClusterTask task) => task.State == TaskState.Running || IsBusy(task);
 }
 
-/// <summary>What a judge should expect of its framework.</summary>
+/// <summary>What a caller tells its judge, beside what is stated and what the judge sees.</summary>
 internal record JudgeSettings
 {
-    public FrameworkKind Kind { get; init; }
+    /// <summary>The kind that an earlier run has found; null to let the tasks show it. For a batch
+    /// job, the judge expects all its work.</summary>
+    public FrameworkKind? Kind { get; init; }
 
     /// <summary>Whether this framework is a bystander, not the framework under test.</summary>
     public bool IsBystander { get; init; }
@@ -62,13 +64,3 @@ internal record JudgeSettings
     /// again.</summary>
     public bool MayReplaceTasks { get; init; }
 }
-
-/// <summary>The work of a framework at a failure, from which a test of that failure starts.
-/// </summary>
-/// <param name="Running">How many services ran before the failure, or else how many jobs.</param>
-/// <param name="Services">How many services the framework keeps running.</param>
-/// <param name="MayGrow">Whether it may not have launched all of them yet.</param>
-/// <param name="HasOnlyJobs">Whether it has jobs, and no service.</param>
-/// <param name="StartTime">The real time from its subscription to its last new service.</param>
-internal sealed record SeenWork(
-    int Running, int Services, bool MayGrow, bool HasOnlyJobs, TimeSpan StartTime);

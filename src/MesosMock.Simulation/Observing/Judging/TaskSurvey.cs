@@ -60,14 +60,20 @@ internal sealed class TaskSurvey
         Services.Where(task => task.Replaces is null).Select(task => task.LaunchedAt);
 
     /// <inheritdoc cref="ActionStory.Work"/>
-    public SeenWork Describe(WorkComparison steady, bool hasOnlyJobs)
+    public SeenWork Describe(WorkComparison steady, SeenWork seen)
     {
         var jobs = Jobs.Where(job => job.State == TaskState.Running);
-        var running = hasOnlyJobs ? jobs.Count() : Math.Min(Running, steady.Replicas);
+        var running = seen.HasOnlyJobs ? jobs.Count() : Math.Min(Running, steady.Replicas);
         Instant[] beginnings = [_framework.RegisteredAt, _simulator.Started];
         var subscribed = beginnings.Max();
         var time = (FirstLaunches.Append(subscribed).Max() - subscribed) / _simulator.Clock.Speed;
-        return new(running, steady.Replicas, steady.MayGrow, hasOnlyJobs, time);
+        return seen with
+        {
+            Running = running,
+            Services = steady.Replicas,
+            MayGrow = steady.MayGrow,
+            StartTime = time,
+        };
     }
 
     /// <summary>Whether more services may follow the newest one. A framework that has paused

@@ -9,7 +9,7 @@ internal sealed class WorkComparison
     private readonly Simulator _simulator;
     private readonly Presence _presence;
     private readonly Func<ClusterTask, bool> _isService;
-    private readonly HashSet<string>? _steadyPieces;
+    private HashSet<string>? _steadyPieces;
     private Dictionary<string, int>? _countsByName;
 
     // The number of agents, if each ran exactly one of the framework's long-running tasks; else
@@ -39,6 +39,7 @@ internal sealed class WorkComparison
         _simulator = simulator;
         _isService = isService;
         _steadyAt = simulator.Now;
+        Services = tasks.Services;
         Replicas =
             tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
         _launchesAtBaseline = Framework.Launches;
@@ -60,6 +61,12 @@ internal sealed class WorkComparison
 
     /// <summary>How many long-running tasks the framework keeps running.</summary>
     public int Replicas { get; set; }
+
+    /// <summary>The tasks that were last counted as services.</summary>
+    public List<ClusterTask> Services { get; private set; }
+
+    /// <summary>Whether some of <see cref="Services"/> have turned out to be jobs.</summary>
+    public bool HasJobs => !Services.TrueForAll(task => _isService(task));
 
     /// <summary>How the framework's tasks were grouped into work when it was steady; null if that
     /// was not learned.</summary>
@@ -111,6 +118,23 @@ internal sealed class WorkComparison
     /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
     /// longer count as lost.</summary>
     public void OnSteady() => _steadyAt = _simulator.Now;
+
+    /// <summary>Counts the services anew: the present ones, and the lost ones that await their
+    /// replacement. Two copies count once.</summary>
+    /// <param name="tasks">The present tasks.</param>
+    /// <param name="stated">The number that the user has stated; null for none.</param>
+    public void Recount(TaskSurvey tasks, int? stated)
+    {
+        // What follows a job may look like a service until it finishes, too.
+        MayGrow = stated is null && (MayGrow || HasJobs || Services is []);
+        var lost = Framework.Succession.Unreplaced.Where(IsLost).Where(_isService);
+        var wanted = tasks.Services.Where(task => !task.IsKillAsked).Concat(lost);
+        Services = [.. wanted.DistinctBy(task => task.Replica)];
+        Replicas = stated ?? Services.Count;
+        _steadyPieces = [.. Services.Select(task => WorkCensus.PieceOf(task, Known))];
+        _countsByName = Services.CountBy(task => task.Info.Name).ToDictionary();
+        _comparedFingerprint = null;
+    }
 
     /// <summary>The lost jobs after which the framework has launched nothing.</summary>
     public IReadOnlyList<string> FindMissingJobs() => TakeCensus(ofServices: false).FindMissing();
@@ -196,6 +220,7 @@ internal sealed class WorkComparison
             }
 
             Replicas = tasks.Running;
+            Services = tasks.Services;
         }
 
         var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));

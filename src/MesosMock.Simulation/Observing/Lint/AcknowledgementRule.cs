@@ -16,6 +16,9 @@ internal abstract class AcknowledgementRule : FrameworkRule
     /// on the new stream.</summary>
     public override void OnSubscribed(SeenStream stream) => _pending.Clear();
 
+    public override TimeSpan? FindTimeToError(SeenStream stream) =>
+        ErrorAfter - _pending.Values.Max(status => (TimeSpan?)Framework.Since(status.At));
+
     public override void OnTick(SeenStream stream)
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))

@@ -109,7 +109,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         return new LintView([.. worstFirst], _dropped, IsEnabled: true);
     }
 
-    private bool IsIgnored(LintRuleInfo rule, string name) => _ignored.Any(pattern =>
+    public bool IsIgnored(LintRuleInfo rule, string name) => _ignored.Any(pattern =>
         pattern.Rule.Matches(rule.Id, ignoreCase: true) && pattern.Framework.Matches(name));
 
     /// <summary>A finding that replaces a milder one keeps its number, count and first time.

@@ -97,6 +97,10 @@ internal abstract class FrameworkRule : LintRule
     /// none.</summary>
     public virtual Owed? FindOwed(SeenStream stream) => null;
 
+    /// <summary>The real time until the rule reports an error, unless the framework acts; null if
+    /// no such time runs.</summary>
+    public virtual TimeSpan? FindTimeToError(SeenStream stream) => null;
+
     /// <summary>How much of a time limit has passed, such as <c>40 s of 2 min</c>.</summary>
     protected static string Progress(TimeSpan passed, TimeSpan limit) =>
         $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";

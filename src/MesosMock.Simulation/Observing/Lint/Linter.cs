@@ -118,6 +118,11 @@ public sealed class Linter
     internal IEnumerable<Owed> FindOwed() =>
         _frameworks.Values.SelectMany(framework => framework.FindOwed());
 
+    /// <summary>The real time until the next error that only needs time to pass; null for none.
+    /// </summary>
+    internal TimeSpan? FindTimeToError() =>
+        _frameworks.Values.Min(framework => framework.FindTimeToError());
+
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 
     /// <summary>Tells the linter that a scenario has killed or suspended the process of the

@@ -163,6 +163,12 @@ internal sealed class WatchedFramework
         ? _rules.Select(rule => rule.FindOwed(stream)).OfType<Owed>()
         : [];
 
+    /// <inheritdoc cref="FrameworkRule.FindTimeToError"/>
+    public TimeSpan? FindTimeToError() => Stream is { } stream
+        ? _rules.Where(rule => !Findings.IsIgnored(rule.Info, Name))
+            .Min(rule => rule.FindTimeToError(stream))
+        : null;
+
     public void OnRequest(SeenRequest request) =>
         Array.ForEach(_rules, rule => rule.OnRequest(request));
 

@@ -111,6 +111,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Whether the story has too many failures for <see cref="Hits"/>.</summary>
     public bool HasMoreHits { get; init; }
 
+    /// <summary>Whether the story's ratio can end no task, since all of them keep running.
+    /// </summary>
+    public bool LacksRunTime { get; init; }
+
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>
     public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;

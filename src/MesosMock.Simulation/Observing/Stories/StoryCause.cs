@@ -5,6 +5,15 @@ internal sealed class StoryCause(Simulator simulator)
 {
     private const int TasksExaminedMax = 100;
 
+    /// <summary>Why the ratios of tasks have not hit a present task.</summary>
+    private enum RatioMiss
+    {
+        None,
+        KeepsRunning,
+        HasOwnEnd,
+        AwaitsFinish,
+    }
+
     /// <summary>The fault rules that the action has added.</summary>
     public required IReadOnlyList<FaultRule> Rules { get; init; }
 
@@ -84,6 +93,9 @@ internal sealed class StoryCause(Simulator simulator)
 
     public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask) || IsIdleShortage;
 
+    /// <inheritdoc cref="ActionStory.LacksRunTime"/>
+    public bool LacksRunTime => FindWhyRatiosMiss() == RatioMiss.KeepsRunning;
+
     /// <summary>A shortage has no target but the frameworks that need resources.</summary>
     private bool IsIdleShortage => Shortage is not null && AwaitsDemand;
 
@@ -147,10 +159,22 @@ internal sealed class StoryCause(Simulator simulator)
         }
 
         // The story may list agents that were hit, but had no task.
-        var unhit = NeedsTask ? "no task" : "nothing";
-        return !HasReachedTask && FindWhyRatiosMiss() is { } why
-            ? $"nothing can be hit: {why}"
-            : $"{unhit} was hit yet";
+        var unhit = NeedsTask ? "no task was hit yet" : "nothing was hit yet";
+        var miss = FindWhyRatiosMiss();
+        var why = miss switch
+        {
+            RatioMiss.KeepsRunning => $"tasks keep running without {RunTimes.Flag}",
+            RatioMiss.HasOwnEnd => "a task rule or a label says how the tasks end",
+            RatioMiss.AwaitsFinish => "a real task fails when it would finish",
+            _ => null,
+        };
+        if (why is null)
+        {
+            return unhit;
+        }
+
+        var mayHit = miss == RatioMiss.AwaitsFinish || Ratios.Any(ratio => !ratio.Key.EndsTasks);
+        return mayHit ? $"{unhit}; {why}" : $"nothing can be hit: {why}";
     }
 
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
@@ -172,26 +196,25 @@ internal sealed class StoryCause(Simulator simulator)
     public Instant? FindEndOfOutage() =>
         FindReturn(FindOutages())?.At ?? (Scheduled is [] ? null : FindEnd()?.At);
 
-    /// <summary>Why no present task will end as the ratios say; null if one may.</summary>
-    private string? FindWhyRatiosMiss()
+    private RatioMiss FindWhyRatiosMiss()
     {
         var hitsServices = simulator.SettingOverrides.ServiceDraws.Any();
-        if (HasTaskRules || hitsServices || Ratios is [] || !Ratios.All(one => one.Key.EndsTasks))
+        if (HasReachedTask || HasTaskRules || hitsServices || !HasActiveRatio(key => key.EndsTasks))
         {
-            return null;
+            return RatioMiss.None;
         }
 
         var tasks = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
             .SelectMany(framework => framework.Tasks);
         var reasons = tasks.Take(TasksExaminedMax).Select(task => task switch
         {
-            { Process: not null } => "real tasks end as their commands do",
-            { Plan.Ends: not null } => "a task rule or a label says how the tasks end",
-            _ when task.KeepsRunning(simulator) => "the tasks keep running; give them a "
-                + "[[task_rule]] with run_for, or set the ratio with --every",
-            _ => null,
+            { Plan.Ends: not null } => RatioMiss.HasOwnEnd,
+            _ when !task.KeepsRunning(simulator) => RatioMiss.None,
+            { Process: not null } when simulator.Ratios.RatioTaskFailed > 0 =>
+                RatioMiss.AwaitsFinish,
+            _ => RatioMiss.KeepsRunning,
         }).ToList();
-        return reasons.Contains(null) ? null : reasons.FirstOrDefault();
+        return reasons.Contains(RatioMiss.None) ? RatioMiss.None : reasons.FirstOrDefault();
     }
 
     private List<(Agent Agent, AgentOutage Outage)> FindOutages()

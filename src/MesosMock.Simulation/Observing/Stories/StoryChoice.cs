@@ -84,13 +84,15 @@ internal sealed record StoryChoice(long Sequence, string Title)
     private static bool MayYetFail(ActionStory story) =>
         story.Outcome is StoryOutcome.Open or StoryOutcome.Recovering && HasJudgedFramework(story);
 
-    /// <summary>Whether the framework has failed in a story, or has a problem that lasts.</summary>
+    /// <summary>Whether the framework has failed or was weak in a story, or has a problem that
+    /// lasts.</summary>
     public static bool HasGoneWrong(ActionStory story)
     {
         // An older mock does not report which other actions were active, so its stories cannot be
         // exported on their own.
         var isOfOlderMock = story.Judgement is null;
-        var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
+        var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed
+            || story.Verdict == Verdict.Weak;
         var hasLastingProblem = story.Unmended?.Length >= LastingProblem.LengthMin
             || FindStartOfLastingProblem(story) is not null;
         return !isOfOlderMock && (endsBadly || hasLastingProblem);

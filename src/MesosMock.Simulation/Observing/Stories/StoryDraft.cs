@@ -218,6 +218,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
+    /// <summary>Follows a change from services to jobs, or back.</summary>
+    public void OnOtherWork(SeenWork? work)
+    {
+        if (work is not null && _work is not null && work.HasOnlyJobs != _work.HasOnlyJobs)
+        {
+            _work = work with { Running = _work.Running };
+        }
+
+        _view = null;
+    }
+
     /// <param name="judgement">The judgement of a poll.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
@@ -306,6 +317,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
                 : _work,
             Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
             HasMoreHits = Hits.IsPartial,
+            LacksRunTime = delay is not null && cause.LacksRunTime,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;

@@ -133,7 +133,7 @@ internal sealed class StoryHits(Simulator simulator)
     /// <summary>A job, or a task that its framework has killed, needs a replacement only if the
     /// judge misses it.</summary>
     private bool IsOpen(ClusterTask task) => task.Framework.Succession.IsOpen(task)
-        ? task.KeepsRunning(simulator) || IsNamed(task)
+        ? simulator.Observers.IsService(task) || IsNamed(task)
         : task is { IsKillAsked: true, IsReplaced: false } && IsNamed(task);
 
     private bool IsNamed(ClusterTask task) => _problem is { Tasks: var names }

@@ -7,21 +7,10 @@ namespace MesosMock.Simulation.Stories;
 /// </summary>
 internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjectedFailures
 {
-    /// <summary>The most stories that are kept; older ones are dropped.</summary>
-    public const int StoriesMax = 200;
-
-    /// <summary>The most stories that record steps at the same time. Older ones only get their
-    /// verdicts.</summary>
-    public const int FollowedMax = 8;
-
     // The interval between two polls of the frameworks' health while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
-    private readonly List<StoryDraft> _stories = [];
-    private readonly List<StoryDraft> _ofActions = [];
-    private readonly List<StoryDraft> _followed = [];
-    private readonly List<StoryDraft> _undecided = [];
-
+    private readonly KeptStories _stories = new();
     private readonly List<ClusterTask> _launches = [];
     private readonly FailureRate _rate = new();
 
@@ -41,16 +30,16 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private StoryDraft? _lastFollowed;
     private TimeSpan _lastFollowedUntil;
 
-    public IReadOnlyList<StoryDraft> Drafts => _stories;
+    public IReadOnlyList<StoryDraft> Drafts => _stories.All;
 
     public ToldFailures Told { get; } = new(simulator);
 
-    public bool IsEmpty => _ofActions.Count == 0;
+    public bool IsEmpty => _stories.OfActions.Count == 0;
 
-    public bool IsFollowing => _undecided.Exists(story => story.IsOfAction);
+    public bool IsFollowing => _stories.Undecided.Exists(story => story.IsOfAction);
 
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
-    public bool NeedsTurns => _undecided.Count > 0;
+    public bool NeedsTurns => _stories.Undecided.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
@@ -60,7 +49,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         get
         {
-            if (_stories.Count == 0)
+            if (_stories.All.Count == 0)
             {
                 return [];
             }
@@ -75,7 +64,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
             var owedByStory =
                 allOwed.ToLookup(owed => Causes.FindByEntry(owed.Entry), owed => owed.Text);
-            return _stories.ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
+            return _stories.All
+                .ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
         }
     }
 
@@ -89,11 +79,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
-    private CauseTracer Causes => field ??= new(_stories);
+    private CauseTracer Causes => _stories.Causes;
 
-    private UncausedSteps Uncaused => field ??= new(_stories, _followed);
+    private UncausedSteps Uncaused => field ??= new(_stories.All, _stories.Followed);
 
-    private FailureProgress Progress => field ??= new(_ofActions, simulator);
+    private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
 
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
     public void BeforeShortening() => Progress.BeforeShortening();
@@ -120,7 +110,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <summary>Adds the story of a part of the configuration. It waits for its first failure.
     /// </summary>
     public void Begin(ConfiguredSource source, long entry) =>
-        Keep(new SourceStories(simulator).Begin(source, entry));
+        _stories.Keep(new SourceStories(simulator).Begin(source, entry));
 
     /// <summary>Notes the frameworks' state before a ratio, a rule or a fault changes it.</summary>
     /// <returns>The story, if this failure opens it; else null.</returns>
@@ -186,7 +176,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (story is not null)
         {
             story.Hits.Add(hit);
-            Add(story);
+            _stories.Add(story);
             Follow(story);
             judges.OnAction();
         }
@@ -207,7 +197,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
-        var storyWithProblem = _followed.Find(followed => followed.End.Problem is not null);
+        var storyWithProblem = _stories.Followed.Find(followed => followed.End.Problem is not null);
         var earlierJudgement = storyWithProblem?.End.Judgement;
         if (repaired.Count > 0)
         {
@@ -222,9 +212,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         {
             // Give the stories the judgement from before this action, so that they show a recovery
             // if the action ends an earlier problem at once.
-            foreach (var followed in _followed)
+            foreach (var followed in _stories.Followed)
             {
-                followed.OnJudgement(earlierJudgement, simulator.Now, running: null, _followed);
+                followed.OnJudgement(
+                    earlierJudgement, simulator.Now, running: null, _stories.Followed);
             }
         }
 
@@ -245,7 +236,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (StoryEntries.IsChange(entry))
         {
             NoteChange(entry.Time);
-            foreach (var story in _followed)
+            foreach (var story in _stories.Followed)
             {
                 story.End.Failures.Observe(entry);
             }
@@ -283,7 +274,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             Progress.OnDemand();
         }
 
-        if (_followed.Count > 0 && !task.Framework.IsPhantom)
+        if (_stories.Followed.Count > 0 && !task.Framework.IsPhantom)
         {
             _launches.Add(task);
         }
@@ -337,6 +328,20 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
+    /// <summary>Judges the open stories by the new expectation. A story that is over keeps its
+    /// verdict, but its test runs the tasks as they run now.</summary>
+    public void OnExpectationChanged()
+    {
+        if (!_hasHadFailure)
+        {
+            return;
+        }
+
+        PollJudges();
+        var work = judges.DescribeWork();
+        _stories.All.ForEach(story => story.OnOtherWork(work));
+    }
+
     /// <summary>Polls as soon as the cluster's size allows it, since a wait or a scenario needs a
     /// verdict at once.</summary>
     public void Poll()
@@ -352,11 +357,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// they are still recovering from an earlier failure.</summary>
     private void TakeBaselines(bool isForAction)
     {
-        _undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
+        _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
         var servesWaits = isForAction || IsFollowing;
         judges.ServesWaits |= servesWaits;
-        if (_followed.Exists(story => story.End.Problem is not null))
+        if (_stories.Followed.Exists(story => story.End.Problem is not null))
         {
             return;
         }
@@ -403,13 +408,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
-        Add(story);
+        _stories.Add(story);
         Follow(story);
     }
 
     private void Continue(List<StoryDraft> repaired, ParsedAction action, ActionResult result)
     {
-        AnnounceNextAction();
+        _stories.AnnounceNextAction();
         var title = new StoryTitle(action, result, simulator).Write();
         foreach (var story in repaired)
         {
@@ -423,83 +428,23 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Causes.Remember(result.Sequence, ofAgents ?? repaired[^1]);
     }
 
-    private void AnnounceNextAction()
-    {
-        foreach (var earlier in _followed.Union(_stories.TakeLast(1)))
-        {
-            earlier.OnNextAction();
-        }
-    }
-
-    private void Add(StoryDraft story)
-    {
-        // Each move of a slider in the console is an action, and only the last one matters.
-        if (_stories is [.., { IsOfAction: true, Steps.Count: 0 } last]
-            && story.Cause.OverwritesRatiosOf(last.Cause))
-        {
-            Drop(last);
-        }
-
-        AnnounceNextAction();
-        Keep(story);
-    }
-
-    private void Keep(StoryDraft story)
-    {
-        _stories.Add(story);
-        Causes.Add(story);
-        if (story.IsOfAction)
-        {
-            _ofActions.Add(story);
-        }
-
-        if (_stories.Count > StoriesMax)
-        {
-            // A part of the configuration has no other story for its next failure.
-            var over = _stories.Find(old => old.Head.Source != StorySource.Configuration
-                || old.Cause.FindLasting() is null);
-            Drop(over is null || over == story ? _stories[0] : over);
-        }
-    }
-
-    private void Drop(StoryDraft story)
-    {
-        _stories.Remove(story);
-        _ofActions.Remove(story);
-        _followed.Remove(story);
-        _undecided.Remove(story);
-        Causes.Forget(story);
-    }
-
     private void Follow(StoryDraft story)
     {
         _hasHadFailure = true;
         judges.ServesWaits |= story.IsOfAction;
         if (!story.IsFollowed)
         {
-            _undecided.Add(story);
             story.OnWork(judges.DescribeWork());
         }
 
-        if (!_followed.Contains(story))
-        {
-            _followed.Add(story);
-        }
-
-        story.Follow();
-        if (_followed.Count > FollowedMax)
-        {
-            _followed.RemoveAt(0);
-        }
+        _stories.Follow(story);
     }
 
     private void StopFollowing(StoryDraft story)
     {
-        story.StopFollowing();
+        _stories.StopFollowing(story);
         _lastFollowed = story;
         _lastFollowedUntil = Now;
-        _followed.Remove(story);
-        _undecided.Remove(story);
     }
 
     private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
@@ -545,10 +490,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         foreach (var task in _launches)
         {
-            foreach (var story in _followed)
+            foreach (var story in _stories.Followed)
             {
                 story.End.Failures.OnLaunch(task);
-                if (!OnlyCounts && (task.KeepsRunning(simulator) || story.IsContinuedBy(task)))
+                var isStep = simulator.Observers.IsService(task) || story.IsContinuedBy(task);
+                if (isStep && !OnlyCounts)
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
@@ -572,15 +518,22 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private void PollJudges()
     {
         var judgement = judges.Poll();
+        judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
-        _undecided.ForEach(story => story.OnWork(work));
-        _undecided.ForEach(story => story.OnJudgement(judgement, changedAt, running, _followed));
+        _stories.Undecided.ForEach(story => story.OnWork(work));
+        foreach (var story in _stories.Undecided)
+        {
+            // A framework that has finished its jobs need not stay for the rest of the failure.
+            var ofStory = judges.IsWorkDone ? story.End.Running : running;
+            story.OnJudgement(judgement, changedAt, ofStory, _stories.Followed);
+        }
+
         _hasChanged = false;
         _polledAt = Now;
 
-        var decided = _undecided.FindAll(story => story.IsDecidedBy(judgement));
+        var decided = _stories.Undecided.FindAll(story => story.IsDecidedBy(judgement));
         decided.ForEach(StopFollowing);
         if (!NeedsTurns)
         {

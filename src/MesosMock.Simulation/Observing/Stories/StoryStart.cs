@@ -117,7 +117,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         var services = simulator.FrameworkTable.Known.SelectMany(framework => framework.Tasks)
             .Where(task => task.State == TaskState.Running)
-            .Count(task => task.KeepsRunning(simulator));
+            .Count(task => simulator.Observers.IsService(task));
         if (services == 0)
         {
             return null;

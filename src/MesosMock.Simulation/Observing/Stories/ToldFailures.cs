@@ -72,7 +72,7 @@ internal sealed class ToldFailures(Simulator simulator)
             return;
         }
 
-        var isService = task.KeepsRunning(simulator);
+        var isService = simulator.Observers.IsService(task);
         var isWanted = task.IsKillAsked && state == TaskState.Killed;
         if (isWanted || (mayBeReturn && (overAt is null || !isService)))
         {

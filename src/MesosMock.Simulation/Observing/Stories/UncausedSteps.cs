@@ -54,7 +54,7 @@ internal sealed class UncausedSteps(List<StoryDraft> all, List<StoryDraft> follo
     private void AddUpdate(in JournalEntry update, StepText text, string task)
     {
         // A repeated update belongs to the story that has the first copy.
-        var isKnown = all.TakeLast(StoryRecorder.FollowedMax).Any(recent => recent.Knows(task));
+        var isKnown = all.TakeLast(KeptStories.FollowedMax).Any(recent => recent.Knows(task));
         var stories = isKnown ? followed.Where(story => story.Knows(task)) : followed;
         foreach (var story in stories)
         {

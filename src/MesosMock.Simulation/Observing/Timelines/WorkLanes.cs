@@ -118,8 +118,8 @@ internal sealed class WorkLanes(Simulator simulator)
     {
         TaskState.Running => followsFailure && task.OverAt is null
             && task.Statuses is not [.., { State: TaskState.Running }]
-            && task.KeepsRunning(simulator),
-        TaskState.Finished => task.KeepsRunning(simulator),
+            && simulator.Observers.IsService(task),
+        TaskState.Finished => simulator.Observers.IsService(task),
         _ => task.State == TaskState.Unreachable || task.State.IsTerminal(),
     };
 
@@ -145,7 +145,8 @@ internal sealed class WorkLanes(Simulator simulator)
             return null;
         }
 
-        var work = new Work(ChooseName(task), task.Framework.Id, task.KeepsRunning(simulator));
+        var isService = simulator.Observers.IsService(task);
+        var work = new Work(ChooseName(task), task.Framework.Id, isService);
         PoolOf(work).Works.Add(work, work);
         Index(task, work);
         return work;

@@ -9,11 +9,11 @@ namespace MesosMock.Hosting;
 /// errors changes nothing.
 /// </summary>
 /// <param name="settings">The settings at the start.</param>
-/// <param name="ratios">Ratios that this run saved to the file; they are not logged.</param>
+/// <param name="saved">Values that this run saved to the file; they are not logged.</param>
 /// <param name="level">The level of the log.</param>
 /// <param name="logger">Logger for the changes.</param>
 internal sealed class ConfigurationReload(
-    Settings settings, RatioFile ratios, LoggingLevelSwitch level, ILogger logger)
+    Settings settings, SavedSettings saved, LoggingLevelSwitch level, ILogger logger)
 {
     // The most log lines for one change of the configuration; more are not useful.
     private const int LinesMax = 100;
@@ -43,7 +43,7 @@ internal sealed class ConfigurationReload(
 
         // Values that the mock itself has saved to the configuration file are applied too, but only
         // edits by others are logged.
-        var rowsAsSaved = ratios.ConsumeSavedValues(_appliedRows);
+        var rowsAsSaved = saved.ConsumeSavedValues(_appliedRows);
         var externalChanges = ConfigurationChanges.Between(rowsAsSaved, loaded.Rows, settings.Rows);
         if (changes.Live.Count > 0)
         {

@@ -182,7 +182,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     private static CheckRun WithOtherAction(CheckRun run, long sequence)
     {
-        var kept = run.OtherActions.TakeLast(StoryRecorder.StoriesMax - 1);
+        var kept = run.OtherActions.TakeLast(KeptStories.StoriesMax - 1);
         return run with { OtherActions = [.. kept, sequence] };
     }
 

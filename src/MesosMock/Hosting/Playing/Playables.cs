@@ -127,6 +127,8 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
 
         public void OnNote(string text) => player.Note = text;
 
+        public void OnObserving(string activity, TimeSpan jobTime) => player.Note = activity;
+
         public void OnLearned(FrameworkFacts facts)
         {
         }

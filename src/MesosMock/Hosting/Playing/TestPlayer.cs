@@ -80,7 +80,7 @@ internal sealed class TestPlayer(
         var cluster = old is null
             ? await StartClusterAsync(options)
             : await old.ReplaceAsync(
-                Detach, successor => StartClusterAsync(WithPortsOf(successor, options)));
+                Detach, successor => StartClusterAsync(Inherit(successor, options)));
         console.ShowSeed(options.Cluster.Seed);
         cluster.ShowIn(console);
         _freshCluster?.TrySetResult(null);
@@ -138,17 +138,17 @@ internal sealed class TestPlayer(
     }
 
     /// <summary>Reuses the previous cluster's ports, so that remote consoles and a framework that
-    /// the user started can reconnect.</summary>
-    private static MasterServerOptions WithPortsOf(
-        MasterServerOptions old, MasterServerOptions options)
+    /// the user started can reconnect. The user's changes to the expectation stay, too.</summary>
+    private static MasterServerOptions Inherit(MasterServerOptions old, MasterServerOptions options)
     {
         var followers = options.Cluster.FollowerPorts
             .Select((_, index) => old.Cluster.FollowerPorts.ElementAtOrDefault(index));
+        var cluster = old.Cluster.Changes.ApplyTo(options.Cluster);
         return options with
         {
             IsSuccessor = true,
             Port = old.Port,
-            Cluster = options.Cluster with { FollowerPorts = [.. followers] },
+            Cluster = cluster with { FollowerPorts = [.. followers] },
         };
     }
 

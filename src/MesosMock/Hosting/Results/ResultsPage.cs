@@ -51,7 +51,10 @@ internal sealed class ResultsPage(RunResults results)
         }
 
         var command = view.Scheduler is { } scheduler ? $"; framework: {scheduler.Command}" : "";
-        _facts = $"Seed {view.Options.Seed}{command}";
+        var expects = view.FindExpectation() is { } expectation
+            ? $"; the mock {ExpectationText.Of(expectation)}"
+            : "";
+        _facts = $"Seed {view.Options.Seed}{command}{expects}";
         foreach (var result in results.Current.Where(result => result.HasGoneWrong))
         {
             // An export reads the whole journal, so an open story is exported only once more, when

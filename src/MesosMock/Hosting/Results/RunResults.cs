@@ -104,7 +104,7 @@ internal sealed class RunResults
         }
 
         // Below these limits a story only vanishes if the next move of a slider replaces it.
-        var isFull = cluster.Stories.Count >= StoryRecorder.StoriesMax
+        var isFull = cluster.Stories.Count >= KeptStories.StoriesMax
             || cluster.Checks.Count >= CheckRun.KeptMax;
         if (isFull)
         {
@@ -188,8 +188,7 @@ internal sealed class RunResults
         var verdict = story.Verdict;
         return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, story.End)
         {
-            HasGoneWrong = verdict == Verdict.Weak
-                || (verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story)),
+            HasGoneWrong = verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story),
             Summary = story.Summary,
             Story = story,
             Duration = DurationOf(story, cluster),

@@ -34,6 +34,13 @@ internal sealed class HbIgnored : FrameworkRule
         return new Owed(stream.SilenceEntry, $"{Name} has not noticed the silence yet, {progress}");
     }
 
+    public override TimeSpan? FindTimeToError(SeenStream stream)
+    {
+        var isOver = Framework.Caller.LastAttemptAt > stream.SilentSince
+            || _reported == (stream.SilentSince, Severity.Error);
+        return isOver ? null : Durations.Max(Limit, ErrorAfter) - (Now - stream.SilentSince);
+    }
+
     public override void OnTick(SeenStream stream)
     {
         if (stream.SilentSince is not { } silentSince)

@@ -68,6 +68,10 @@ internal sealed class KillForgotten : FrameworkRule
         return null;
     }
 
+    public override TimeSpan? FindTimeToError(SeenStream stream) => Limit - _lostKills
+        .Where(kill => Framework.Tasks.Find(kill.Key) is { State: TaskState.Running })
+        .Max(kill => (TimeSpan?)Framework.Since(kill.Value.At));
+
     public override void OnTick(SeenStream stream)
     {
         foreach (var (id, (at, entry, _)) in _lostKills)

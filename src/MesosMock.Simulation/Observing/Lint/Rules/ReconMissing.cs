@@ -43,6 +43,11 @@ internal sealed class ReconMissing : FrameworkRule
         return new Owed(stream.SubscribedEntry, $"no RECONCILE yet, {progress}");
     }
 
+    public override TimeSpan? FindTimeToError(SeenStream stream) =>
+        _isOwed && Framework.Tasks.FindUnreportedEnd()?.LastUpdateAt < stream.SubscribedAt
+            ? Limit - Framework.Since(stream.SubscribedAt)
+            : null;
+
     public override void OnTick(SeenStream stream)
     {
         if (!_isOwed || Framework.Since(stream.SubscribedAt) <= Limit)

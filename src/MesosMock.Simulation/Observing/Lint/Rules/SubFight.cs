@@ -6,18 +6,35 @@ internal sealed class SubFight : FrameworkRule
 
     private Repeats _returns;
 
+    // The framework's processes when a fault's scheduler first took the id; null if unknown.
+    private IReadOnlySet<string>? _processes;
+    private bool _isProven;
+
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "SUB-FIGHT",
         Severity = Severity.Error,
         Fires = "A framework takes its id back twice within 60 s after ERROR \"Framework failed "
-            + "over\".",
+            + "over\". Against the scheduler of framework.duel, this is a warning unless the mock "
+            + "runs the framework, and so sees that none of its processes has exited.",
         Spares = "It does so once; it closes its stream before it subscribes again; it replaces "
             + "its own stream that a fault disturbed; a scheduler with another hostname or "
-            + "webui_url takes over.",
+            + "webui_url takes over; it exits at framework.duel, and a standby or a new process "
+            + "subscribes.",
         Remedy = "Step down after ERROR \"Framework failed over\".",
         Source = "src/master/master.cpp, Master::failoverFramework",
     };
+
+    public override void OnEnded(SeenStream stream)
+    {
+        var isFirst = _returns.Count == 0 || Now - _returns.First > Repeats.Minute;
+        var hasRival = Simulator.Faults.Rules.Any(rule => rule.Fault is FrameworkDuel);
+        if (isFirst && hasRival && stream.Error == SubscriptionRules.FailedOver)
+        {
+            _processes = ListProcesses();
+            _isProven = false;
+        }
+    }
 
     public override void OnSubscribed(SeenStream stream)
     {
@@ -41,15 +58,48 @@ internal sealed class SubFight : FrameworkRule
         }
 
         _returns = _returns.Increment(Now, failedOver.EndEntry, Repeats.Minute);
-        if (_returns.Count >= ReturnsMin)
+        if (_returns.Count < ReturnsMin)
         {
-            Report(
-                NoSubject,
-                $"two schedulers fight for the id of {Name}",
-                _returns.FirstEntry,
-                stream.Attempt.Entry);
+            return;
+        }
+
+        var message = $"two schedulers fight for the id of {Name}";
+        var claim = new Claim(NoSubject, message, _returns.FirstEntry, stream.Attempt.Entry);
+        if (stream.TakesOverInternalStream)
+        {
+            ReportAgainstFault(claim);
+        }
+        else
+        {
+            Report(claim);
         }
     }
+
+    /// <summary>The fault's scheduler never steps down, so each election and each restart by a
+    /// supervisor takes the id back. Only a process that stays can fight.</summary>
+    private void ReportAgainstFault(Claim claim)
+    {
+        if (_processes is null)
+        {
+            var message = $"{Name} took its id back again and again; that is a fight, unless "
+                + "another process subscribed each time";
+            Report(claim with { Message = message, Severity = Severity.Warning });
+            return;
+        }
+
+        _isProven = _isProven || (ListProcesses() is { } now && _processes.IsSubsetOf(now));
+        if (_isProven)
+        {
+            Report(claim);
+        }
+        else
+        {
+            _returns = default;
+        }
+    }
+
+    private IReadOnlySet<string>? ListProcesses() =>
+        Simulator.Observers.Scheduler.ListProcesses(Name);
 
     /// <summary>The stream, untouched by faults, that got ERROR when another scheduler took over
     /// the framework id; or null.</summary>

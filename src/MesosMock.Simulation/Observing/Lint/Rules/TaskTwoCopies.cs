@@ -56,6 +56,22 @@ internal sealed class TaskTwoCopies : FrameworkRule
         }
     }
 
+    public override TimeSpan? FindTimeToError(SeenStream stream)
+    {
+        if (_returned.Count == 0)
+        {
+            return null;
+        }
+
+        var byReplica = Framework.Record.Tasks.ToLookup(task => task.Replica);
+        var ages =
+            from pair in _returned
+            let copy = Runs(pair.Key) ? FindReplacement(pair.Key, pair.Value, byReplica) : null
+            where copy is not null && Runs(copy)
+            select (TimeSpan?)Framework.Since(Durations.Max(pair.Value.At, copy.StateSince));
+        return Repeats.Minute - ages.Max();
+    }
+
     public override void OnTick(SeenStream stream)
     {
         // Throttle the search for duplicates: it scans all tasks, and a duplicate may stay in

@@ -84,6 +84,11 @@ internal sealed class VolumeAbandoned : FrameworkRule
         return new Owed(move.Entry, $"no DESTROY of {move.Volume.Id} yet, {progress}");
     }
 
+    public override TimeSpan? FindTimeToError(SeenStream stream) =>
+        _moves.Find(move => IsLeftBehind(move.From, move.Volume)) is { } oldest
+            ? Limit - Framework.Since(oldest.At)
+            : null;
+
     public override void OnTick(SeenStream stream)
     {
         // The tasks that moved away from their volumes are listed oldest first.

@@ -3,9 +3,9 @@ using System.Globalization;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Saves ratios, delays and switches to a configuration file, without other changes to
-/// it.</summary>
-internal sealed class RatioFile(string path)
+/// <summary>Saves what actions have changed to a configuration file, without other changes to it.
+/// </summary>
+internal sealed class SavedSettings(string path)
 {
     private readonly ConcurrentDictionary<string, string> _saved = new(StringComparer.Ordinal);
 
@@ -36,6 +36,37 @@ internal sealed class RatioFile(string path)
             }
         }
 
+        Write(document, before, bytes, saved);
+    }
+
+    /// <summary>Writes the values of <c>expect set</c>.</summary>
+    /// <exception cref="IOException">The file cannot be read or written.</exception>
+    public void SaveExpectation(ExpectationChanges changes)
+    {
+        var bytes = File.ReadAllBytes(path);
+        var document = ParseDocument(bytes);
+        if (changes.RunTime is not null && ExpectationToml.HasRuleForAll(document))
+        {
+            throw new IOException($"{path}: a [[task_rule]] for all tasks would override "
+                + $"{RunTimes.Key}; change that rule. Nothing is saved");
+        }
+
+        var before = document.Text;
+        var saved = ExpectationToml.KeysOf(changes, document, RunTimes.Key);
+        foreach (var (key, value) in saved)
+        {
+            document = WithValue(document, key, value);
+        }
+
+        Write(document, before, bytes, saved);
+    }
+
+    private void Write(
+        TomlDocument document,
+        string before,
+        byte[] bytes,
+        List<KeyValuePair<string, string>> saved)
+    {
         if (document.Text != before)
         {
             UserFile.Write(path, TextFile.Encode(document.Text, bytes));

@@ -2,7 +2,7 @@ namespace MesosMock.Tests.Configuration;
 
 /// <summary>Saving ratios changes only the values that differ, and nothing else in the
 /// file.</summary>
-public sealed class RatioFileTests
+public sealed class SavedSettingsTests
 {
     private const string Key = "emulation.task_state.ratio_task_failed";
 
@@ -38,13 +38,52 @@ public sealed class RatioFileTests
         Assert.EndsWith($"there is no place for {Key}; nothing is saved", error.Message);
     }
 
+    [Fact]
+    public void A_saved_expectation_is_read_again_and_leaves_the_rest_of_the_file()
+    {
+        using var file = new TemporaryFile("# mine\n[framework]\nreplicas = 3 # web\n");
+
+        SaveExpectation(file.Path, "run_for=5s kind=queue retries_jobs=true timeout=10s");
+
+        var cluster = ConfigurationLoader.Load(file.Path, []).Settings!.Cluster;
+        var expected = new FrameworkDesign
+        {
+            Kind = FrameworkKind.Queue,
+            RetriesJobs = true,
+            Timeout = TimeSpan.FromSeconds(10),
+        };
+        Assert.Equal(expected, cluster.Design);
+        Assert.Equal("5s", RunTimes.Format(RunTimes.Find(cluster.TaskRules)!));
+        Assert.Matches("(?s)# mine.*# web", File.ReadAllText(file.Path));
+    }
+
+    [Fact]
+    public void A_run_time_is_not_saved_if_a_rule_of_the_file_would_override_it()
+    {
+        const string Text = "[[task_rule]]\nmatch = 'task(*)'\nrun_for = '1s'\n";
+        using var file = new TemporaryFile(Text);
+
+        var error =
+            Assert.Throws<IOException>(() => SaveExpectation(file.Path, "run_for=5s timeout=9s"));
+
+        Assert.Contains("change that rule", error.Message);
+        Assert.Equal(Text, File.ReadAllText(file.Path));
+    }
+
+    private static void SaveExpectation(string path, string values)
+    {
+        var cluster = new TestCluster();
+        cluster.Act($"expect set {values}");
+        new SavedSettings(path).SaveExpectation(cluster.Simulator.Options.Changes);
+    }
+
     private static string TextWith(string value) =>
         $"# mine\n[emulation.task_state]\nratio_task_failed = {value} # often\n";
 
     private static string Save(string text, double share)
     {
         using var file = new TemporaryFile(text);
-        new RatioFile(file.Path).Save([new(
+        new SavedSettings(file.Path).Save([new(
             Key, new RatioValue.Share(share), new RatioValue.Share(0))]);
         return File.ReadAllText(file.Path);
     }

@@ -1,0 +1,120 @@
+using Value = System.Collections.Generic.KeyValuePair<string, string>;
+
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Changes what the mock expects of the framework, and how long tasks run. A record has no
+/// table <c>[framework]</c>, so no answer depends on that table.</summary>
+internal sealed class SetExpectation : ClusterAction
+{
+    public const string Noun = "expect";
+    public const string Name = "expect set";
+    public const string SaveName = "expect save";
+
+    private static readonly string[] Keys = [.. ExpectationKey.All.Select(key => key.Name)];
+    private static readonly string Service = TextTypes.WordOf(FrameworkKind.Service);
+
+    public static PlainAction Save { get; } = new(new ActionInfo(
+        SaveName,
+        "save expectation",
+        $"Writes the values of {Name}, and nothing else, into the configuration file.")
+    {
+        Role = ActionRole.File,
+        Danger = Danger.None,
+        Needs = RunFeature.ConfigurationFile,
+    })
+    {
+        Refuse = context => context.Simulator.Options.HasFile ? null : RatioLines.NoFile,
+        Act = context =>
+            context.Simulator.AskHost(new Effect.SaveExpectation(context.Simulator.Options.Changes))
+            ?? ActionOutcome.Done("the changed values are in the configuration file"),
+    };
+
+    public override ActionInfo Info { get; } = new(
+        Name,
+        "set expectation",
+        $"Changes {string.Join(", ", Keys)} at once, also for running tasks and the open story. "
+        + $"The value {FrameworkDesign.Unstated} lets the mock guess again.")
+    {
+        Role = ActionRole.Expectation,
+        Danger = Danger.None,
+        TakesPairs = true,
+        Keywords = "time limit, deadline, run time, finish jobs, services, healthy, verdict",
+        Example = "timeout=10s",
+    };
+
+    public override ActionRefusal? WhyNot(ActionContext context) => Read(context.Line, out _);
+
+    public override ActionOutcome Run(ActionContext context)
+    {
+        var simulator = context.Simulator;
+        Read(context.Line, out var values);
+        var options = simulator.Options;
+        var changes = options.Changes.With([.. values, .. Implied(values)], options);
+        simulator.Options = changes.ApplyTo(options);
+        if (values.Exists(value => value.Key == RunTimes.Key))
+        {
+            Reconfiguration.ApplyRunTimes(simulator);
+        }
+
+        simulator.Observers.OnExpectationChanged();
+        return ActionOutcome.Done(
+            string.Join(", ", values.Select(value => $"{value.Key}={value.Value}")));
+    }
+
+    private static ActionRefusal? Read(ParsedAction line, out List<Value> values)
+    {
+        values = [];
+        foreach (var (written, text) in line.Pairs)
+        {
+            if (ExpectationKey.Find(written.Replace('-', '_')) is not { } key)
+            {
+                var allowed = $"; allowed: {string.Join(", ", Keys)}";
+                return ActionRefusal.Bad(
+                    $"\"{written}\" is unknown{allowed}{NearestName.Suggest(written, Keys)}",
+                    NearestName.FindAll(written, Keys));
+            }
+
+            if (key.Type.Check(text) is { } error)
+            {
+                return ActionRefusal.Bad(
+                    $"{key.Name}: {key.Type.Explain(error, text)}", key.Type.Nearest(text));
+            }
+
+            if (values.Exists(value => value.Key == key.Name))
+            {
+                return ActionRefusal.Bad($"{key.Name} is given more than once");
+            }
+
+            values.Add(new(key.Name, key.Normalize(text)));
+        }
+
+        if (values is [])
+        {
+            return ActionRefusal.Bad($"{Name} needs KEY=VALUE such as timeout=10s");
+        }
+
+        return HasReplicas(values) && HasOtherKind(values)
+            ? ActionRefusal.Bad("only a service has replicas")
+            : null;
+    }
+
+    /// <summary>A new statement replaces an earlier one that contradicts it.</summary>
+    private static Value[] Implied(List<Value> values)
+    {
+        if (HasReplicas(values))
+        {
+            return [new(FrameworkDesign.KindKey, Service)];
+        }
+
+        return HasOtherKind(values)
+            ? [new(FrameworkDesign.ReplicasKey, FrameworkDesign.Unstated)]
+            : [];
+    }
+
+    private static bool HasReplicas(List<Value> values) => values.Exists(value =>
+        value is { Key: FrameworkDesign.ReplicasKey, Value: not FrameworkDesign.Unstated });
+
+    private static bool HasOtherKind(List<Value> values) => values.Exists(value =>
+        value is { Key: FrameworkDesign.KindKey, Value: not FrameworkDesign.Unstated }
+        && value.Value != Service);
+}

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+
+namespace MesosMock.Simulation.Configuration;
+
+/// <summary>What the user has changed with <c>expect set</c>. The changes outlast a reload and a
+/// fresh cluster.</summary>
+/// <param name="Values">The newest text of each changed key.</param>
+internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, string>> Values)
+{
+    public static ExpectationChanges None { get; } = new([]);
+
+    /// <summary>The run time that the configuration had when the user changed it; null for none.
+    /// </summary>
+    public DurationDistribution? ConfiguredRunTime { get; init; }
+
+    /// <summary>The run time of the tasks that no rule covers; null if it is unchanged.</summary>
+    public DurationDistribution? RunTime =>
+        Values.FirstOrDefault(pair => pair.Key == RunTimes.Key).Value is { } text
+        && RunTimes.Type.Read(text, out var time) is null
+            ? time
+            : null;
+
+    /// <summary>Adds valid values, which replace earlier ones of their keys.</summary>
+    public ExpectationChanges With(
+        IReadOnlyList<KeyValuePair<string, string>> values, ClusterOptions options) =>
+        new([.. values.Concat(Values).DistinctBy(pair => pair.Key)])
+        {
+            ConfiguredRunTime =
+                RunTime is null ? RunTimes.Find(options.TaskRules) : ConfiguredRunTime,
+        };
+
+    /// <summary>The changes that stay when the configuration is read again. A new run time in the
+    /// file wins.</summary>
+    public ExpectationChanges After(LiveOptions configured) =>
+        RunTimes.Find(configured.TaskRules) == ConfiguredRunTime
+            ? this
+            : new(Values.RemoveAll(pair => pair.Key == RunTimes.Key));
+
+    public FrameworkDesign ApplyTo(FrameworkDesign design) => Values.Aggregate(
+        design, (known, pair) => ExpectationKey.Find(pair.Key)?.Write(known, pair.Value) ?? known);
+
+    public ClusterOptions ApplyTo(ClusterOptions options)
+    {
+        // An export takes these keys from the options, where one may be unstated by now.
+        var paths = Values.Select(pair => $"{FrameworkDesign.Table}.{pair.Key}").ToList();
+        return options with
+        {
+            Changes = this,
+            Design = ApplyTo(options.Design),
+            TaskRules =
+                RunTime is { } time ? RunTimes.With(options.TaskRules, time) : options.TaskRules,
+            ChangedKeys = options.ChangedKeys?.Where(key => !paths.Contains(key.Key)).ToList(),
+        };
+    }
+
+    public bool Equals(ExpectationChanges? other) => other is not null
+        && ConfiguredRunTime == other.ConfiguredRunTime
+        && Values.SequenceEqual(other.Values);
+
+    public override int GetHashCode() => Values.Length;
+}
+
+/// <summary>A key of the configuration that <c>expect set</c> changes.</summary>
+/// <param name="Name">The key.</param>
+/// <param name="Type">Its values.</param>
+/// <param name="Normalize">Spells a valid value as the configuration shows it.</param>
+/// <param name="Write">Puts a valid value into <c>[framework]</c>, if it belongs there.</param>
+internal sealed record ExpectationKey(
+    string Name,
+    TextType Type,
+    Func<string, string> Normalize,
+    Func<FrameworkDesign, string, FrameworkDesign> Write)
+{
+    public static IReadOnlyList<ExpectationKey> All { get; } =
+    [
+        new(
+            RunTimes.Key,
+            RunTimes.Type,
+            text => RunTimes.Format(Read(RunTimes.Type, text)),
+            (design, _) => design),
+        OfDesign(
+            FrameworkDesign.KindKey,
+            TextTypes.Choice<FrameworkKind>(),
+            TextTypes.WordOf,
+            (design, value) => design with { Kind = value }),
+        OfDesign(
+            FrameworkDesign.ReplicasKey,
+            TextTypes.Integer(1, FrameworkDesign.CountMax),
+            count => $"{count}",
+            (design, value) => design with { Replicas = value }),
+        OfDesign(
+            FrameworkDesign.RetriesJobsKey,
+            TextTypes.Boolean,
+            isRetried => isRetried ? "true" : "false",
+            (design, value) => design with { RetriesJobs = value }),
+        OfDesign(
+            FrameworkDesign.TimeoutKey,
+            TextTypes.DurationBetween(FrameworkDesign.TimeoutMin, FrameworkDesign.TimeoutMax),
+            DurationText.Format,
+            (design, value) => design with { Timeout = value }),
+    ];
+
+    public static ExpectationKey? Find(string name) => All.FirstOrDefault(key => key.Name == name);
+
+    private static ExpectationKey OfDesign<T>(
+        string name,
+        TextType<T> type,
+        Func<T, string> format,
+        Func<FrameworkDesign, T?, FrameworkDesign> write)
+        where T : struct
+    {
+        var optional = type.Or(FrameworkDesign.Unstated, value => (T?)value);
+        return new(
+            name,
+            optional,
+            text => Read(optional, text) is { } value ? format(value) : FrameworkDesign.Unstated,
+            (design, text) => write(design, Read(optional, text)));
+    }
+
+    private static T Read<T>(TextType<T> type, string text)
+    {
+        Invariant.Holds(type.Read(text, out var value) is null);
+        return value;
+    }
+}

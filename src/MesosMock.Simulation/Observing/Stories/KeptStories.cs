@@ -1,0 +1,100 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>The stories that <see cref="StoryRecorder"/> keeps, within fixed bounds. Each list has
+/// its oldest story first.</summary>
+internal sealed class KeptStories
+{
+    /// <summary>The most stories that are kept; older ones are dropped.</summary>
+    public const int StoriesMax = 200;
+
+    /// <summary>The most stories that record steps at the same time. Older ones only get their
+    /// verdicts.</summary>
+    public const int FollowedMax = 8;
+
+    public List<StoryDraft> All { get; } = [];
+
+    public List<StoryDraft> OfActions { get; } = [];
+
+    /// <summary>The stories that record steps.</summary>
+    public List<StoryDraft> Followed { get; } = [];
+
+    /// <summary>The stories that wait for their verdicts.</summary>
+    public List<StoryDraft> Undecided { get; } = [];
+
+    public CauseTracer Causes => field ??= new(All);
+
+    public void AnnounceNextAction()
+    {
+        foreach (var earlier in Followed.Union(All.TakeLast(1)))
+        {
+            earlier.OnNextAction();
+        }
+    }
+
+    /// <summary>Adds the story of something that somebody has just done.</summary>
+    public void Add(StoryDraft story)
+    {
+        // Each move of a slider in the console is an action, and only the last one matters.
+        if (All is [.., { IsOfAction: true, Steps.Count: 0 } last]
+            && story.Cause.OverwritesRatiosOf(last.Cause))
+        {
+            Drop(last);
+        }
+
+        AnnounceNextAction();
+        Keep(story);
+    }
+
+    public void Keep(StoryDraft story)
+    {
+        All.Add(story);
+        Causes.Add(story);
+        if (story.IsOfAction)
+        {
+            OfActions.Add(story);
+        }
+
+        if (All.Count > StoriesMax)
+        {
+            // A part of the configuration has no other story for its next failure.
+            var over = All.Find(old => old.Head.Source != StorySource.Configuration
+                || old.Cause.FindLasting() is null);
+            Drop(over is null || over == story ? All[0] : over);
+        }
+    }
+
+    public void Follow(StoryDraft story)
+    {
+        if (!story.IsFollowed)
+        {
+            Undecided.Add(story);
+        }
+
+        if (!Followed.Contains(story))
+        {
+            Followed.Add(story);
+        }
+
+        story.Follow();
+        if (Followed.Count > FollowedMax)
+        {
+            Followed.RemoveAt(0);
+        }
+    }
+
+    public void StopFollowing(StoryDraft story)
+    {
+        story.StopFollowing();
+        Followed.Remove(story);
+        Undecided.Remove(story);
+    }
+
+    private void Drop(StoryDraft story)
+    {
+        All.Remove(story);
+        OfActions.Remove(story);
+        Followed.Remove(story);
+        Undecided.Remove(story);
+        Causes.Forget(story);
+    }
+}

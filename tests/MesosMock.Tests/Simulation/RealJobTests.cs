@@ -1,0 +1,89 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Tests.Simulation;
+
+/// <summary>A real task that finishes by itself is a job. The test stands in for the processes.
+/// </summary>
+public sealed class RealJobTests
+{
+    private readonly TestCluster _cluster;
+    private readonly TestFramework _framework;
+    private int _processes;
+
+    public RealJobTests()
+    {
+        var options = TestCluster.Options().KeepingTasksRunning() with
+        {
+            RunsTasks = true,
+            AgentPort = 5051,
+            WorkDirectory = "/sandboxes",
+        };
+        _cluster = new(options, new KeptJournal());
+        _framework = _cluster.Subscribe(TestCluster.InfoOf("f", null));
+        _framework.Acknowledges = true;
+    }
+
+    [Theory]
+    [InlineData(0, "Batch")]
+    [InlineData(1, "Service")]
+    public void Real_tasks_count_as_jobs_once_one_of_them_has_finished(
+        int exitCode, string expected)
+    {
+        Launch("job-1");
+        Launch("job-2");
+
+        End(process: 1, exitCode);
+
+        Assert.Equal(expected, $"{_cluster.Cluster.ViewForConsole().FindExpectation()?.Kind}");
+    }
+
+    [Fact]
+    public void A_real_service_beside_a_finished_job_stays_a_service()
+    {
+        Launch("job-1");
+        Launch("job-2");
+        Launch("web-1");
+
+        End(process: 1, exitCode: 0);
+
+        Assert.Equal(1, _cluster.Cluster.ViewForConsole().FindExpectation()?.Services);
+    }
+
+    [Theory]
+    [InlineData(0, TaskState.Finished)]
+    [InlineData(1, TaskState.Failed)]
+    public void A_ratio_fails_a_real_job_at_its_end(int ratio, TaskState expected)
+    {
+        _cluster.Act($"ratio set task_failed={ratio}");
+        Launch("job-1");
+
+        End(process: 1, exitCode: 0);
+
+        Assert.Equal(expected, _framework.Updates.Last().State);
+    }
+
+    private void Launch(string name)
+    {
+        _framework.Send(CallType.Revive);
+        _cluster.Advance(seconds: 1);
+        var offer = _framework.Offers.Last();
+        var task = TestFramework.TaskOf(offer, name) with
+        {
+            Name = name,
+            Command = new() { Value = $"run {name}" },
+        };
+        _framework.Accept(offer, TestFramework.LaunchOf(task));
+        _cluster.Advance(seconds: 0);
+        _processes++;
+        _cluster.Apply(new Command.ProcessStarted(_processes, 4700 + _processes));
+        _cluster.Advance(seconds: 1);
+    }
+
+    private void End(int process, int exitCode)
+    {
+        // A process ends with a wait status, whose second byte is the exit code.
+        _cluster.Apply(new Command.ProcessEnded(process, exitCode << 8));
+        _cluster.Advance(seconds: 1);
+    }
+}
