@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 
@@ -185,7 +186,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return SchedulerKeys.HintForTest(test, context);
         }
 
-        if (SuggestForScheduler() is { } hint)
+        if ((ExpectationKeys.SuggestUrgently(context) ?? SuggestForScheduler()) is { } hint)
         {
             return hint;
         }
@@ -261,10 +262,11 @@ internal sealed class CheckSession(ConsoleContext context)
             return Hint(replayKey, "plays this again");
         }
 
-        StoryOutcome? outcome = view.StoriesByLastAction is [.., var story] ? story.Outcome : null;
+        var newest = view.StoriesByLastAction is [.., var story] ? story : null;
+        var outcome = newest?.Outcome;
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
-            : outcome == StoryOutcome.Failed;
+            : outcome == StoryOutcome.Failed || newest?.Verdict == Verdict.Weak;
         if (hasFailed || scheduler is { State: SchedulerState.Exited, ExitCode: not 0 })
         {
             return SchedulerKeys.HintAfterFailure(context);

@@ -20,9 +20,9 @@ internal sealed class SidePanels(
         }
 
         // A story explains an exit that followed an action.
-        if (!IsExitInStory(view) && StartPanel.Write(Context, size, wrap) is { } ofStart)
+        if (!IsExitInStory(view) && StartPanel.Write(Context, size, wrap) is { } ofTrouble)
         {
-            return ofStart;
+            return ofTrouble;
         }
 
         if (new TestPanel(Context, size, wrap).Write(view) is { } ofTest)
@@ -65,12 +65,15 @@ internal sealed class SidePanels(
         }
 
         // While a story goes on, its steps matter more than the hint about the next check.
-        var nextCheck = Context.Checks.Suggest();
+        var urgent = ExpectationKeys.SuggestUrgently(Context);
+        var ofStart = hasStories ? ExpectationKeys.SuggestAtStart(Context) : null;
+        var nextCheck = urgent ?? ofStart ?? Context.Checks.Suggest();
         StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
         var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
         var mayReplay = view.Scheduler is not null
             && outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
-        var reservesLastLine = nextCheck is not null && (isOver || mayReplay) && size.Height > 3;
+        var isHintDue = isOver || mayReplay || urgent is not null;
+        var reservesLastLine = nextCheck is not null && isHintDue && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
         AddStories(lines, view, size with { Height = height });
@@ -213,7 +216,8 @@ internal sealed class SidePanels(
         }
 
         var text = $"{CheckText.NameOf(run.Entry)}, playing: {failure.Summary}";
-        return CheckText.FitLine(CheckState.Playing, text, hasMore: false);
+        var left = StoryText.CountdownOf(run.TimeLeft);
+        return CheckText.FitLine(CheckState.Playing, text, hasMore: false, tail: left);
     }
 
     private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
@@ -337,6 +341,12 @@ internal sealed class SidePanels(
                 + "then press one of the keys below.");
             yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
                 + "and whether it recovered.");
+            if (ExpectationKeys.SuggestUrgently(Context) is null
+                && ExpectationKeys.SuggestAtStart(Context) is { } offer)
+            {
+                yield return offer;
+            }
+
             yield return Context.Checks.Suggest() ?? ToneText.Of(Tone.Dim, "");
             yield break;
         }

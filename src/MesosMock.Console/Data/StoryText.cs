@@ -51,15 +51,17 @@ internal static class StoryText
             Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
             _ => CheckState.Playing,
         };
-        var left = story is { Outcome: StoryOutcome.Disturbed, TimeLeft: { } time }
-            ? $"; fails in {SpanText.Countdown(time)}"
-            : "";
+        var left = CountdownOf(story.Outcome == StoryOutcome.Disturbed ? story.TimeLeft : null);
         var hasMore = story.Judgement is { Unverified.Count: > 0 } or { Doubt.EndLine: not null }
             || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
         var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
         return CheckText.FitLine(state, text, hasMore && !hasDetails, tail: left);
     }
+
+    /// <returns>Empty if no time limit runs.</returns>
+    public static string CountdownOf(TimeSpan? left) =>
+        left is { } time ? $"; fails in {SpanText.Countdown(time)}" : "";
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
     public static ToneText DetailsOf(ActionStory story)

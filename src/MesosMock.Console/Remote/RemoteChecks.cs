@@ -129,6 +129,7 @@ internal sealed class RemoteChecks(
             LastEntry = run.EndSeq ?? long.MaxValue,
             OtherActions = run.OtherActions,
             Note = run.Note,
+            TimeLeft = run.SecondsLeft is { } left ? TimeSpan.FromSeconds(left) : null,
             IsOfCommand = run.OfCommand,
             Steps = [.. run.Steps?.Select(StepOf) ?? []],
         };

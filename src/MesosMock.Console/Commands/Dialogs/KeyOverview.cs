@@ -10,7 +10,7 @@ internal sealed class KeyOverview(ConsoleApp app)
     [
         ColumnOf(app, MainKeys.Move, MainKeys.Keep),
         ColumnOf(app, MainKeys.Inspect, MainKeys.Stop),
-        ColumnOf(app, MainKeys.Break, MainKeys.Mend),
+        ColumnOf(app, MainKeys.Break),
     ];
 
     public int Count => _columns.Max(column => column.Count);

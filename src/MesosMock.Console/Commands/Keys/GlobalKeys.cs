@@ -38,6 +38,7 @@ internal static class GlobalKeys
             context => context.Open(ChaosMenus.ForNoun("master", context))),
         new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
             context => context.RunSuggestion()),
+        ExpectationKeys.Create(),
         new(Trial, "X", "", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),

@@ -39,9 +39,10 @@ internal static class MainKeys
         new("y", "copy the row", ["copy"], $"nothing to copy here; {InLists}"),
         new("w", "write to a file", ["write"], $"nothing to write here; {InLists}"),
         new("z", "zoom", ["zoom"]),
+        new("V", "what is expected", [ExpectationKeys.Name]),
     ]);
 
-    public static readonly KeyGroup Break = new("break",
+    public static readonly KeyGroup Break = new("break and mend",
     [
         new("f", "force a task state", ["force"],
             "no task to force here; select one in 1 Board or 4 Tasks"),
@@ -53,12 +54,9 @@ internal static class MainKeys
             "no offer to rescind here; select one in 1 Board or 5 Offers"),
         new("R", "ratio of failures", ["ratio"]),
         new("m", "master failover", ["master"]),
+        new("P", "framework's process", [SchedulerKeys.Process]),
         new("x", "other actions", ["chaos"]),
         new("Space", "mark the row", ["mark"], $"nothing to mark here; {InLists}"),
-    ]);
-
-    public static readonly KeyGroup Mend = new("mend",
-    [
         new("u", "undo", [GlobalKeys.Undo]),
         new("F", "what is active", [GlobalKeys.ActiveChanges]),
         new("!", "heal all", ["panic"]),
@@ -71,7 +69,6 @@ internal static class MainKeys
         new(",", "pause or go on", ["pause"]),
         new(";", "step", ["step"]),
         new(".", "play the story again", [SchedulerKeys.Replay]),
-        new("P", "framework's process", [SchedulerKeys.Process]),
     ]);
 
     public static readonly KeyGroup Keep = new("keep",
@@ -81,8 +78,7 @@ internal static class MainKeys
         new("E", "export as a test", [GlobalKeys.Export]),
     ]);
 
-    public static readonly IReadOnlyList<KeyGroup> Groups =
-        [Move, Inspect, Break, Mend, Stop, Keep];
+    public static readonly IReadOnlyList<KeyGroup> Groups = [Move, Inspect, Break, Stop, Keep];
 
     /// <summary>The fallback bindings of each pane, so that every main key gives
     /// feedback.</summary>

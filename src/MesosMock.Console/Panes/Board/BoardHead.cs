@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Panes;
 
 /// <summary>Draws the top of the board: frameworks, ratios, running tasks over time, and masters.
@@ -5,7 +7,7 @@ namespace MesosMock.Console.Panes;
 internal sealed class BoardHead(ConsoleSources sources)
 {
     private const int GraphWidth = 30;
-    private const int GraphRoomMin = 100;
+    private const int GraphRoomMin = 116;
     private const int NameMax = 24;
 
     // Width reserved for the count of frameworks that do not fit.
@@ -73,14 +75,40 @@ internal sealed class BoardHead(ConsoleSources sources)
             picture.Put(x + 1, 0, end - x - 1, ToneText.Of(Tone.Dim, note));
         }
 
-        var rows = 1;
+        var rows = 1 + DrawExpectation(picture, view, x, end);
         if (view.Master.All.Count > 1)
         {
-            DrawMasters(picture, view);
+            DrawMasters(picture, view, rows);
             rows++;
         }
 
         return rows;
+    }
+
+    /// <summary>Says what the mock expects: beside the framework, or else in a row below it.
+    /// </summary>
+    /// <returns>The number of further rows.</returns>
+    private static int DrawExpectation(BoardPicture picture, ClusterView view, int x, int end)
+    {
+        if (view.Tested?.Framework is not { } id
+            || view.FindFramework(id) is not { } tested
+            || view.FindExpectation() is not { } expectation)
+        {
+            return 0;
+        }
+
+        var text = ExpectationText.Of(expectation);
+        var isAlone = view.Frameworks.Count == 1;
+        var beside = $"· {text}";
+        if (isAlone && view.UnknownTaskCount == 0 && x + beside.Length < end)
+        {
+            picture.Put(x, 0, beside.Length, ToneText.Of(Tone.Text, beside));
+            return 0;
+        }
+
+        var whose = isAlone ? "" : $"{NameOf(tested)}: ";
+        picture.Put(1, 1, picture.Size.Width - 1, ToneText.Of(Tone.Text, whose + text));
+        return 1;
     }
 
     /// <returns>Null if the master knows everything that is running, and at least one
@@ -99,7 +127,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         return $"{tasks} on, unknown to the master{owners}";
     }
 
-    private static void DrawMasters(BoardPicture picture, ClusterView view)
+    private static void DrawMasters(BoardPicture picture, ClusterView view, int y)
     {
         var line = new TextLine();
         foreach (var master in view.Master.All)
@@ -109,13 +137,18 @@ internal sealed class BoardHead(ConsoleSources sources)
             line.Add(' ');
         }
 
-        picture.Put(0, 1, picture.Size.Width, line.Finish());
+        picture.Put(0, y, picture.Size.Width, line.Finish());
+    }
+
+    private static string NameOf(FrameworkView framework)
+    {
+        var whole = SafeText.Of(framework.Info.Name);
+        return whole.Length <= NameMax ? whole : $"{whole[..NameMax]}…";
     }
 
     private static TextLine Describe(FrameworkView framework)
     {
-        var whole = SafeText.Of(framework.Info.Name);
-        var name = whole.Length <= NameMax ? whole : $"{whole[..NameMax]}…";
+        var name = NameOf(framework);
         return framework.IsConnected
             ? new TextLine().Add(Tone.Running, "● ").Add(Tone.Title, name)
                 .Add(Tone.Dim, $" {framework.RunningTasks:N0} running")

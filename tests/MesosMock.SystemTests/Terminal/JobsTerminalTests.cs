@@ -1,0 +1,39 @@
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>A job queue, started by the README's command for a framework of one's own.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class JobsTerminalTests
+{
+    private const string Queue = "tests/MesosMock.SystemTests/Terminal/jobs.py";
+
+    private static readonly string CommandOfReadme =
+        Pages.Blocks.Single(block => block.OtherTest == nameof(JobsTerminalTests)).Text;
+
+    [FactWith("tmux", "python3")]
+    public async Task Jobs_finish_and_fail_by_a_ratio_with_only_keys_that_the_screen_offers()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        File.Copy(Path.Combine(Checkout.Root, Queue), Path.Combine(screen.Folder, "jobs.py"));
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync(CommandOfReadme
+            .ReplaceOnce("mesosmock", "--seed 7")
+            .ReplaceOnce("./my-framework", "python3 jobs.py"));
+        await screen.WaitForAsync("expects 3 services back within 2 min");
+
+        await screen.WaitForAsync("V changes what the mock expects, and how long tasks run");
+        await screen.PressAsync("V");
+        await screen.WaitForAsync("tasks finish after");
+        await screen.PressAsync("2", "s", "Enter");
+        await screen.WaitForAsync("expects jobs to go on within 2 min");
+        await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
+
+        await screen.WaitForAsync("R ratio");
+        await screen.PressAsync("R", "5", "0", "Enter");
+        await screen.WaitForAsync("FAILED");
+
+        // A fresh cluster keeps the run time.
+        await screen.PressAsync(".");
+        await screen.WaitForAsync("replay, pass");
+        await screen.WaitForAsync("expects jobs to go on within 2 min");
+    }
+}

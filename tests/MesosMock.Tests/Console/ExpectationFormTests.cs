@@ -1,0 +1,71 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The console shows what the mock expects, and offers the key that changes it.</summary>
+public sealed class ExpectationFormTests
+{
+    [Fact]
+    public void The_form_marks_what_is_guessed_and_fits_a_small_screen()
+    {
+        var console = new PlayedConsole();
+        Assert.Contains("expects 3 services back within 2 min", console.Screen);
+        Assert.Contains("V changes what the mock expects", console.Screen);
+
+        console.Press("V");
+
+        Golden.Verify("Console/expectation-80x24.txt", console.Screen);
+    }
+
+    [Fact]
+    public void The_form_sends_only_what_the_user_has_changed()
+    {
+        var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab 9 s Enter");
+
+        Assert.Equal(["expect set replicas=4 timeout=9s"], console.Lines);
+        Assert.Contains("expects 4 services back within 9 s", console.Screen);
+        Assert.DoesNotContain("4 (guessed)", console.Press("V").Screen);
+    }
+
+    [Fact]
+    public void A_wrong_value_in_the_form_is_explained_and_changes_nothing()
+    {
+        var console = new PlayedConsole().Press("V 5 s Tab x Enter");
+
+        Assert.Empty(console.Lines);
+        Assert.Contains("kind: ", console.Screen);
+        Assert.Contains("expects 3 services back within 2 min", console.Screen);
+    }
+
+    [Fact]
+    public void The_key_is_offered_after_ten_seconds_of_a_problem_and_opens_at_the_time_limit()
+    {
+        const string Hint = "V shortens the time limit";
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed).Press("f f");
+
+        var early = console.Wait(5).Screen;
+        var late = console.Wait(7).Screen;
+        var counting = console.Press("V 1 0 s Enter").Wait(1).Screen;
+        console.Wait(3);
+
+        Assert.DoesNotContain(Hint, early);
+        Assert.Contains(Hint, late);
+        Assert.Contains("fails in 0:03", counting);
+        Assert.Equal(Verdict.Fail, Assert.Single(console.Run.Stories).Verdict);
+    }
+
+    [Fact]
+    public void The_key_is_offered_if_a_ratio_can_hit_nothing()
+    {
+        const string Hint = "V lets the tasks finish";
+        var console = new PlayedConsole();
+
+        console.Run.Act("ratio set task_failed=0.5", 2);
+        var before = console.Wait(0).Screen;
+        var after = console.Press("V 2 s Enter").Wait(30).Screen;
+
+        Assert.Contains(Hint, before);
+        Assert.DoesNotContain(Hint, after);
+        Assert.Contains("FAILED", after);
+    }
+}
