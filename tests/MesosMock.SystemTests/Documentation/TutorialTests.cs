@@ -22,7 +22,12 @@ public sealed class TutorialTests
         await screen.StartMockAsync(startMock.ReplaceOnce("mesosmock", "--seed 7"));
         await screen.WaitForMatchAsync("(?s)3 running.*▸● web");
         await screen.PressAsync("f", "d");
+        await screen.WaitForAsync("V shortens the time limit");
+        await screen.PressAsync("V", "1", "0", "s", "Enter");
         await screen.WaitForAsync("✖ fail: 1 task still missing");
+        await screen.PressAsync(".");
+        await screen.WaitForMatchAsync(@"replay, playing.*fails in 0:\d\d");
+        await screen.WaitForAsync("replay, fail");
 
         await RunAsync(fixBug, screen.Folder);
         await screen.PressAsync(".");
