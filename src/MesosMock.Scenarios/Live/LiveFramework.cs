@@ -48,9 +48,14 @@ internal sealed class LiveFramework(FrameworkId id)
             return false;
         }
 
-        ClusterTask[] services = [.. ServicesOf(framework, simulator)];
+        var tested = simulator.Observers.ObserveTested();
+        var areAllJobs = tested.Framework == id
+            && Expectation.Of(simulator.Options.Design, tested.Work).AreAllTasksJobs;
+        ClusterTask[] services = areAllJobs ? [] : [.. ServicesOf(framework, simulator)];
         HasJobs = framework.Tasks.Concat(framework.CompletedTasks)
-            .Any(task => !simulator.Observers.IsService(task));
+            .Any(task => areAllJobs || !simulator.Observers.IsService(task));
+
+        // A check on this cluster is only about the services.
         var ofServices = Expectation.Of(new(), SeenWork.None with { Services = services.Length });
         Facts = new FrameworkFacts(ofServices.Kind, How: "")
         {

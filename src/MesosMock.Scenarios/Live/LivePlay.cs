@@ -100,7 +100,9 @@ internal sealed class LivePlay(
             return new(check, Verdicts.NotApplicable, "the framework has been removed");
         }
 
-        var plan = new GradePlan(live.Options, [check])
+        var design = await Server.ReadAsync(cluster => cluster.Simulator.Options.Design);
+        var options = live.Options with { Cluster = live.Options.Cluster with { Design = design } };
+        var plan = new GradePlan(options, [check])
         {
             Profile = Profile,
             IsSupervised = live.IsSupervised,

@@ -20,6 +20,10 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
     public IEnumerable<string> OwnBreakpoints =>
         _ownLines.Values.Select(ActionLines.FindBreakpoint).OfType<string>();
 
+    /// <summary>Whether a scenario or a check has changed the expectation.</summary>
+    public bool HasSetExpectation => _ownLines.Values.Any(
+        line => ActionLines.Parse(line)?.Action.Info.Role == ActionRole.Expectation);
+
     /// <summary>Whether an action only pauses the cluster for inspection, or resumes it.</summary>
     public static bool IsDebugging(DoneAction action)
     {

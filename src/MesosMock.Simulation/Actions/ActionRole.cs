@@ -36,8 +36,7 @@ internal enum ActionRole
     /// <summary>An action that replaces the cluster, and runs earlier actions again.</summary>
     Replay,
 
-    /// <summary>An action that changes what the mock expects. Undo passes over it, and an export
-    /// has its values in place of a step.</summary>
+    /// <summary>An action that changes what the mock expects. Undo passes over it.</summary>
     Expectation,
 
     /// <summary>An action that only reads, and changes nothing.</summary>

@@ -43,7 +43,7 @@ internal sealed class ActionRunner(Simulator simulator)
         {
             Facts = outcome.Facts,
         };
-        if (parsed.Action.Info is { IsQuestion: false, Noun: not SetExpectation.Noun })
+        if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {
             History.Add(new PastAction(parsed.Action.Info, result)
             {

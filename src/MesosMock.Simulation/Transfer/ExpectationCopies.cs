@@ -27,6 +27,23 @@ internal static class ExpectationCopies
         Timeout = codec.NumberOrNull(source?.Timeout),
     };
 
+    /// <summary>An older mock sends its statements only as keys of its configuration.</summary>
+    public static FrameworkDesign DesignOf(IReadOnlyList<KeyValuePair<string, string>> keys)
+    {
+        var design = new FrameworkDesign();
+        foreach (var key in ExpectationKey.All)
+        {
+            var path = $"{FrameworkDesign.Table}.{key.Name}";
+            var text = keys.FirstOrDefault(pair => pair.Key == path).Value?.Trim('"');
+            if (text is not null && key.Type.Check(text) is null)
+            {
+                design = key.Write(design, text);
+            }
+        }
+
+        return design;
+    }
+
     public static ExpectationChanges CopyChanges(ViewCodec codec, ExpectationChanges? source)
     {
         IReadOnlyList<KeyValuePair<string, string>>? values = source?.Values;

@@ -23,7 +23,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
         return options with
         {
             ChangedKeys = changedKeys,
-            Design = design ?? new(),
+            Design = design ?? ExpectationCopies.DesignOf(changedKeys ?? []),
             Changes = changes ?? ExpectationChanges.None,
         };
     }

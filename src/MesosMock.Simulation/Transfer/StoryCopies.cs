@@ -44,6 +44,7 @@ internal static class StoryCopies
         End = codec.Number(source?.End),
         HasFinishedJob = codec.Flag(source?.HasFinishedJob),
         IsFollowedByOtherWork = codec.Flag(source?.IsFollowedByOtherWork),
+        KeepsNoTasks = codec.Flag(source?.KeepsNoTasks),
         HasJobRule = codec.Flag(source?.HasJobRule),
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),

@@ -144,8 +144,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
         var options = OptionsOfSuccessor;
-        var changes = await Server.ReadAsync(cluster => cluster.Simulator.Options.Changes);
-        options = options with { Cluster = options.Cluster with { Changes = changes } };
+        if (!Watched.HasSetExpectation)
+        {
+            var changes = await Server.ReadAsync(cluster => cluster.Simulator.Options.Changes);
+            options = options with { Cluster = options.Cluster with { Changes = changes } };
+        }
+
         var breakpoints = await Server.ReadAsync(cluster =>
             cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray());
 

@@ -33,6 +33,8 @@ public sealed class JobsTerminalTests
 
         // A fresh cluster keeps the run time.
         await screen.PressAsync(".");
+        await screen.WaitForAsync("Enter confirm");
+        await screen.PressAsync("Enter");
         await screen.WaitForAsync("replay, pass");
         await screen.WaitForAsync("expects jobs to go on within 2 min");
     }

@@ -46,6 +46,17 @@ public sealed class GraderTests
         Assert.Equal(("", "task-failed lost"), (NotPassed(correct), NotPassed(broken)));
     }
 
+    [Fact]
+    public async Task Grade_recognises_a_batch_job_that_is_said_to_retry()
+    {
+        var plan = Only("task-failed");
+
+        var grade = await RunAsync(
+            new(Purpose: Purpose.Batch), plan.Stating(plan.Design with { RetriesJobs = true }));
+
+        Assert.Equal(("", FrameworkKind.Batch), (NotPassed(grade), grade.Facts.Kind));
+    }
+
     [Theory]
     [InlineData(Purpose.Batch)]
     [InlineData(Purpose.OnDemand)]

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Transfer;
 using MesosMock.Tests.Conventions;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
@@ -9,6 +11,9 @@ namespace MesosMock.Tests.Judging;
 public sealed class ExpectationTests
 {
     private const string Fail = AgreementTests.Fail;
+
+    private static readonly DurationDistribution RunTimeOfJob =
+        DurationDistribution.Constant(TimeSpan.FromMinutes(1));
 
     private static readonly SeenWork Services = SeenWork.None with { Services = 3 };
     private static readonly SeenWork Jobs = SeenWork.None with { HasOnlyJobs = true };
@@ -34,6 +39,10 @@ public sealed class ExpectationTests
             new() { RetriesJobs = true },
             Services,
             "Queue: expects failed jobs retried within 2 min"),
+        ["stated retries, and an end"] = (
+            new() { RetriesJobs = true },
+            Services with { End = WorkEnd.Reached },
+            "Batch: expects failed jobs retried within 2 min"),
         ["a stated kind outranks a guess"] = (
             new() { Kind = FrameworkKind.Service },
             Services with { IsFollowedByOtherWork = true },
@@ -132,6 +141,47 @@ public sealed class ExpectationTests
 
         Assert.Equal(expected, $"{run.Cluster.ViewForConsole().FindExpectation()?.Kind}");
         Assert.Equal(Verdict.Pass, story.Verdict);
+    }
+
+    [Fact]
+    public void A_job_that_follows_a_finished_service_does_not_hide_its_loss()
+    {
+        var options = TestCluster.Options() with
+        {
+            TaskRules = [new() { Match = "task(job-*)", RunFor = RunTimeOfJob }],
+        };
+        var cluster = new TestCluster(options.KeepingTasksRunning(), new KeptJournal());
+        var framework = cluster.Subscribe(TestCluster.InfoOf("f", null));
+        framework.Acknowledges = true;
+        Launch("web");
+
+        cluster.Act("tasks force task:web FINISHED");
+        Launch("job-1");
+
+        Assert.Equal(1, cluster.Cluster.ViewForConsole().FindExpectation()?.Services);
+
+        void Launch(string name)
+        {
+            framework.Send(CallType.Revive);
+            cluster.Advance(1);
+            var offer = framework.Offers.Last();
+            var task = TestFramework.TaskOf(offer, name) with
+            {
+                Name = name,
+                Command = new() { Value = name },
+            };
+            framework.Accept(offer, TestFramework.LaunchOf(task));
+            cluster.Advance(15);
+        }
+    }
+
+    [Fact]
+    public void The_statements_of_an_older_mock_are_read_from_its_configuration_keys()
+    {
+        var design = ExpectationCopies.DesignOf(
+            [new("framework.timeout", "\"20s\""), new("framework.replicas", "many")]);
+
+        Assert.Equal(new() { Timeout = TimeSpan.FromSeconds(20) }, design);
     }
 
     [Theory]

@@ -145,8 +145,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             return await RunWholeJobAsync(Given) ?? Aborted(NoEnd);
         }
 
-        // Until something shows jobs, the mock keeps the tasks running.
-        var kind = plan.Kind ?? FrameworkKind.Service;
+        // Until a statement or a run shows jobs, the mock takes the first task for a service.
+        var seen = SeenWork.Of(plan.Server.Cluster) with { Services = 1 };
+        var kind = Expectation.Of(plan.Design, seen).Kind;
         await bed.StartAsync(kind);
         if (plan.Kind == FrameworkKind.Idle)
         {
@@ -215,7 +216,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
 
         const string How = "it kept no set of tasks; for a service that scales, state healthy";
-        var changing = Seen with { IsFollowedByOtherWork = true, End = WorkEnd.NotReached };
+        var changing = Seen with { KeepsNoTasks = true, End = WorkEnd.NotReached };
         var queue = await RestartAsync(FactsOf(changing, How));
         return queue.AbortReason is null ? queue : facts;
     }

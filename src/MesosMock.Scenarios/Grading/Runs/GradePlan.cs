@@ -16,7 +16,7 @@ internal sealed record GradePlan(MasterServerOptions Server, IReadOnlyList<Check
 
     public TimeSpan Timeout => Design.Timeout ?? Steadiness.RecoveryTimeout;
 
-    /// <summary>The kind of framework that is stated or implied; null to detect it.</summary>
+    /// <summary>The kind of framework that is stated; null to detect it.</summary>
     public FrameworkKind? Kind =>
         Expectation.Of(Design, SeenWork.Of(Server.Cluster)) is { IsKindStated: true } stated
             ? stated.Kind

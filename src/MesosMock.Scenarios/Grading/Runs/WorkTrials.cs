@@ -7,10 +7,10 @@ internal sealed class WorkTrials(TestBed bed)
     // Tasks this short let a framework get through minutes of its usual work in the time below.
     private const string ShortTasks = $"{SetExpectation.Name} {RunTimes.Key}=100ms";
 
-    public static readonly TimeSpan EndTime = TimeSpan.FromSeconds(25);
-
     // A framework that has launched nothing for this long may be done, or between two stages.
     private const double PauseSeconds = 5;
+
+    public static readonly TimeSpan EndTime = TimeSpan.FromSeconds(25);
 
     /// <summary>Fails a task, which shows by what sign the framework's tasks keep their work.
     /// </summary>

@@ -33,7 +33,7 @@ internal sealed class SetExpectation : ClusterAction
         Name,
         "set expectation",
         $"Changes {string.Join(", ", Keys)} at once, also for running tasks and the open story. "
-        + $"The value {FrameworkDesign.Unstated} lets the mock guess again.")
+        + $"For all but the first, {FrameworkDesign.Unstated} takes a statement back.")
     {
         Role = ActionRole.Expectation,
         Danger = Danger.None,

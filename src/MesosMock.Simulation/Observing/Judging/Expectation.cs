@@ -16,11 +16,11 @@ internal sealed record Expectation
 
     public FrameworkKind Kind { get; private init; }
 
-    /// <summary>Whether the user has stated the kind, or something that implies it.</summary>
+    /// <summary>Whether the user has stated the kind, or a number of replicas.</summary>
     public bool IsKindStated { get; private init; }
 
-    /// <summary>Whether the kind is stated, or an earlier run has found it. Otherwise it follows
-    /// the tasks.</summary>
+    /// <summary>Whether the kind is stated or implied, or an earlier run has found it. Otherwise it
+    /// follows the tasks.</summary>
     public bool IsKindKnown { get; private init; }
 
     /// <summary>How many services the framework keeps running; 0 for other kinds.</summary>
@@ -51,12 +51,13 @@ internal sealed record Expectation
 
     public static Expectation Of(FrameworkDesign stated, SeenWork seen)
     {
-        var kind = FindStatedKind(stated, seen);
+        var kind = stated.Kind ?? (stated.Replicas is null ? null : FrameworkKind.Service);
+        var implied = FindImpliedKind(stated, seen);
         return new(stated, seen)
         {
-            Kind = kind ?? GuessKind(seen),
+            Kind = kind ?? implied ?? GuessKind(seen),
             IsKindStated = kind is not null,
-            IsKindKnown = kind is not null,
+            IsKindKnown = (kind ?? implied) is not null,
         };
     }
 
@@ -68,6 +69,11 @@ internal sealed record Expectation
     public FrameworkDesign ToDesign()
     {
         var design = Stated with { Timeout = Timeout };
+        if (Kind == FrameworkKind.Queue && !IsKindStated && FindImpliedKind(Stated, Seen) == Kind)
+        {
+            return design;
+        }
+
         if (IsOfJobs)
         {
             return design with { Kind = MayFinish ? FrameworkKind.Batch : FrameworkKind.Queue };
@@ -76,16 +82,17 @@ internal sealed record Expectation
         return Services > 0 && !Seen.MayGrow ? design with { Replicas = Services } : design;
     }
 
-    private static FrameworkKind? FindStatedKind(FrameworkDesign stated, SeenWork seen) =>
-        stated switch
+    /// <summary>Unless a rule makes some tasks jobs, a statement about retries can only be about
+    /// all of them. It does not say whether the work ends.</summary>
+    private static FrameworkKind? FindImpliedKind(FrameworkDesign stated, SeenWork seen)
+    {
+        if (stated.RetriesJobs is null || seen.HasJobRule)
         {
-            { Kind: { } kind } => kind,
-            { Replicas: not null } => FrameworkKind.Service,
+            return null;
+        }
 
-            // Unless a rule makes some tasks jobs, the statement can only be about all of them.
-            { RetriesJobs: not null } when !seen.HasJobRule => FrameworkKind.Queue,
-            _ => null,
-        };
+        return seen.End == WorkEnd.Reached ? FrameworkKind.Batch : FrameworkKind.Queue;
+    }
 
     private static FrameworkKind GuessKind(SeenWork seen)
     {
@@ -94,7 +101,7 @@ internal sealed record Expectation
             return FrameworkKind.Batch;
         }
 
-        if (seen.HasOnlyJobs || seen.IsFollowedByOtherWork)
+        if (seen.HasOnlyJobs || seen.IsFollowedByOtherWork || seen.KeepsNoTasks)
         {
             return seen.End == WorkEnd.NotReached ? FrameworkKind.Queue : FrameworkKind.Batch;
         }
@@ -121,6 +128,9 @@ internal sealed record SeenWork(
 
     /// <inheritdoc cref="FinishedWork.IsFollowedByOtherWork"/>
     public bool IsFollowedByOtherWork { get; init; }
+
+    /// <summary>Whether its tasks have never stayed the same, although none could finish.</summary>
+    public bool KeepsNoTasks { get; init; }
 
     /// <inheritdoc cref="ClusterOptions.HasJobRule"/>
     public bool HasJobRule { get; init; }

@@ -73,7 +73,7 @@ internal sealed partial class FinishedWork(Simulator simulator)
         }
 
         var replacesOther = task.Replaces is { IsCertain: true } old && old.Id != finished.Id;
-        if (!replacesOther && known.Next.Count < NextMax)
+        if (!replacesOther && IsService(task) && known.Next.Count < NextMax)
         {
             known.Next.Add(task);
         }

@@ -23,7 +23,7 @@ internal sealed class Judge
 
     // The statements and the observations by which the baseline has counted services.
     private (FrameworkDesign Design, DurationDistribution? RunTime) _countedBy;
-    private (bool, bool, long) _countedOn;
+    private ServiceBasis _countedOn;
     private TimeSpan _changedAt;
     private long _launchesWhenSteady;
     private bool _wasUnhealthyAfterKill;
@@ -268,8 +268,8 @@ internal sealed class Judge
         _recorder.Write(this);
     }
 
-    /// <summary>The whole work of a batch job is steady only once no task changes any more.
-    /// </summary>
+    /// <summary>Whether a task must stay for the framework to be steady. For the whole work of a
+    /// batch job, every task counts.</summary>
     public bool IsService(ClusterTask task) => ExpectsWholeJob || _kinds.IsService(task);
 
     private void UpdateExpectation()
@@ -416,7 +416,7 @@ internal sealed class Judge
             or { Kind: ProblemKind.ProcessEnded, Found: 0 };
         if (_workload is not { } workload)
         {
-            var hasWorked = Expectation is { IsKindStated: true, Seen.HasFinishedJob: true };
+            var hasWorked = Expectation is { IsKindKnown: true, Seen.HasFinishedJob: true };
             return hasLeft && hasWorked && !Undone.Any() ? null : absence ?? ExamineStart();
         }
 

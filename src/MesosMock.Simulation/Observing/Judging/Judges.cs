@@ -98,7 +98,6 @@ internal sealed class Judges(Simulator simulator)
         }
 
         AddNewFrameworks(learnsWork && takesCensus);
-        _departed = _watched is [] ? _departed : null;
     }
 
     /// <summary>What is seen of the tested framework, for people to read.</summary>
@@ -224,6 +223,8 @@ internal sealed class Judges(Simulator simulator)
                 _watched.Add(new WatchedFramework(judge));
             }
         }
+
+        _departed = _watched is [] ? _departed : null;
     }
 
     private static bool IsGoneWithoutBlame(Judge judge)

@@ -18,8 +18,8 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
     public bool HasJobs { get; private set; }
 
     /// <summary>Changes whenever a service may have become a job.</summary>
-    public (bool, bool, long) Basis =>
-        (Expectation.AreAllTasksJobs, TakesJobsAsServices, Finished.Lessons);
+    public ServiceBasis Basis =>
+        new(Expectation.AreAllTasksJobs, TakesJobsAsServices, Finished.Lessons);
 
     private Framework Framework => presence.Framework;
 
@@ -76,3 +76,7 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
     private bool IsFinishedJob(ClusterTask task) => task.State == TaskState.Finished
         && (Expectation.AreAllTasksJobs || !Finished.IsService(task));
 }
+
+/// <summary>The observations by which a judge tells services from jobs.</summary>
+internal readonly record struct ServiceBasis(
+    bool AreAllTasksJobs, bool TakesJobsAsServices, long Lessons);
