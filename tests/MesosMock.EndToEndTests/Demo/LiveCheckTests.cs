@@ -47,6 +47,32 @@ public sealed class LiveCheckTests
         Assert.Equal((false, true), (hadOperations, framework.Facts.Seen.HasOperations));
     }
 
+    [Theory]
+    [InlineData("service", 1)]
+    [InlineData("queue", 0)]
+    public async Task A_live_check_follows_the_kind_that_the_user_has_set(string kind, int services)
+    {
+        var options = new MasterServerOptions
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Cluster = new ClusterOptions().KeepingTasksRunning(),
+        };
+        await using var server =
+            await MasterServer.StartAsync(options, NullLoggerFactory.Instance, TimeProvider.System);
+        var port = server.EndPoint.Port;
+        var control = new RawControl(port);
+        await using var scheduler = await RealTasks.RealScheduler.SubscribeAsync(port, control);
+        await scheduler.LaunchAsync(RealTasks.RealScheduler.Shell("sleep 9"));
+        await control.WaitAsync("count(task(*)) == 1");
+        var framework = new LiveFramework(new(scheduler.Framework.FrameworkId));
+
+        await control.DoAsync($"expect set kind={kind}");
+        await framework.RefreshAsync(server);
+
+        Assert.Equal(services, framework.Facts.Seen.Replicas);
+    }
+
     [Fact]
     [Trait(Tier.Name, Tier.Races)]
     public async Task The_demo_framework_passes_a_live_grading_check_and_its_fault_is_healed()

@@ -134,6 +134,7 @@ public sealed partial class ReplayCommandTests
                 "fault add time.skew target=framework(beta)",
                 "time step 30s",
                 "agents add 1",
+                "expect set run_for=30ms timeout=9s",
                 "fault add kill.lost",
                 "undo",
             ])

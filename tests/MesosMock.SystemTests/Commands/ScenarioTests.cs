@@ -91,6 +91,26 @@ public sealed class ScenarioTests : IDisposable
     }
 
     [FactWith("python3")]
+    public async Task A_weak_scenario_exits_with_1_only_with_fail_on_warning()
+    {
+        Write("a.toml", """
+            step = [
+              { wait = "event(UPDATE, state=FINISHED)", within = "3m" },
+              { expect = "call(MESSAGE)", within = "1s", otherwise = "weak" },
+            ]
+            """);
+        string[] run = ["run", "a.toml", "--like-mesos", "--run-for", "1s"];
+
+        var (usual, output, _) = await RunAsync([.. run, "--json-file", "a.json", .. Python]);
+        var (strict, _, _) = await RunAsync([.. run, "--fail-on", "warning", .. Python]);
+
+        Assert.True((usual, strict) == (0, 1), output);
+        var report = JsonDocument.Parse(Read("a.json")).RootElement.GetProperty("scenarios")[0];
+        Assert.Equal("weak", report.Text("verdict"));
+        Assert.Contains("\"expects\"", Read("a.json"));
+    }
+
+    [FactWith("python3")]
     public async Task Each_scenario_file_gets_a_verdict_and_a_broken_scenario_gives_exit_code_4()
     {
         Write("a.toml", """step = [{ need = "call(MESSAGE)", within = "1s" }]""");

@@ -41,6 +41,7 @@ test("names stay text, in the page and in the lines that it sends", async t => {
   const page = await open(t, mock.url, { viewport: { width: 320, height: 640 } });
 
   await sees(page, "#frameworks", name.slice(0, 60));
+  await sees(page, "#frameworks", "back within 2 min");
   await sees(page, "#tiles li", /^2tasks running/);
   await button(page, id).click();
   await button(page, "Fail task").click();

@@ -61,7 +61,7 @@ internal static class ExpectationForm
                 Mark(retries, stated.RetriesJobs is not null, Guessed))),
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit",
-                "such as 10s: a longer recovery fails, and one above a quarter of it is weak",
+                "such as 10s: a longer recovery fails; one above a quarter of it is weak",
                 Mark(limit, stated.Timeout is not null, Default))),
         ];
 
