@@ -29,13 +29,17 @@ public sealed class JobsTerminalTests
 
         await screen.WaitForAsync("R ratio");
         await screen.PressAsync("R", "5", "0", "Enter");
-        await screen.WaitForAsync("FAILED");
+        await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
+        await screen.WaitForMatchAsync(@"✓ pass: \d+ failures?, \d+ mended");
 
-        // A fresh cluster keeps the run time.
+        // A fresh cluster keeps the run time. The console asks first if no failure is under way.
         await screen.PressAsync(".");
-        await screen.WaitForAsync("Enter confirm");
-        await screen.PressAsync("Enter");
-        await screen.WaitForAsync("replay, pass");
-        await screen.WaitForAsync("expects jobs to go on within 2 min");
+        var answer = await screen.WaitForMatchAsync("(Enter confirm)|replay, ");
+        if (answer.Groups[1].Success)
+        {
+            await screen.PressAsync("Enter");
+        }
+
+        await screen.WaitForMatchAsync("(?s)expects jobs to go on within 2 min.*replay, ");
     }
 }
