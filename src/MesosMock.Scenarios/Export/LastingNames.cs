@@ -218,18 +218,42 @@ internal sealed partial class LastingNames
 
         // A task that was launched during the story may start later when the scenario runs.
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
-        var followsSteady = _start is { Work: null } or { IsExact: true };
         if (action.HitsStart)
         {
             AwaitStart(With(selector, Field(TargetField.State, "STAGING", "STARTING")), found);
         }
-        else if (wasLaunchedLater || !followsSteady || action.IsRepeated)
+        else if (selector.Names is not [] && IsOfLaterStage(task))
+        {
+            var running = Field(TargetField.State, "RUNNING");
+            AwaitJob(new(TargetKind.Task, selector.Names, [running]), found);
+        }
+        else if (wasLaunchedLater || !_start.AwaitsSteady || action.IsRepeated)
         {
             var running = With(selector, Field(TargetField.State, "RUNNING"));
             found.Await(TextOf(task.HasRun ? running : selector));
         }
 
         return selector;
+    }
+
+    /// <summary>Whether a real task began after jobs had finished, all of them unlike it. No
+    /// earlier task may then stand in for it.</summary>
+    private bool IsOfLaterStage(TaskIdentity task)
+    {
+        if (!_view.Options.RunsTasks)
+        {
+            return false;
+        }
+
+        var ended = _frameworks.SelectMany(PastRun.AllTasksOf)
+            .Where(other => other.History is [.., var end]
+                && end.Status.State != TaskState.Running
+                && end.Time <= task.LaunchedAt
+                && other.LaunchedAt < task.LaunchedAt)
+            .ToList();
+        var pattern = JobPatternOf(task.Name);
+        return ended.Exists(other => other.State == TaskState.Finished)
+            && !ended.Exists(other => JobPatternOf(other.Info.Name) == pattern);
     }
 
     private static void AwaitStart(Selector starting, Targets found)
@@ -265,7 +289,9 @@ internal sealed partial class LastingNames
             return AwaitJob(new(TargetKind.Task, [.. names], [number, state]), found);
         }
 
-        if (task.IsService || !_finishedJobs.Contains(pattern))
+        // A real task that is like a finished one is a job, whatever its run time was to be.
+        var mayBeJob = !task.IsService || _view.Options.RunsTasks;
+        if (!mayBeJob || !_finishedJobs.Contains(pattern))
         {
             return null;
         }

@@ -100,8 +100,9 @@ internal sealed class ScenarioSteps(
     {
         var first = First?.Action;
         var isAmidStart = first?.Hit is { } hit && (first.HitsStart || hit.Running < hit.Replicas);
-        var isSteady = start is { Work: null } or { IsExact: true };
-        var isTimedByTask = first is { IsRepeated: true } || start.JobsSkipped is not null;
+        var isSteady = start.AwaitsSteady;
+        var isTimedByTask =
+            first is { IsRepeated: true } || start.JobsSkipped is not null || start.Work is null;
         var hasOwnWait = First?.When is not null && (isSteady ? isAmidStart : isTimedByTask);
         if (repeated.OnlyAwaitsFault || hasOwnWait)
         {
@@ -110,8 +111,8 @@ internal sealed class ScenarioSteps(
 
         return start.Work switch
         {
-            null => Healthy,
             _ when isSteady => Healthy,
+            null => first is null ? Healthy : "count(task(state=RUNNING)) > 0",
             { Running: 0 } => Connected,
             var work => $"count(task(state=RUNNING)) >= {work.Running}",
         };

@@ -57,6 +57,12 @@ internal sealed class StartState
     /// number.</summary>
     public bool IsExact { get; }
 
+    /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
+    /// may all be done by then.</summary>
+    public bool AwaitsSteady => Work is null
+        ? Expectation is not { IsOfJobs: true, MayFinish: true, IsHealthStated: false }
+        : IsExact;
+
     /// <summary>The real time that the framework needed to reach the state.</summary>
     public TimeSpan Time { get; }
 

@@ -254,7 +254,7 @@ internal sealed record TaskIdentity(string Id, string Name, string Selector)
 
     public bool IsService { get; init; }
 
-    /// <summary>Only older consoles read this.</summary>
+    /// <summary>Whether the task has taken the place of another.</summary>
     public bool IsReplacement { get; init; }
 
     /// <summary>The number of the task's replica; 0 from an older mock.</summary>

@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Transfer;
-using MesosMock.Tests.Conventions;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 
@@ -20,7 +18,7 @@ public sealed class ExpectationTests
 
     private static readonly Dictionary<string, (FrameworkDesign, SeenWork, string)> Rows = new()
     {
-        ["no task"] = (new(), SeenWork.None, "Idle: expects it back within 2 min"),
+        ["no task"] = (new(), SeenWork.None, "Idle: expects the framework back within 2 min"),
         ["services"] = (new(), Services, "Service: expects 3 services back within 2 min"),
         ["a stated number"] = (
             new() { Replicas = 1, Timeout = TimeSpan.FromSeconds(10) },
@@ -119,7 +117,7 @@ public sealed class ExpectationTests
         var run = new HandRun(traits);
 
         run.Act("expect set run_for=5s retries_jobs=true timeout=40s", 7);
-        var finished = run.Cluster.Simulator.FrameworkTable.Known.Single().CompletedTasks.Count();
+        var finished = run.Cluster.Simulator.FrameworkTable.Known.Single().CompletedTasks.Count;
         run.AwaitRunningTask();
         var story = run.Act(Fail, 70);
         var result = await HandRun.PlayAsync(run.Export(story.Sequence), traits);

@@ -7,6 +7,7 @@ namespace MesosMock.Tests.Simulation;
 /// </summary>
 public sealed class RealJobTests
 {
+    private readonly KeptJournal _journal = new();
     private readonly TestCluster _cluster;
     private readonly TestFramework _framework;
     private int _processes;
@@ -19,7 +20,7 @@ public sealed class RealJobTests
             AgentPort = 5051,
             WorkDirectory = "/sandboxes",
         };
-        _cluster = new(options, new KeptJournal());
+        _cluster = new(options, _journal);
         _framework = _cluster.Subscribe(TestCluster.InfoOf("f", null));
         _framework.Acknowledges = true;
     }
@@ -61,6 +62,60 @@ public sealed class RealJobTests
         End(process: 1, exitCode: 0);
 
         Assert.Equal(expected, _framework.Updates.Last().State);
+    }
+
+    [Fact]
+    public void The_timeline_does_not_call_a_finished_real_job_missing()
+    {
+        Launch("job-1");
+        _cluster.Act("tasks force task:job-1 FAILED");
+        Launch("job-2");
+
+        End(process: 2, exitCode: 0);
+
+        var lanes = _cluster.Cluster.ViewForConsole().Timeline!.Lanes;
+        Assert.False(lanes.Single(lane => lane.Name == "job-2").IsService);
+    }
+
+    [Theory]
+    [InlineData(false, "when = \"count(task(load-1,state=RUNNING)) > 0")]
+    [InlineData(true, "when = \"count(task(load-1,state=RUNNING,name=load-*")]
+    public void The_export_of_a_failure_in_a_later_stage_waits_for_that_stage(
+        bool hasOtherFinished, string expected)
+    {
+        Launch("extract-1");
+        End(process: 1, exitCode: 0);
+        Launch("load-1");
+        Launch("load-2");
+
+        _cluster.Act("tasks force task:load-1 FAILED");
+        if (hasOtherFinished)
+        {
+            End(process: 3, exitCode: 0);
+        }
+
+        var text = Export();
+        Assert.True(text.Contains(expected), text);
+    }
+
+    [Fact]
+    public void The_export_of_jobs_that_are_said_to_be_retried_does_not_wait_until_they_are_done()
+    {
+        _cluster.Act("expect set retries_jobs=true");
+        Launch("load-1");
+
+        _cluster.Act("tasks force task:load-1 FAILED");
+
+        var text = Export();
+        Assert.Contains("when = ", text);
+        Assert.DoesNotContain("wait = \"steady\"", text);
+    }
+
+    private string Export()
+    {
+        var view = _cluster.Cluster.View;
+        var source = new ScenarioSource("a.toml", view, _journal, new HashSet<long>());
+        return ScenarioWriter.Write(source).Scenario!.Text;
     }
 
     private void Launch(string name)

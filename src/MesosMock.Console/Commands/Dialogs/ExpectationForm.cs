@@ -9,6 +9,7 @@ internal static class ExpectationForm
     private const string Default = " (default)";
     private const string Yes = "yes";
     private const string No = "no";
+    private const string NotChecked = "not checked";
 
     public static void Open(ConsoleContext context)
     {
@@ -39,13 +40,22 @@ internal static class ExpectationForm
         var runTime = RunTimes.Find(rules) ?? view.Ratios.DelayTaskNextState;
         var hasOtherRules =
             rules.TakeWhile(rule => !RunTimes.CoversAll(rule)).Any(rule => rule.RunFor is not null);
+        var label = view.Options.RunsTasks ? "tasks are ended after" : "tasks finish after";
         var limit = DurationText.Format(expectation.Timeout);
-        var retries = stated.RetriesJobs is false ? No : Yes;
+        var retries = stated.RetriesJobs switch
+        {
+            true => Yes,
+            false => No,
+            null => NotChecked,
+        };
+        var runTimeHelp = view.Options.RunsTasks
+            ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
+            : "a time such as 5s, or never to keep them running; a task rule comes first";
         return
         [
             new(RunTimes.Key, new(
-                hasOtherRules ? "other tasks finish after" : "tasks finish after",
-                "a time such as 5s, or never to keep them running; a task rule comes first",
+                hasOtherRules ? $"other {label}" : label,
+                runTimeHelp,
                 RunTimes.Format(runTime))),
             new(FrameworkDesign.KindKey, new(
                 "kind",
@@ -57,8 +67,8 @@ internal static class ExpectationForm
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
                 "jobs are retried",
-                "yes: a failed job must run again; no: it need not. A guess accepts any next job",
-                Mark(retries, stated.RetriesJobs is not null, Guessed))),
+                "yes: a failed or lost job must run again; no: it need not",
+                Mark(retries, stated.RetriesJobs is not null, Default))),
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit",
                 "such as 10s: a longer recovery fails; one above a quarter of it is weak",
@@ -116,7 +126,7 @@ internal static class ExpectationForm
         return (row.Key, value) switch
         {
             (RunTimes.Key, "") => RunTimes.Format(RunTimes.Endless),
-            (_, "") => FrameworkDesign.Unstated,
+            (_, "") or (FrameworkDesign.RetriesJobsKey, NotChecked) => FrameworkDesign.Unstated,
             (FrameworkDesign.RetriesJobsKey, Yes) => "true",
             (FrameworkDesign.RetriesJobsKey, No) => "false",
             _ => value,

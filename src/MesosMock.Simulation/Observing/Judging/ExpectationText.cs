@@ -12,12 +12,12 @@ internal static class ExpectationText
 
     public static string WithoutLimit(Expectation expectation) => expectation switch
     {
-        { IsHealthStated: true } => "expects it healthy as stated",
+        { IsHealthStated: true } => "expects the stated health",
         { Services: > 0 and var count } => $"expects {Counts.Of(count, "service")} back",
         { IsOfJobs: true, Stated.RetriesJobs: true } => "expects failed jobs retried",
         { IsOfJobs: true, Stated.RetriesJobs: false } => "expects no retries, and calm",
         { IsOfJobs: true } => "expects jobs to go on",
-        _ => "expects it back",
+        _ => "expects the framework back",
     };
 
     /// <summary>The warning for a cluster that is about to start; none if it has no reason.

@@ -191,6 +191,12 @@ internal sealed class WorkLanes(Simulator simulator)
             changed = changed with { WasKilled = true };
         }
 
+        // Only its end shows that a real task was a job.
+        if (state == TaskState.Finished && !simulator.Observers.IsService(task))
+        {
+            changed = changed with { IsService = false };
+        }
+
         if (place < 0)
         {
             Add(changed, work);
@@ -275,8 +281,9 @@ internal sealed class WorkLanes(Simulator simulator)
         public HashSet<(FrameworkId Framework, int Replica)> Keys { get; } = [];
 
         /// <summary>Whether the work is a service that has no running task.</summary>
-        public bool IsOpen =>
-            isService && !Lanes.Exists(lane => lane.Stretches[^1].Phase == Phase.Well);
+        public bool IsOpen => isService
+            && Lanes is not [.., { IsService: false }]
+            && !Lanes.Exists(lane => lane.Stretches[^1].Phase == Phase.Well);
 
         public List<Lane> LanesNamed(string work) =>
             Lanes.ConvertAll(lane => lane with { Work = work });
