@@ -117,7 +117,7 @@ internal sealed partial class FinishedWork(Simulator simulator)
     }
 
     // For example "12" in "job-12", or "3fa9c1" in "job-3fa9c1".
-    [GeneratedRegex("[0-9a-f]*[0-9][0-9a-f]*")]
+    [GeneratedRegex("[a-f]{0,64}[0-9][0-9a-f]*")]
     private static partial Regex NumberOrHash();
 
     private sealed record OfFramework(FrameworkId Id)
