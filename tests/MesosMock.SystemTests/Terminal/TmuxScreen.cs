@@ -151,7 +151,23 @@ internal sealed class TmuxScreen : IAsyncDisposable
         }
 
         _ = await RunAsync("kill-server");
-        _folder.Dispose();
+        await Patience.UntilAsync(() => Task.FromResult(TryDeleteFolder()));
+    }
+
+    /// <summary>A mock writes its reports when it loses its terminal, so a new file may appear
+    /// while the folder is deleted.</summary>
+    /// <returns>Why the folder is still there; null if it is gone.</returns>
+    private string? TryDeleteFolder()
+    {
+        try
+        {
+            _folder.Dispose();
+            return null;
+        }
+        catch (IOException error) when (Directory.Exists(Folder))
+        {
+            return error.Message;
+        }
     }
 
     /// <summary>The terminal's line settings, as the shell's next command finds them.</summary>
