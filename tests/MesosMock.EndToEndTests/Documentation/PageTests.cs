@@ -54,7 +54,7 @@ public sealed partial class PageTests
     public void Code_blocks_that_the_readme_copies_from_the_manual_match_the_originals()
     {
         var blocks = Pages.Blocks.Where(block => block.OtherTest
-                is not (null or "FirstCommandTests" or "ReadmeScriptTests"))
+                is not (null or "FirstCommandTests" or "JobsTerminalTests" or "ReadmeScriptTests"))
             .ToLookup(block => block.Page == "README.md");
 
         var different = blocks[true].Where(block => !blocks[false].Any(original =>

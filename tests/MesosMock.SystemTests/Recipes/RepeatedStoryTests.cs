@@ -54,7 +54,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
     public Task A_ratio_that_can_hit_no_task_says_why() =>
         new EditedRun("") { Stated = "[emulation.task_state]\nratio_task_failed = 0.2" }
             .AssertAsync(
-                $"{Commands}\nrunning 3; story 'be hit'", exitCode: 0, "can be hit: .*run_for");
+                $"{Commands}\nrunning 3; story 'be hit'", exitCode: 0, "can be hit: .*--run-for");
 
     [FactWith("python3")]
     public Task A_ratio_passes_once_retries_with_a_counter_in_their_ids_have_mended_it() =>
