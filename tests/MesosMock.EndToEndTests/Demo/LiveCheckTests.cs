@@ -83,6 +83,10 @@ public sealed class LiveCheckTests
             Port = 0,
             Speed = Speed,
             Cluster = DemoCluster.Prepare(new() { Cluster = new() { Seed = 1 } }).Cluster,
+
+            // The linter counts in real time, so at this pace the demo's usual reconciliation is a
+            // storm as soon as the test lasts a minute.
+            Lint = new() { Ignore = ["RECON-STORM"] },
         };
         var time = TimeProvider.System;
         await using var server =
@@ -104,7 +108,8 @@ public sealed class LiveCheckTests
         var view = await server.TakeViewAsync();
         await stop.CancelAsync();
         await demo;
-        Assert.True(run.State == CheckState.Pass, CheckText.TextOf(run));
+        var findings = view.Lint.Findings.Select(finding => $"\n{finding.Rule}: {finding.Message}");
+        Assert.True(run.State == CheckState.Pass, CheckText.TextOf(run) + string.Concat(findings));
         Assert.Matches(
             "^tasks force .*(web|api|db)",
             view.Stories.Single(story => story.Sequence == run.Story).Line);
