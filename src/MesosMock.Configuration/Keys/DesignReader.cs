@@ -38,6 +38,7 @@ internal static class DesignReader
             ReplacesHealthyTasks =
                 section.Read(ReplacesHealthyTasksKey, defaults.ReplacesHealthyTasks, Fact),
             RetriesJobs = section.Read(RetriesJobsKey, defaults.RetriesJobs, Fact),
+            RepeatsJobs = section.Read(RepeatsJobsKey, defaults.RepeatsJobs, Fact),
             UnreachableWait = section.Read(UnreachableWaitKey, defaults.UnreachableWait, Wait),
             CalmTime = section.Read(CalmTimeKey, defaults.CalmTime, Calm),
             Timeout = section.Read(TimeoutKey, defaults.Timeout, Limit),

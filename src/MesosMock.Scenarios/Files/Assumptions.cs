@@ -15,8 +15,7 @@ internal sealed record Assumptions : JudgeSettings
     /// and learns it again.</summary>
     public bool LearnsAnew { get; init; }
 
-    /// <summary>Tasks restarted for each failure, including the failed task.</summary>
-    public int GangSize { get; init; } = 1;
+    public override bool IsOneTest => true;
 
     /// <summary>How long the framework may take to subscribe, if that is more than the scenario
     /// runner allows.</summary>

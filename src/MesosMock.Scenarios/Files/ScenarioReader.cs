@@ -93,7 +93,6 @@ internal static class ScenarioReader
         var assumptions = new Assumptions
         {
             SubscribeTimeout = root.ReadDuration("subscribe_timeout") ?? TimeSpan.Zero,
-            GangSize = design.GangSize ?? 1,
         };
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));

@@ -167,6 +167,9 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>The work that has finished, if the framework is a batch job.</summary>
     public JobOutcome Job { get; init; } = new(Finished: [], ExitCode: null);
 
+    /// <summary>The account of the framework's jobs on this mock; null if it had none.</summary>
+    public JobsView? Jobs { get; init; }
+
     /// <summary>The names of the frameworks that were not judged.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
 }
@@ -190,6 +193,10 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
     /// <summary>Real time from the end of the step's pause to its verdict.</summary>
     public TimeSpan Duration { get; init; }
 
+    /// <summary>The part of <see cref="Duration"/> in which the framework was steady, and its jobs
+    /// were watched until their end.</summary>
+    public TimeSpan Watched { get; init; }
+
     /// <summary>The explanation in the step's <c>because</c> key; null if it has none.</summary>
     public string? Because { get; init; }
 
@@ -197,7 +204,7 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
     public string? Violation { get; init; }
 
     /// <summary>Why the step did not pass, in a sentence; null if only its details tell.</summary>
-    public string? Reason => Problem?.Text ?? Because ?? Violation;
+    public string? Reason => (Problem ?? Judgement.Weakness)?.Text ?? Because ?? Violation;
 
     public bool HasEndedScenario => Verdict is Verdict.Unclear or Verdict.NotApplicable;
 

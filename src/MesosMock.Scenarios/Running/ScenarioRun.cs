@@ -152,6 +152,7 @@ internal sealed class ScenarioRun(
         Results.Record(ResultOf(step, judgement, StepBegan) with
         {
             Facts = [.. Notes.Facts],
+            Watched = watch?.Watched ?? TimeSpan.Zero,
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes.Texts],

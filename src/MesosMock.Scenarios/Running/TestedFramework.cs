@@ -45,6 +45,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>How many tasks the framework keeps running; null until that is learned.</summary>
     public int? Replicas => _judge?.Steady?.Replicas;
 
+    /// <inheritdoc cref="SeenFramework.Jobs"/>
+    public JobsView? Jobs => _judge?.Jobs.Account.View;
+
     public KnownWork? KnownWork => _judge?.Steady?.Known;
 
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
@@ -143,14 +146,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     private bool CanAnswer => Record is { CanAnswer: true };
 
-    private JobOutcome Job => new([.. _recorder.Finished], IsDetached ? null : ExitCode)
-    {
-        RepeatsAllowed = RepeatsAllowed,
-    };
-
-    /// <summary>How much work a gang-scheduled framework may repeat: each lost task also costs the
-    /// work of the gang's other tasks.</summary>
-    private int RepeatsAllowed => _recorder.LostTasks * (Assumptions.GangSize - 1);
+    private JobOutcome Job =>
+        _judge?.Jobs.DescribeRun(IsDetached ? null : ExitCode) ?? new([], ExitCode);
 
     private Framework? Record =>
         _judge is null ? null : _simulator.FrameworkTable.Known.Find(_judge.Framework.Id);
@@ -168,8 +165,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         Assumptions = assumptions;
         _simulator = simulator;
-        _recorder = new TimelineRecorder(
-            simulator.Now, keepsFinished: assumptions.Kind == FrameworkKind.Batch);
+        _recorder = new TimelineRecorder(simulator.Now);
         _standstillBefore = simulator.Observers.RealTime.Standstill;
         WasStopped = false;
         _hitSorts.Clear();
@@ -220,8 +216,6 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             IsStopped = isDown,
             SkipsStop = skipsStop,
             ExitCode = IsDetached ? null : exitCode,
-            Finished = _recorder.Finished,
-            RepeatsAllowed = RepeatsAllowed,
         };
         _judge?.Poll(_facts);
 
@@ -356,6 +350,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         HasExited = HasExited,
         HasProcess = IsStarted && !IsDetached,
         Job = Job,
+        Jobs = Jobs,
         FirstId = _firstId,
         Faults = [.. _faults],
         HasStatedHealth = _judge is { HasStatedHealth: true },

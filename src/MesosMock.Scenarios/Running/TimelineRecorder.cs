@@ -9,8 +9,7 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>Records what a scenario's framework, tasks and agents did, for a timeline.</summary>
 /// <param name="start">The time of the cluster when the scenario began.</param>
-/// <param name="keepsFinished">Whether <see cref="Finished"/> is wanted.</param>
-internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
+internal sealed class TimelineRecorder(Instant start)
 {
     // Beyond these limits the timeline is marked as incomplete.
     private const int LanesMax = 2000;
@@ -29,23 +28,9 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     private readonly List<Lane> _tasks = [];
     private readonly List<Moment> _marks = [];
     private readonly List<Moment> _messages = [];
-
-    // The real tasks that the mock has failed. Their executor may miss the KILL, and still do the
-    // work.
-    private readonly HashSet<ClusterTask> _failedRealTasks = [];
-
-    // Keyed so that each finished task counts once: an unacknowledged update is reported again to a
-    // new master.
-    private readonly OrderedDictionary<(TaskId, Instant), FinishedTask> _finished = [];
-    private readonly HashSet<string> _lostLaunches = [];
     private double _now;
     private bool _isIncomplete;
     private bool _hasPolled;
-
-    public IReadOnlyList<FinishedTask> Finished => _finished.Values;
-
-    /// <summary>How many tasks have failed, become unreachable, or never started.</summary>
-    public int LostTasks { get; private set; }
 
     /// <summary>Records the current states for the timeline after a turn of the cluster's
     /// loop.</summary>
@@ -97,11 +82,6 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
             ObserveTask(task, lane);
         }
 
-        foreach (var task in _failedRealTasks.Where(task => task.HasFinishedAnyway))
-        {
-            _finished[(task.Id, task.LaunchedAt)] = new FinishedTask(task.Info.Name, WasLost: true);
-        }
-
         _hasPolled = true;
 
         bool IsNew(ClusterTask task)
@@ -129,10 +109,6 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
         {
             AddUpTo(_messages, new Moment(at, entry.Type), CallsMax);
         }
-        else if (isOwn && keepsFinished && entry is { Kind: JournalKind.Event, Task: { } task })
-        {
-            NoteLostLaunch(task, entry.State);
-        }
     }
 
     /// <summary>Adds a timeline mark for an action line that has no journal entry.</summary>
@@ -155,19 +131,6 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
 
     private static bool IsCallOrOffers(in JournalEntry entry) =>
         entry.Kind == JournalKind.Call || entry.Type == Timeline.Offers;
-
-    /// <summary>Counts a launch that the master never accepted. It has no timeline row, and appears
-    /// only in a status update.</summary>
-    private void NoteLostLaunch(string task, string? state)
-    {
-        TaskState[] losses =
-            [TaskState.Lost, TaskState.Dropped, TaskState.Unknown, TaskState.Gone];
-        var isLoss = losses.Any(loss => EnumNames<TaskState>.Name(loss) == state);
-        if (isLoss && !_tasks.Exists(lane => lane.Name == task) && _lostLaunches.Add(task))
-        {
-            LostTasks++;
-        }
-    }
 
     private void ObserveAgent(Agent agent)
     {
@@ -197,32 +160,10 @@ internal sealed class TimelineRecorder(Instant start, bool keepsFinished)
     {
         var phase = LaneStates.PhaseOf(task);
         var hasEnded = phase == Phase.Ended;
-        if (keepsFinished && task.State == TaskState.Finished)
-        {
-            // If the task's agent is lost before the update is acknowledged, the framework may
-            // never receive the update.
-            var key = (task.Id, task.LaunchedAt);
-            var wasLost = lane.WasLost
-                || task.Agent.Status != AgentStatus.Registered
-                || _finished.GetValueOrDefault(key) is { WasLost: true };
-            _finished[key] = new FinishedTask(task.Info.Name, wasLost);
-        }
-
-        var wasOver = lane.HasEnded || lane.WasLost;
         lane.HasEnded = task.State == TaskState.Finished || hasEnded;
         lane.WasLost |= task.Place == TaskPlace.Unreachable;
         lane.WasKilled = task.IsKillAsked && task.State == TaskState.Killed;
-        var hasFailed = hasEnded && task.State != TaskState.Finished && !lane.WasKilled;
         lane.GotKillWhileLive |= lane.WasKilled || (task.IsKillAsked && !hasEnded);
-        if (!wasOver && (hasFailed || lane.WasLost))
-        {
-            LostTasks++;
-        }
-
-        if (keepsFinished && hasFailed && task.Process is not null)
-        {
-            _failedRealTasks.Add(task);
-        }
 
         // A new master has not heard of the task yet, and so has no state for it.
         var isAwaited = phase == Phase.Away && task.Agent.Status == AgentStatus.Awaited;

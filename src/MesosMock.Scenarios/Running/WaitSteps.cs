@@ -136,6 +136,7 @@ internal sealed class WaitSteps(ScenarioRun run)
             FailuresAfter = judgesHit && !run.Subject.WasStopped ? run.StartEntry : null,
             LintAfter = expectsRecovery ? run.FirstDo : null,
             Hold = step.Hold,
+            AwaitsJobs = IsCheck && step is { Verb: Verb.Expect, Late: not null },
         };
 
         run.CurrentWatch = watch;

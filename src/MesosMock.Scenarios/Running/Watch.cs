@@ -51,6 +51,9 @@ internal sealed class Watch(
     /// that it must end itself.</summary>
     public TimeSpan? TimeLeft { get; private set; }
 
+    /// <inheritdoc cref="StepResult.Watched"/>
+    public TimeSpan Watched { get; private set; }
+
     public bool AsksJudge => expression.Steady is not null;
 
     public bool IsOnlySteady => expression.IsOnlySteady;
@@ -129,6 +132,11 @@ internal sealed class Watch(
         TimeLeft = isHarmed ? decision.Judgement.TimeLeft : null;
         if (decision is { SoFar: not null, LintError: null })
         {
+            if (decision.Judgement.Problem is { Kind: ProblemKind.JobNotOver })
+            {
+                Watched = run.Now - began - decision.SteadyAfter;
+            }
+
             if (decision.IsFinal)
             {
                 ConcludeMet(decision, question.Limits, run);
@@ -239,7 +247,11 @@ internal sealed class Watch(
 
         Judgement = judgement with { Unverified = unverified };
         List<string> details = judgement.Doubt is { } doubt ? [$"unclear: {doubt.Text}"] : [];
-        if (judgement.Verdict == Verdict.Weak)
+        if (judgement.Weakness is { } weakness)
+        {
+            details.Add(JudgementText.OfWeakness(weakness));
+        }
+        else if (judgement.Verdict == Verdict.Weak)
         {
             var within = DurationText.Format(step.HasStatedTimeout ? limits.Prompt : step.Within);
             details.Add($"it held after {Text(decision.SteadyAfter)}, not within {within}");

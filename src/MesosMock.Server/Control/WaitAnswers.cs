@@ -29,6 +29,10 @@ internal sealed class WaitAnswers(EndpointServices services)
             {
                 json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
                 json.WriteStrings("unverified", [.. judgement.Unverified, .. unmatched]);
+                if (judgement.Weakness is { } weakness)
+                {
+                    json.WriteString("weakness"u8, JudgementText.OfWeakness(weakness));
+                }
             }
             else if (unmatched is not [])
             {

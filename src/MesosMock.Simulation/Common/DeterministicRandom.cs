@@ -48,13 +48,16 @@ internal sealed class DeterministicRandom(ulong seed)
 
     public static ulong Subject(string name) => HashOf(name);
 
+    /// <inheritdoc cref="Subject(string)"/>
+    internal static ulong Subject(ReadOnlySpan<char> name) => HashOf(name);
+
     /// <summary>The random-draw key of a subject that belongs to another one, as a task belongs to
     /// a framework.</summary>
     public static ulong Subject(string whole, string part) => Mix(HashOf(whole)) ^ HashOf(part);
 
     // FNV-1a over UTF-16 units, then Murmur3's 64-bit finaliser: uniform enough for random draws
     // and, unlike string.GetHashCode, stable between runs and machines.
-    private static ulong HashOf(string text)
+    private static ulong HashOf(ReadOnlySpan<char> text)
     {
         var hash = FnvOffset;
         foreach (var unit in text)

@@ -11,6 +11,7 @@ internal sealed record FrameworkDesign
     public const string GangSizeKey = "gang_size";
     public const string ReplacesHealthyTasksKey = "replaces_healthy_tasks";
     public const string RetriesJobsKey = "retries_jobs";
+    public const string RepeatsJobsKey = "repeats_jobs";
     public const string UnreachableWaitKey = "unreachable_wait";
     public const string CalmTimeKey = "calm_time";
     public const string TimeoutKey = "timeout";
@@ -42,6 +43,9 @@ internal sealed record FrameworkDesign
 
     /// <summary>Whether the framework relaunches a job that has failed or was lost.</summary>
     public bool? RetriesJobs { get; init; }
+
+    /// <summary>Whether the framework runs a job again after that has finished.</summary>
+    public bool? RepeatsJobs { get; init; }
 
     /// <summary>How long the framework waits before it replaces an unreachable task.</summary>
     public TimeSpan? UnreachableWait { get; init; }

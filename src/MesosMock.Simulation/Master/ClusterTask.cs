@@ -163,6 +163,9 @@ internal sealed class ClusterTask
     /// </summary>
     public bool IsRefused { get; set; }
 
+    /// <summary>Whether the account of jobs has the task. Only observers use it.</summary>
+    public bool IsAccounted { get; set; }
+
     public (double Cpus, double Mem) Size => (ResourcesView.Cpus, ResourcesView.Mem);
 
     /// <summary>The user that the task's command names; null if none.</summary>
@@ -198,10 +201,6 @@ internal sealed class ClusterTask
 
     /// <summary>The uuid of the update that was acknowledged last; empty before.</summary>
     public Bytes AcknowledgedUuid { get; set; }
-
-    /// <summary>Whether a real executor has finished the task after the mock had ended
-    /// it.</summary>
-    public bool HasFinishedAnyway { get; set; }
 
     /// <summary>The process of the task or of its custom executor; null if it is simulated.
     /// </summary>
@@ -325,6 +324,9 @@ internal static class TaskStates
     ];
 
     public static bool IsTerminal(this TaskState state) => Terminal.AsSpan().Contains(state);
+
+    public static bool IsFailure(this TaskState state) => state is not (TaskState.Staging
+        or TaskState.Starting or TaskState.Running or TaskState.Killing or TaskState.Finished);
 }
 
 /// <summary>Tasks of one framework by id, in insertion order.</summary>

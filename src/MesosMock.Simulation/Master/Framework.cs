@@ -131,6 +131,10 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     public PagedList<ClusterTask, TaskView> CompletedTasks { get; } =
         new(static task => task.View);
 
+    /// <summary>The tasks in all lists of the master.</summary>
+    public IEnumerable<ClusterTask> ListedTasks =>
+        UnreachableTasks.Concat(CompletedTasks).Concat(Tasks);
+
     public TaskCounts TaskCounts { get; } = new();
 
     public TaskSuccession Succession => field ??= new(this);

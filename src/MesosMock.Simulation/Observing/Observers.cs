@@ -23,6 +23,7 @@ internal sealed class Observers
         RealTime = new RealTime(simulator);
 
         FinishedWork = new FinishedWork(simulator);
+        Jobs = new JobAccounts(simulator);
         _judges = new Judges(simulator);
         Scheduler = new SchedulerWatch(simulator, _judges);
         Stories = new StoryRecorder(simulator, _judges);
@@ -56,6 +57,8 @@ internal sealed class Observers
 
     public FinishedWork FinishedWork { get; }
 
+    public JobAccounts Jobs { get; }
+
     public RealTime RealTime { get; }
 
     public SchedulerWatch Scheduler { get; }
@@ -72,7 +75,11 @@ internal sealed class Observers
     public bool IsService(ClusterTask task) => FinishedWork.IsService(task);
 
     /// <inheritdoc cref="Judges.Observe"/>
-    public TestedWork ObserveTested() => _judges.Observe();
+    public TestedWork ObserveTested()
+    {
+        var tested = _judges.Observe();
+        return tested with { Jobs = Jobs.Describe(tested.Framework) };
+    }
 
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
@@ -104,12 +111,21 @@ internal sealed class Observers
         {
             Stories.BeforeOperatorCall(call);
         }
+        else if (command is Command.Scheduler { Call: { Accept: not null, FrameworkId: not null } })
+        {
+            Jobs.BeforeAccept();
+        }
     }
 
     public void OnCommandApplied(Command command, CallReply reply)
     {
         Linter?.Turn.End(command, _commandEntry, reply);
         History?.OnCommandApplied(command, _commandEntry, reply);
+        if (command is Command.Scheduler { Call: { Accept: { } accept, FrameworkId: { } id } })
+        {
+            Jobs.AfterAccept(id, accept.Operations);
+        }
+
         if (command is Command.Operator { Call: var call }
             && Stories.AfterOperatorCall(call, _commandEntry, reply.IsSuccess) is { } story)
         {
@@ -201,26 +217,51 @@ internal sealed class Observers
         Stories.OnLaunch(task);
         History?.OnLaunch(task);
         FinishedWork.OnLaunch(task);
+        Jobs.OnLaunch(task);
     }
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnTaskChanged(ClusterTask task)
     {
         FinishedWork.OnTaskChanged(task);
+        Jobs.OnState(task, task.State);
         Timeline?.OnTaskChanged(task);
     }
 
     /// <summary>A real task has finished, and nobody has told it to.</summary>
-    public void OnFinishedByItself(ClusterTask task) => FinishedWork.OnFinishedByItself(task);
+    public void OnFinishedByItself(ClusterTask task)
+    {
+        var lessons = FinishedWork.Lessons;
+        FinishedWork.OnFinishedByItself(task);
+        if (FinishedWork.Lessons != lessons)
+        {
+            Jobs.CatchUp(task.Framework);
+        }
+    }
+
+    /// <summary>A real executor has finished a task after the mock had ended it.</summary>
+    public void OnFinishedAnyway(ClusterTask task) => Jobs.OnState(task, TaskState.Finished);
 
     /// <summary>The user has changed what the mock expects, or how long tasks run.</summary>
-    public void OnExpectationChanged() => Stories.OnExpectationChanged();
+    public void OnExpectationChanged()
+    {
+        Jobs.OnExpectationChanged();
+        Stories.OnExpectationChanged();
+    }
 
     /// <summary>The master no longer knows a task, and has sent no update about that.</summary>
-    public void OnTaskUnknown(ClusterTask task) => Timeline?.OnTaskUnknown(task);
+    public void OnTaskUnknown(ClusterTask task)
+    {
+        Jobs.OnState(task, TaskState.Unknown);
+        Timeline?.OnTaskUnknown(task);
+    }
 
     /// <summary>An agent's status, outage, drain or activation has changed.</summary>
-    public void OnAgentChanged(Agent agent) => Timeline?.OnAgentChanged(agent);
+    public void OnAgentChanged(Agent agent)
+    {
+        Jobs.OnAgentChanged(agent);
+        Timeline?.OnAgentChanged(agent);
+    }
 
     public void OnOperationDropped(OfferOperation operation, string reason) =>
         Linter?.Turn.OnDropped(operation, reason);
@@ -240,9 +281,15 @@ internal sealed class Observers
     /// simulator turn.</summary>
     public void OnEventStopped(Event message) => Linter?.Turn.OnStopped(message);
 
-    /// <summary>Tells the linter that the simulator has emitted an effect; it is the journal's
-    /// newest entry.</summary>
-    public void OnEffect(Effect effect) => Linter?.Turn.OnEffect(effect);
+    /// <summary>The simulator has emitted an effect; it is the journal's newest entry.</summary>
+    public void OnEffect(Effect effect)
+    {
+        Linter?.Turn.OnEffect(effect);
+        if (effect is Effect.Send send)
+        {
+            Jobs.OnSent(send.StreamId, send.Event);
+        }
+    }
 
     /// <summary>Reports that an event stream stays open at a master that is no longer the
     /// leader.</summary>

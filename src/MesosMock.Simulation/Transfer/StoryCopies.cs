@@ -88,6 +88,7 @@ internal static class StoryCopies
     {
         Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item, "clause")),
         TimeLeft = codec.NumberOrNull(source?.TimeLeft),
+        Weakness = codec.PartOrNull(source?.Weakness, CopyProblem),
     };
 
     private static Problem CopyProblem(ViewCodec codec, Problem? source) => new(

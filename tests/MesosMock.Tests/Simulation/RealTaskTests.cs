@@ -297,16 +297,15 @@ public sealed class RealTaskTests
         TaskState answer, int workDone)
     {
         RunExecutor();
-        var recorder = new TimelineRecorder(_cluster.Now, keepsFinished: true);
-        recorder.Observe(_cluster.Simulator, [_framework.Record], known: null);
+        var jobs = _cluster.Simulator.Observers.Jobs;
+        jobs.TakeAllTasks(_framework.Record);
 
         _cluster.Act("tasks force all FAILED");
         var kill = Events.Last();
         Send(StatusOf(answer));
         Send(StatusOf(TaskState.Finished));
-        recorder.Observe(_cluster.Simulator, [_framework.Record], known: null);
 
-        Assert.Equal(workDone, recorder.Finished.Count);
+        Assert.Equal(workDone, jobs.Of(_framework.Record).View?.Finished);
         Assert.Equal("t", kill.Kill?.TaskId.Value);
         Assert.Equal("Running Failed", States);
     }

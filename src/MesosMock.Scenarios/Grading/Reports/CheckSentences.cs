@@ -67,13 +67,14 @@ internal sealed class CheckSentences(
         CheckReason.UnmetNeed(var step) => ExplainUnmetNeed(step),
         CheckReason.UnmetClaim(var step, var source) =>
             Explain(step, source) + DescribeLaunches(judged.Damage),
+        CheckReason.WeakJob(var weakness) => JudgementText.OfWeakness(weakness),
         CheckReason.Slow(var step) => DescribeSlowness(step),
         CheckReason.Harmed(var problem) => problem.Text,
         CheckReason.Unmended(var problem) => Describe(problem),
         CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
         CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),
-        null => DescribeRecovery(),
+        null => DescribeRecovery() + JudgementText.RanAgain(Framework.Jobs),
         _ => throw new UnreachableException(),
     };
 
@@ -227,7 +228,7 @@ internal sealed class CheckSentences(
                 : done;
         }
 
-        var time = step.Duration - calm;
+        var time = step.Duration - step.Watched - calm;
         return time < RecoveryTimeMin
             ? "recovered as soon as the failure was over"
             : $"recovered {Watch.Text(time)} after the failure";

@@ -34,6 +34,9 @@ internal abstract record CheckReason
     /// <summary>A step of the check's own is weak or has failed.</summary>
     public sealed record UnmetClaim(StepResult Step, CheckStep Source) : CheckReason;
 
+    /// <inheritdoc cref="Judgement.Weakness"/>
+    public sealed record WeakJob(Problem Weakness) : CheckReason;
+
     public sealed record Slow(StepResult Step) : CheckReason;
 
     /// <summary>A problem that showed without a wait for the recovery.</summary>

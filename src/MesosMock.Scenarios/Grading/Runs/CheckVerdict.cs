@@ -148,14 +148,12 @@ internal sealed class CheckVerdict(
 
     private List<string> FindUnverified()
     {
-        List<string> unverified = file.HoldsJobs ? [JudgementText.AllJobs] : [];
+        List<string> unverified = file.HoldsJobs ? [JudgementText.HeldJobs] : [];
         unverified.AddRange(result.Unverified);
         if (HasReplacedLastFailure())
         {
-            var retriesJobs = IsQueue && file.Design.RetriesJobs is not false;
-            string[] ofQueue = retriesJobs ? [JudgementText.AllJobs] : [];
             string[] tried =
-                [JudgementText.CanLaunch, JudgementText.Answers, JudgementText.Noticed, .. ofQueue];
+                [JudgementText.CanLaunch, JudgementText.Answers, JudgementText.Noticed];
             unverified.RemoveAll(tried.Contains);
         }
 
@@ -206,6 +204,11 @@ internal sealed class CheckVerdict(
         }
 
         var step = Array.Find(steps, probe => probe.Verdict is Verdict.Weak or Verdict.Fail);
+        if (step?.Judgement.Weakness is { } weakness)
+        {
+            return JudgeWeakness(plain with { HasFailedLiveness = true }, weakness);
+        }
+
         if (step?.Problem is not { } problem)
         {
             return null;
@@ -224,6 +227,12 @@ internal sealed class CheckVerdict(
         return step.Verdict == Verdict.Fail
             ? Failed(plain, problem.Damage, reason, problem)
             : Weak(plain, WeakReason.Other, reason, problem);
+    }
+
+    private static CheckResult JudgeWeakness(CheckResult plain, Problem weakness)
+    {
+        plain = plain with { DecidingProblem = weakness.Kind, IsAboutWork = true };
+        return Weak(plain, WeakReason.Other, new CheckReason.WeakJob(weakness), weakness);
     }
 
     private static CheckResult CreateResult(
@@ -336,6 +345,11 @@ internal sealed class CheckVerdict(
             return JudgeProblem(plain, problem, source);
         }
 
+        if (step.Judgement.Weakness is { } weakness)
+        {
+            return JudgeWeakness(plain, weakness);
+        }
+
         // A framework that hangs after the first injected failure never reaches the second one, so
         // it is judged dead.
         var isHung = !check.MayExit && !Framework.HasExited && Framework.DeadFor >= file.Prompt;
@@ -385,8 +399,9 @@ internal sealed class CheckVerdict(
 
         var waits = result.Timeline.Lanes.Where(StayedUnreachable).Select(FindWaitForReplacement);
         var wasKeptWaiting = file.OwnSteps.Any(own => own.AwaitsReplacement);
-        if (waits.Any(wait => step.Duration - wait <= step.Step.Within)
-            || (wasKeptWaiting && step.Duration <= step.Step.Within))
+        var time = step.Duration - step.Watched;
+        if (waits.Any(wait => time - wait <= step.Step.Within)
+            || (wasKeptWaiting && time <= step.Step.Within))
         {
             // Not judged slow: how long to wait for an unreachable task is the framework's own
             // policy.

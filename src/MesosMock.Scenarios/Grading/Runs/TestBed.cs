@@ -129,7 +129,6 @@ internal sealed class TestBed(
             Design = new CheckFile(check, facts, plan).Design,
             MayReplaceTasks = facts.HasTimeLimit,
             KnowsEndOfFailure = true,
-            GangSize = facts.GangSize,
             Victim = facts.Victim,
 
             // Do not restart the framework in checks that expect it to exit, since that would hide

@@ -358,7 +358,11 @@ internal sealed class ExecutorConnection(
 
         if (status.State.IsTerminal())
         {
-            ended.HasFinishedAnyway = status.State == TaskState.Finished;
+            if (status.State == TaskState.Finished)
+            {
+                simulator.Observers.OnFinishedAnyway(ended);
+            }
+
             _endedByMock.Remove(status.TaskId);
             RememberEnd(status.TaskId);
         }

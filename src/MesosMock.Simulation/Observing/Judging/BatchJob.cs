@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="presence">The framework.</param>
 /// <param name="usual">The job's outcome without faults; null while that outcome is
 /// learned.</param>
-internal sealed class BatchJob(Presence presence, JobOutcome? usual)
+/// <param name="job">Its outcome so far.</param>
+internal sealed class BatchJob(Presence presence, JobOutcome? usual, JobOutcome job)
 {
     private Framework Framework => presence.Framework;
 
@@ -14,10 +15,6 @@ internal sealed class BatchJob(Presence presence, JobOutcome? usual)
     /// <returns>Null if the job's work is done.</returns>
     public Problem? Examine(Problem? absence, HostFacts host)
     {
-        var job = new JobOutcome(host.Finished, host.ExitCode)
-        {
-            RepeatsAllowed = host.RepeatsAllowed,
-        };
         var difference = usual is null ? null : job.CompareWith(usual, Name);
         if (absence is { Kind: ProblemKind.ProcessEnded })
         {

@@ -67,9 +67,18 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
         return presence.IsTakenOver || (isRejected && code != 0);
     }
 
-    /// <inheritdoc cref="Obstacles.Find"/>
+    /// <param name="problem">A problem that is not final.</param>
+    /// <param name="host">The framework's process.</param>
+    /// <param name="tasks">Its present tasks.</param>
+    /// <param name="earlier">The tasks that it had when it was steady, or has lost since.</param>
+    /// <param name="known">Its pieces of work; null if they were not learned.</param>
+    /// <returns>Null if the framework could fix the problem.</returns>
     public Doubt? Find(
-        Problem problem, HostFacts host, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
+        Problem problem,
+        HostFacts host,
+        TaskSurvey tasks,
+        IEnumerable<ClusterTask> earlier,
+        KnownWork? known)
     {
         if (Framework.HasLeft || problem.Kind is ProblemKind.Removed or ProblemKind.NewId)
         {
@@ -111,11 +120,11 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
             Since = SteadyAt,
             HasLaunched = Framework.Launches != _launchesWhenSteady,
         };
-        return obstacles.Find(problem, tasks, findUnplaced);
+        return obstacles.Find(problem, tasks, () => FindUnplaced(problem, earlier, known));
     }
 
     /// <returns>Null unless the framework may still wait for unreachable tasks.</returns>
-    public Doubt? FindWait(Problem problem, FrameworkDesign design, IEnumerable<ClusterTask> tasks)
+    public Doubt? FindWait(Problem problem, FrameworkDesign design, IEnumerable<Agent?> agents)
     {
         if (design.UnreachableWait is not { } wait || problem.Damage != Damage.Lost)
         {
@@ -123,7 +132,21 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
         }
 
         var isWaiting = Now - _waitsSince < wait
-            && tasks.Any(task => task.Agent.Status == AgentStatus.Unreachable);
+            && agents.Any(agent => agent?.Status == AgentStatus.Unreachable);
         return isWaiting ? new(DoubtKind.MayWait, $"for {SpanText.Rough(wait)}") : null;
+    }
+
+    /// <summary>The most recent task of each missing piece of work, to tell which resources a
+    /// replacement needs.</summary>
+    private static List<ClusterTask> FindUnplaced(
+        Problem problem, IEnumerable<ClusterTask> earlier, KnownWork? known)
+    {
+        var ended = earlier.Where(task => !Steadiness.IsLive(task)).ToList();
+        var names = problem.Tasks.ToHashSet();
+        var named = ended.FindAll(IsNamedByProblem);
+        return named is [] ? ended : named;
+
+        bool IsNamedByProblem(ClusterTask task) =>
+            names.Contains(task.Id.Value) || names.Contains(WorkCensus.PieceOf(task, known));
     }
 }

@@ -169,6 +169,12 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
+    /// <inheritdoc cref="Judgement.Weakness"/>
+    public Problem? Weakness { get; init; }
+
+    /// <inheritdoc cref="JobJudge.IsWatching"/>
+    public bool WatchesJobs { get; init; }
+
     /// <summary>Whether the framework has a problem that ends its calm time. A verdict that only
     /// waits for evidence, such as the next result of a probe, does not.</summary>
     public bool IsUnhealthy => Problem is { Kind: not ProblemKind.RecentChange };
@@ -205,6 +211,9 @@ internal sealed record Poll(TimeSpan At)
         return !hasEvent && !hasOtherCalm && !hasMovedStep
             && KindOfProblem() == earlier.KindOfProblem()
             && Doubt?.Kind == earlier.Doubt?.Kind
+            && Problem?.AtWorst?.Kind == earlier.Problem?.AtWorst?.Kind
+            && Weakness?.Kind == earlier.Weakness?.Kind
+            && WatchesJobs == earlier.WatchesJobs
             && CalmNeeded == earlier.CalmNeeded
             && Failures == earlier.Failures
             && StepDueAt.HasValue == earlier.StepDueAt.HasValue

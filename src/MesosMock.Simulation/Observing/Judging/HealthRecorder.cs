@@ -23,6 +23,13 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
     /// step.</summary>
     public bool IsInFailure { get; private set; }
 
+    /// <summary>The time since the last poll, if nothing has hindered the framework in it.
+    /// </summary>
+    public TimeSpan Unhindered =>
+        history.Last is { Doubt: null, Problem: not { Damage: Damage.Dead } } last
+            ? Durations.Max(TimeSpan.Zero, _poll.At - last.At - _poll.Lost)
+            : TimeSpan.Zero;
+
     /// <inheritdoc cref="PollSource.Skip"/>
     public void Skip(TimeSpan span) => _source.Skip(span);
 
@@ -71,6 +78,8 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             Doubt = judge.Doubt,
             LintError = _source.FindLintError(judge.Framework.Info.Name),
             Unverified = isSteady ? judge.Evidence.OfLastPass : [],
+            Weakness = judge.Jobs.Weakness,
+            WatchesJobs = judge.Jobs.IsWatching,
         });
         _hasChanged = false;
         _assumedCalm = TimeSpan.Zero;

@@ -23,12 +23,6 @@ internal sealed record HostFacts
     /// <summary>The exit code of the framework's process; null unless it has exited by
     /// itself.</summary>
     public int? ExitCode { get; init; }
-
-    /// <summary>The tasks of a batch job that have finished.</summary>
-    public IReadOnlyList<FinishedTask> Finished { get; init; } = [];
-
-    /// <inheritdoc cref="JobOutcome.RepeatsAllowed"/>
-    public int RepeatsAllowed { get; init; }
 }
 
 /// <summary>Real time, in which a framework runs. The simulator's host reports it before each turn.

@@ -80,7 +80,7 @@ internal sealed class IdleTime(Simulator simulator)
         var living = judge.Framework.TaskCounts.Living;
         var replicas = judge.Steady?.Replicas ?? 0;
 
-        // The judge waits for the retry of a job only if the user has stated retries_jobs.
+        // The judge waits long for the retry of a job only if the user has stated retries_jobs.
         return judge.HasJobs
             ? judge.Design.RetriesJobs is not null && living >= replicas
             : living >= Math.Max(_tasksBefore, replicas);

@@ -10,7 +10,10 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 
     /// <summary>How many of a batch job's tasks may finish twice, because they were restarted
     /// together with a failed task.</summary>
-    public int RepeatsAllowed { get; init; }
+    public long RepeatsAllowed { get; init; }
+
+    /// <summary>The lost jobs of a framework that retries none, as the user has stated.</summary>
+    public IReadOnlyList<FinishedTask> Waived { get; init; } = [];
 
     /// <summary>Whether only the numbers of tasks can be compared with a run without faults.
     /// </summary>
@@ -53,7 +56,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
         var isByNumber = IsByNumber(usual);
         const string AnyWork = "";
         string WorkOf(FinishedTask task) => isByNumber ? AnyWork : task.Name;
-        var finished = Finished.ToLookup(WorkOf);
+        var finished = Finished.Concat(Waived).ToLookup(WorkOf);
         var lost = new List<string>();
         var twice = new List<string>();
         var repeats = 0;

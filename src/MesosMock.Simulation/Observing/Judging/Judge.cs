@@ -28,8 +28,7 @@ internal sealed class Judge
     private long _launchesWhenSteady;
     private bool _wasUnhealthyAfterKill;
 
-    // The framework's unfinished work when its stream ended.
-    private IReadOnlyList<string> _missing = [];
+    // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
 
     public Judge(
@@ -44,6 +43,7 @@ internal sealed class Judge
         _excuses = new(_presence, simulator);
         _answers = new(_presence, simulator);
         _recorder = new(history, simulator);
+        Jobs = new(_presence, simulator);
         Evidence = new(_presence, _answers, simulator);
         _tasks = new TaskSurvey(framework, simulator, IsService);
         Expect(expected, learnsAnew: false);
@@ -57,6 +57,8 @@ internal sealed class Judge
     public HealthHistory History => _recorder.History;
 
     public PassEvidence Evidence { get; }
+
+    public JobJudge Jobs { get; }
 
     /// <summary>The present on the time scale of <see cref="History"/>.</summary>
     public TimeSpan Now => _recorder.Now;
@@ -115,11 +117,11 @@ internal sealed class Judge
     private string Name => Framework.Info.Name;
 
     private IEnumerable<ClusterTask> Lost =>
-        _workload?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
+        Steady?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
 
     private bool HasNoWork => Steady is { Replicas: 0 } && !Undone.Any();
 
-    private IEnumerable<string> Undone => _missing.Union(_liveJobs.Select(job => job.Info.Name));
+    private IEnumerable<string> Undone => Jobs.Owed.Union(_liveJobs.Select(job => job.Info.Name));
 
     /// <summary>Sets what the judge expects in a new test, and forgets earlier harm to healthy
     /// tasks.</summary>
@@ -127,6 +129,7 @@ internal sealed class Judge
     {
         Expected = expected;
         UpdateExpectation();
+        Jobs.BeginTest(ExpectsWholeJob);
         if (learnsAnew)
         {
             _workload = null;
@@ -152,7 +155,7 @@ internal sealed class Judge
         _answers.OnStep();
         _healthy.OnAction();
         _excuses.OnAction();
-        _workload?.OnAction(_tasks, _simulator.Now);
+        Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
@@ -191,7 +194,7 @@ internal sealed class Judge
             _kinds.FollowStatement();
         }
 
-        Refresh(HostFacts.Unknown);
+        UpdateJobs(Refresh(HostFacts.Unknown));
         _answers.Learn();
         _healthy.Poll(_presence, _tasks, copies: []);
         var before = Steady;
@@ -231,7 +234,8 @@ internal sealed class Judge
         _excuses.ProblemBefore = HasStatedHealth ? _health.FindProblem(Name) : null;
 
     /// <inheritdoc cref="Excuses.AllowsExit"/>
-    public bool AllowsExit(int code) => HasAllowedExit || _excuses.AllowsExit(code);
+    public bool AllowsExit(int code) => HasAllowedExit || _excuses.AllowsExit(code)
+        || (!ExpectsWholeJob && Expectation.MayFinish && Jobs.HasGivenUp);
 
     /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
     public void Poll(HostFacts host)
@@ -243,6 +247,7 @@ internal sealed class Judge
             absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = true };
         }
 
+        UpdateJobs(absence);
         HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
         Problem = HasAllowedExit ? null : Examine(absence, host);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)
@@ -349,10 +354,27 @@ internal sealed class Judge
         {
             RestartCalmTime();
             _answers.OnStep();
+            Jobs.OnStep();
         }
 
         _answers.Update();
         return absence;
+    }
+
+    private void UpdateJobs(Problem? absence)
+    {
+        if (ExpectsWholeJob)
+        {
+            Jobs.UpdateWholeWork(Design);
+        }
+        else if (Expected.IgnoresJobs || _kinds.TakesJobsAsServices)
+        {
+            Jobs.BeginTest(isOfWholeWork: false);
+        }
+        else
+        {
+            Jobs.Update(Expectation, _tasks, absence is { IsExit: true }, _recorder.Unhindered);
+        }
     }
 
     private void SurveyTasks()
@@ -382,10 +404,7 @@ internal sealed class Judge
         var baseline = new WorkComparison(_presence, _simulator, _tasks, IsService, learnsWork);
         baseline.Replicas = Design.Replicas ?? baseline.Replicas;
         var health = HasStatedHealth ? _health : null;
-        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now)
-        {
-            Examples = _workload?.Examples ?? default,
-        };
+        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
         UpdateExpectation();
         OnSteady();
         return baseline;
@@ -397,14 +416,12 @@ internal sealed class Judge
         _wasUnhealthyAfterKill = false;
         _launchesWhenSteady = Framework.Launches;
         _healthy.OnSteady(_tasks, _presence);
-        _workload?.OnSteady(Framework, _tasks, _simulator.Now);
+        _workload?.OnSteady(_simulator.Now);
+        Jobs.OnSteady();
     }
 
-    private void NoteUndone()
-    {
-        _missing = Problem is { Kind: ProblemKind.WorkMissing } ? Problem.Tasks : [];
+    private void NoteUndone() =>
         _liveJobs = Expected.IgnoresJobs ? [] : _tasks.Jobs.FindAll(job => !job.IsKillAsked);
-    }
 
     private Problem? Examine(Problem? absence, HostFacts host) =>
         ExpectsWholeJob ? ExamineBatchJob(absence, host) : ExamineService(absence);
@@ -422,14 +439,15 @@ internal sealed class Judge
 
         workload.TakesCensus = TakesCensus;
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
-        var workProblem =
-            shouldRunWork ? workload.Examine(Framework, _tasks, Expected.IgnoresJobs) : null;
+        var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         var harm = TrackHarm(workload.Baseline, workProblem);
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
         if (hasOnlyJobs && hasLeft && absence is not null)
         {
             // A framework that has only jobs may leave or exit when they are done.
-            return HasNoWork ? FindUnmetCondition() : absence with { Tasks = [.. Undone] };
+            var isDone = HasNoWork || Jobs.HasGivenUp;
+            var undone = isDone ? null : absence with { Tasks = [.. Undone] };
+            return undone ?? Jobs.Harm ?? FindUnmetCondition();
         }
 
         var hasLastingWorkProblem = workProblem is { EndsByItself: false };
@@ -444,6 +462,8 @@ internal sealed class Judge
             RestartCalmTime();
             return problem;
         }
+
+        Jobs.OnHealthy(_tasks);
 
         // A recovery may have a burst of calls, so a flood counts only after the calm time.
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
@@ -521,7 +541,9 @@ internal sealed class Judge
 
     private Problem? ExamineBatchJob(Problem? absence, HostFacts host)
     {
-        if (new BatchJob(_presence, Expected.Job).Examine(absence, host) is { } problem)
+        var batch = new BatchJob(_presence, Expected.Job, Jobs.DescribeRun(host.ExitCode));
+        var harm = Expected.Job is null ? null : Jobs.Harm;
+        if ((harm ?? batch.Examine(absence, host)) is { } problem)
         {
             return problem;
         }
@@ -567,24 +589,12 @@ internal sealed class Judge
 
     private Doubt? FindDoubt(Problem problem, HostFacts host)
     {
-        var doubt = _excuses.Find(problem, host, _tasks, () => FindUnplaced(problem))
-            ?? _excuses.FindWait(problem, Design, _healthy.Tasks.Concat(Lost));
+        var tasks = _healthy.Tasks.Union(Lost);
+        var agents = tasks.Select(task => task.Agent).Concat(Jobs.AgentsOfLost);
+        var doubt = _excuses.Find(problem, host, _tasks, tasks, Steady?.Known)
+            ?? _excuses.FindWait(problem, Design, agents);
         var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork
             && !IsWorkStated && Design.RetriesJobs is null;
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
-    }
-
-    /// <summary>The most recent task of each missing piece of work, to tell which resources a
-    /// replacement needs.</summary>
-    private List<ClusterTask> FindUnplaced(Problem problem)
-    {
-        var ended = _healthy.Tasks.Union(Lost).Where(task => !Steadiness.IsLive(task)).ToList();
-        var names = problem.Tasks.ToHashSet();
-        var named = ended.FindAll(IsNamedByProblem);
-        return named is [] ? ended : named;
-
-        bool IsNamedByProblem(ClusterTask task) =>
-            names.Contains(task.Id.Value)
-            || names.Contains(WorkCensus.PieceOf(task, Steady?.Known));
     }
 }

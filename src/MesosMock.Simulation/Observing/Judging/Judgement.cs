@@ -18,6 +18,10 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// </summary>
     public TimeSpan? TimeLeft { get; init; }
 
+    /// <summary>A lost or repeated job that makes a recovery weak, since it may be meant; null for
+    /// none.</summary>
+    public Problem? Weakness { get; init; }
+
     public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
 }
 
@@ -74,6 +78,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// secrets.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
+    /// <summary>The weakness that the problem becomes if it lasts; null if it then fails the
+    /// framework.</summary>
+    public Problem? AtWorst { get; init; }
+
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
 
@@ -113,9 +121,11 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.StreamSilent or ProblemKind.NoExit
             or ProblemKind.Unanswered => Damage.Dead,
         ProblemKind.Removed or ProblemKind.NewId or ProblemKind.NoTask or ProblemKind.WorkMissing
-            or ProblemKind.TaskStarting or ProblemKind.WorkUnfinished => Damage.Lost,
+            or ProblemKind.TaskStarting or ProblemKind.WorkUnfinished
+            or ProblemKind.JobGivenUp => Damage.Lost,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks or ProblemKind.HealthyTaskCopied
-            or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver => Damage.Twice,
+            or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver
+            or ProblemKind.JobRepeated => Damage.Twice,
 
         // An unmet statement names tasks only if they are known to do the same work.
         ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Tasks is not [] => Damage.Twice,
@@ -161,6 +171,8 @@ internal enum ProblemKind
 
     /// <summary>A condition of a scenario's step other than <c>steady</c> does not hold.</summary>
     ConditionUnmet,
+    JobRepeated,
+    JobGivenUp,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
@@ -181,6 +193,9 @@ internal enum Guess
     /// <summary>The judge assumes that the framework replaces an unreachable task without a long
     /// wait.</summary>
     ReplacesUnreachable,
+
+    /// <summary>The judge assumes that the framework does not repeat a finished job.</summary>
+    RunsJobsOnce,
 }
 
 /// <summary>The damage that a failure has caused, the worst last.</summary>

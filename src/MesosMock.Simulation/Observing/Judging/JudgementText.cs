@@ -7,7 +7,8 @@ namespace MesosMock.Simulation.Judging;
 internal static class JudgementText
 {
     public const string SameWork = "that the same work runs (compared by number)";
-    public const string AllJobs = "that all its jobs run";
+    public const string HeldJobs = "that its jobs finish (the mock keeps them running)";
+    public const string AlikeJobs = "that each job ran once (give each its own name or command)";
     public const string Answers = "that it still answers (it has not called since its last offers)";
     public const string CanLaunch = "that it can still launch";
     public const string Noticed = "that the failure has reached it";
@@ -49,6 +50,8 @@ internal static class JudgementText
                 "keeps its healthy tasks", $"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
             Guess.RetriesJobs => Advise(
                 "retries failed jobs", $"{FrameworkDesign.RetriesJobsKey} = false"),
+            Guess.RunsJobsOnce => Advise(
+                "runs each job once", $"{FrameworkDesign.RepeatsJobsKey} = true"),
             Guess.ReplacesUnreachable => Advise(
                 "replaces unreachable tasks", $"{FrameworkDesign.UnreachableWaitKey} = \"5m\""),
             _ => [],
@@ -57,6 +60,23 @@ internal static class JudgementText
         static string[] Advise(string guess, string line) =>
             [$"guessed: it {guess}", $"if not: [{FrameworkDesign.Table}] {line}"];
     }
+
+    /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
+    public static string OfWeakness(Problem weakness) => weakness.Guess switch
+    {
+        Guess.RetriesJobs => $"{Of(weakness)}; state {FrameworkDesign.RetriesJobsKey}",
+        Guess.RunsJobsOnce => $"{Of(weakness)}; state {FrameworkDesign.RepeatsJobsKey}",
+        Guess.KeepsHealthyTasks =>
+            $"{Of(weakness)}; state {FrameworkDesign.ReplacesHealthyTasksKey}",
+        _ => $"{Of(weakness)}; that may be its design",
+    };
+
+    /// <summary>What a pass says of the jobs that have finished more than once; empty for none.
+    /// </summary>
+    public static string RanAgain(JobsView? jobs, string separator = "; ") =>
+        jobs is { AreAlike: false, Twice: > 0 and var count }
+            ? $"{separator}{Counts.Of(int.CreateSaturating(count), "finished job")} ran again"
+            : "";
 
     /// <summary>The lines printed after a failed verdict: the probe's output, and the judge's
     /// guess.</summary>
@@ -99,6 +119,8 @@ internal static class JudgementText
                 $"{found} finished, not {problem.Expected}",
             ProblemKind.WorkUnfinished => $"{tasks} did not finish",
             ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
+            ProblemKind.JobRepeated => $"{tasks} ran again after it had finished",
+            ProblemKind.JobGivenUp => $"it gave up {tasks} after {problem.Found} tries",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",

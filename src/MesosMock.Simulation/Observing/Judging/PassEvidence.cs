@@ -34,7 +34,7 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
     public void Collect(ExpectedWork? workload, TaskSurvey tasks, bool hasOnlyJobs)
     {
         var hasLaunched = Framework.Launches > _launchesAtAction;
-        var ofWork = workload?.FindUnverified(hasOnlyJobs, hasLaunched) ?? [];
+        var ofWork = workload?.FindUnverified() ?? [];
         List<string> clauses = [.. Notes, .. ofWork];
         if (ToleratedKills is not [])
         {
@@ -46,7 +46,15 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
             clauses.Add(JudgementText.Answers);
         }
 
-        if (presence.Subscriptions > _subscriptionsAtAction && !HasLaunchedOnStream(tasks))
+        var hasJobs = hasOnlyJobs || tasks.Jobs is not [];
+        if (hasJobs && simulator.Observers.Jobs.Of(Framework).AreAlike)
+        {
+            clauses.Add(JudgementText.AlikeJobs);
+        }
+
+        var isBack = presence.Subscriptions > _subscriptionsAtAction;
+        var hasNoNewJob = hasOnlyJobs && Framework.CanAnswer && !hasLaunched;
+        if (hasNoNewJob || (isBack && !HasLaunchedOnStream(tasks)))
         {
             clauses.Add(JudgementText.CanLaunch);
         }

@@ -17,6 +17,7 @@ internal sealed class Recovery
     private bool _lacksOnlyCalm;
     private bool _isLate;
     private bool _wasLate;
+    private Problem? _weakness;
 
     // The value of RecoveryTimes.Ran when the framework became steady; null while it is not.
     private TimeSpan? _steadySince;
@@ -116,6 +117,7 @@ internal sealed class Recovery
         }
 
         _wasLate |= _isLate;
+        _weakness = poll.Weakness ?? _weakness;
         var room = UnverifiedMax - _unverified.Count;
         _unverified.AddRange(poll.Unverified.Except(_unverified).Take(room).ToList());
         _times.RestartLimit();
@@ -161,8 +163,10 @@ internal sealed class Recovery
         var hasWaitedLong = _times.Waited >= Limits.Prompt && _times.Waited > TimeSpan.Zero;
         var hasNeverReplaced = hasWaitedLong && !_times.HasRecoveredInOutage;
         string[] ofWaiting = hasNeverReplaced ? [JudgementText.ReplacesUnreachable] : [];
-        return new(_wasLate || hasWaitedLong ? Verdict.Weak : Verdict.Pass)
+        var isWeak = _wasLate || hasWaitedLong || _weakness is not null;
+        return new(isWeak ? Verdict.Weak : Verdict.Pass)
         {
+            Weakness = _weakness,
             Unverified = [.. _unverified, .. ofWaiting],
         };
     }
@@ -174,6 +178,13 @@ internal sealed class Recovery
         if (Policy.AwaitsEnd && awaited is not null && !isLeftToTest)
         {
             return new(ProblemKind.FailureNotOver, poll.Framework) { Detail = awaited.Text };
+        }
+
+        var hasTime = _times.Elapsed < _question.Horizon && !(_times.Elapsed >= _question.Patience)
+            && _times.Ran - _steadySince < Limits.Timeout;
+        if (poll.WatchesJobs && (Policy.AwaitsEnd || _question.AwaitsJobs) && hasTime)
+        {
+            return new(ProblemKind.JobNotOver, poll.Framework);
         }
 
         if (_times.Ran < _question.WatchTime)
@@ -195,7 +206,7 @@ internal sealed class Recovery
 
         var failures = poll.Failures;
         var after = _question.FailuresAfter ?? long.MaxValue;
-        if (Policy.NeedsHit && failures.HasOnlyMissed(after) && !_wasLate)
+        if (Policy.NeedsHit && failures.HasOnlyMissed(after) && !_wasLate && _weakness is null)
         {
             return new(Verdict.Unclear, Doubt: failures.Miss);
         }
@@ -233,6 +244,14 @@ internal sealed class Recovery
 
         _times.Excuse(ExcuseKind.None);
         var limit = problem.IsSettling ? Limits.Timeout + Limits.Grace : Limits.Timeout;
+        var isOutOfTime = _times.Counted >= limit || _times.Elapsed >= _question.Patience;
+        var weakness = problem.AtWorst ?? (problem.IsSettling ? poll.Weakness : null);
+        if (weakness is not null && isOutOfTime && limit > TimeSpan.Zero)
+        {
+            var weak = new Judgement(Verdict.Weak) { Weakness = weakness };
+            return new(weak, IsFinal: true) { SoFar = weak, SteadyAfter = _times.Ran };
+        }
+
         if (_times.Counted >= limit)
         {
             return Failed(problem);
@@ -259,7 +278,8 @@ internal sealed class Recovery
         var excused = _times.Excused + _times.Lost;
         var wasNearlySteady = excused > TimeSpan.Zero && problem.EndsByItself;
         var isUsedUp = (excused > _times.Elapsed / 2 || wasNearlySteady) && !problem.IsExit;
-        return new(new(Verdict.Open, problem) { TimeLeft = timeLeft }, IsFinal: false)
+        var untilFailure = problem.AtWorst is null ? timeLeft : null;
+        return new(new(Verdict.Open, problem) { TimeLeft = untilFailure }, IsFinal: false)
         {
             Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
         };

@@ -25,6 +25,14 @@ internal sealed record RecoveryQuestion(TimeSpan Since, Limits Limits, VerdictPo
     /// without a visible effect yet.</summary>
     public TimeSpan WatchTime { get; init; }
 
+    /// <summary>Whether a pass waits for the end of the jobs that ran during the failure, although
+    /// the policy awaits no end.</summary>
+    public bool AwaitsJobs { get; init; }
+
+    /// <summary>How long a caller with a timeout of its own waits for a retry that need not come;
+    /// null for the time limit.</summary>
+    public TimeSpan? Patience { get; init; }
+
     /// <summary>How long the framework must stay steady.</summary>
     public TimeSpan Hold { get; init; }
 

@@ -57,6 +57,10 @@ internal record JudgeSettings
     /// <summary>A batch job's outcome without faults; null while that outcome is learned.</summary>
     public JobOutcome? Job { get; init; }
 
+    /// <summary>Whether all actions belong to one test, so that the next one forgets no lost job.
+    /// </summary>
+    public virtual bool IsOneTest => false;
+
     /// <summary>Whether the judge ignores batch tasks, which end by themselves.</summary>
     public bool IgnoresJobs { get; init; }
 

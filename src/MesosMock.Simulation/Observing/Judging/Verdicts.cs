@@ -55,7 +55,10 @@ internal static class Verdicts
         {
             var fails = hasError || judgement.Verdict == Verdict.Fail;
             var problem = judgement.Doubt is null ? judgement.Problem : null;
-            judgement = new(fails ? Verdict.Fail : Verdict.Weak, problem);
+            judgement = new(fails ? Verdict.Fail : Verdict.Weak, problem)
+            {
+                Weakness = judgement.Weakness,
+            };
         }
 
         var doubt = judgement.Verdict switch
@@ -106,6 +109,7 @@ internal static class Verdicts
         // failure.
         var isFailing = judgement is { Verdict: Verdict.Open, Problem.EndsByItself: false };
         var rank = isFailing ? RankOf(Verdict.Unclear) + 1 : RankOf(judgement.Verdict);
-        return (rank, judgement.Problem is { Kind: not ProblemKind.RecentChange });
+        var harm = judgement.Weakness ?? judgement.Problem;
+        return (rank, harm is { Kind: not ProblemKind.RecentChange });
     }
 }

@@ -47,7 +47,7 @@ internal sealed class WorkComparison
         _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
         if (learnsWork)
         {
-            var census = TakeCensus(ofServices: true);
+            var census = TakeCensus();
             Known = census.ToKnownWork();
             Naming = census.Naming;
         }
@@ -94,7 +94,7 @@ internal sealed class WorkComparison
 
     /// <summary>The tasks that have ended against the framework's will since it was steady.
     /// </summary>
-    public IEnumerable<ClusterTask> Lost => WorkHistory.TasksOf(Framework).Where(IsLost);
+    public IEnumerable<ClusterTask> Lost => Framework.ListedTasks.Where(IsLost);
 
     private Framework Framework => _presence.Framework;
 
@@ -136,9 +136,6 @@ internal sealed class WorkComparison
         _comparedFingerprint = null;
     }
 
-    /// <summary>The lost jobs after which the framework has launched nothing.</summary>
-    public IReadOnlyList<string> FindMissingJobs() => TakeCensus(ofServices: false).FindMissing();
-
     /// <param name="tasks">The present tasks.</param>
     /// <param name="takesCensus">Whether pieces of work are compared, and not only numbers.</param>
     /// <returns>Null if the services are as they were.</returns>
@@ -162,7 +159,7 @@ internal sealed class WorkComparison
 
     private Problem? CompareServices(TaskSurvey tasks, bool takesCensus)
     {
-        var census = takesCensus ? TakeCensus(ofServices: true) : null;
+        var census = takesCensus ? TakeCensus() : null;
         var hasNameless = census is { HasNameless: true };
         LearnDaemon(tasks);
         var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
@@ -339,14 +336,13 @@ internal sealed class WorkComparison
     private bool EndedBeforeBaseline(ClusterTask task) =>
         task.OverAt is { } overAt && overAt < _steadyAt && task.State != TaskState.Running;
 
-    private WorkCensus TakeCensus(bool ofServices)
+    private WorkCensus TakeCensus()
     {
-        var known = ofServices ? Known : null;
-        return new WorkCensus(_simulator, IsIncluded, known);
+        return new WorkCensus(_simulator, IsIncluded, Known);
 
         bool IsIncluded(ClusterTask task) =>
             task.Framework.Id == Framework.Id
-            && _isService(task) == ofServices
+            && _isService(task)
             && !EndedBeforeBaseline(task);
     }
 }

@@ -5,7 +5,11 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>What is seen of the framework under test.</summary>
 /// <param name="Framework">The framework; null if there is none.</param>
 /// <param name="Work">Its work.</param>
-internal sealed record TestedWork(FrameworkId? Framework, SeenWork Work);
+internal sealed record TestedWork(FrameworkId? Framework, SeenWork Work)
+{
+    /// <summary>Its jobs, also after it has left; null if it has had none.</summary>
+    public JobsView? Jobs { get; init; }
+}
 
 /// <summary>Observes the present tasks of a framework that has no judge, as a judge would if a
 /// failure came now.</summary>

@@ -33,16 +33,13 @@ internal sealed class FailureCount
         }
     }
 
-    public static bool IsFailure(TaskState state) => state is not (TaskState.Staging
-        or TaskState.Starting or TaskState.Running or TaskState.Killing or TaskState.Finished);
-
     /// <summary>Updates the failure count for a journal entry that the ongoing fault or ratio has
     /// caused.</summary>
     public void OnEffect(in JournalEntry entry)
     {
         var isOfStream = entry.Kind == JournalKind.End;
         var isOfTask = entry is { Kind: JournalKind.Event, Task: not null, TaskState: { } state }
-            && IsFailure(state);
+            && state.IsFailure();
         if (!isOfStream && !isOfTask)
         {
             return;

@@ -248,7 +248,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(judgement, changedAt, running);
-        Hits.Choose(End.Problem, _work?.Services ?? 0);
+        Hits.Choose(End.Problem ?? End.Weakness, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
         if (recoveryBefore is { } time && End.FirmRecovery is null)
         {
@@ -275,7 +275,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return _view.Story;
         }
 
-        var facts = End.GatherFacts(IsFollowed, planned, Hits.IsAnyOver && !Hits.IsOverdue);
+        var hasResult = End.Weakness is not null || (Hits.IsAnyOver && !Hits.IsOverdue);
+        var facts = End.GatherFacts(IsFollowed, planned, hasResult);
         var mistakes = new Circumstances
         {
             Finding = _worst?.Severity,

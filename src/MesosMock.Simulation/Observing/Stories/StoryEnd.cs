@@ -46,6 +46,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>The time of the last poll that found a problem.</summary>
     public Instant ProblemSeenAt { get; private set; }
 
+    /// <inheritdoc cref="Judgement.Weakness"/>
+    public Problem? Weakness => _passed.Weakness;
+
     public FailureCount Failures { get; } = new();
 
     /// <summary>When the failure happened that the last line is about; null for the story's start.
@@ -91,14 +94,15 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return $"; {JudgementText.AllowedExit}";
         }
 
+        var ofJobs = JudgementText.RanAgain(all[0].Jobs.Account.View);
         if (all[0].HasStatedHealth)
         {
-            return ", healthy as stated";
+            return $", healthy as stated{ofJobs}";
         }
 
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
+        return replicas == 0 ? ofJobs : $", {replicas:N0} of {replicas:N0}{kind} running{ofJobs}";
     }
 
     /// <summary>Tells the story that another action begins, which may repair the framework's
@@ -219,6 +223,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             var reason = facts.Lasting is { } lasting
                 ? $"{lasting.Subject} goes on"
                 : facts.Planned?.Text;
+            if (Weakness is { } weakness)
+            {
+                return new($"{weakness.Text}; {reason}");
+            }
+
             return new($"{line.Text}; {reason}")
             {
                 Summary = $"{(_recovery is null ? "no harm" : "recovered")} so far; {reason}",
@@ -232,14 +241,20 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         var remark = facts.Planned is { } planned ? $"; {planned.Text}" : "";
         var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
-        return AddSlowness(line with { Text = text }, recovery.Judgement);
+        return AddWeakness(line with { Text = text }, recovery.Judgement);
     }
 
-    private LastLine AddSlowness(LastLine line, Judgement pass)
+    private LastLine AddWeakness(LastLine line, Judgement pass)
     {
         if (pass.Verdict != Verdict.Weak)
         {
             return line;
+        }
+
+        if (pass.Weakness is { } weakness)
+        {
+            var text = JudgementText.OfWeakness(weakness);
+            return new(Failures.Count > 1 ? $"{text}; {Failures.Text}" : text) { Summary = text };
         }
 
         var design = simulator.Options.Design;
@@ -327,7 +342,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             : "";
         var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
         var summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn;
-        return AddSlowness(new(text) { Summary = summary }, pass);
+        return AddWeakness(new(text) { Summary = summary }, pass);
     }
 
     private LastLine DescribeFailures(Problem problem)

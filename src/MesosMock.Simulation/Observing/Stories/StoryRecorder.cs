@@ -308,8 +308,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
-        // Reopen the last story if a batch framework gives up soon after it seemed to recover.
-        if (!NeedsTurns && _hasChanged && _lastFollowed is not null && HasJobGivenUp())
+        // Reopen the last story if its jobs come to harm soon after they seemed to recover.
+        if (!NeedsTurns && _hasChanged && _lastFollowed is not null && HasLateHarm(_lastFollowed))
         {
             judges.OnEffect(wasIdle: true);
             Follow(_lastFollowed);
@@ -400,9 +400,21 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Follow(story);
     }
 
-    private bool HasJobGivenUp() =>
-        Now - _lastFollowedUntil < Steadiness.RecoveryTimeout
-        && judges.All.Any(judge => !judge.Framework.IsConnected && judge.HasWorkUndone);
+    private bool HasLateHarm(StoryDraft story)
+    {
+        if (Now - _lastFollowedUntil >= Steadiness.RecoveryTimeout)
+        {
+            return false;
+        }
+
+        var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
+        return judges.All.Any(judge => HasGivenUp(judge) || HasRepeatedJob(judge));
+
+        static bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone;
+
+        bool HasRepeatedJob(Judge judge) => story.End.Judgement.HasRecovered
+            && Verdicts.RankOf(judge.Jobs.JudgeRepeats()) > Verdicts.RankOf(known);
+    }
 
     private void Begin(ParsedAction action, ActionResult result)
     {

@@ -66,7 +66,7 @@ internal sealed class ToldFailures(Simulator simulator)
         }
 
         var mayBeReturn = state == TaskState.Running && cause is not null;
-        if (!(mayBeReturn || FailureCount.IsFailure(state))
+        if (!(mayBeReturn || state.IsFailure())
             || FindTask(entry.Framework, new(id)) is not { OverAt: var overAt } task)
         {
             return;

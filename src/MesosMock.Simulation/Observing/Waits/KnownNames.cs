@@ -14,7 +14,7 @@ internal sealed class KnownNames(Simulator simulator)
     private IEnumerable<Framework> Frameworks =>
         simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
 
-    private IEnumerable<ClusterTask> Tasks => Frameworks.SelectMany(WorkHistory.TasksOf);
+    private IEnumerable<ClusterTask> Tasks => Frameworks.SelectMany(known => known.ListedTasks);
 
     private IEnumerable<string> TaskIds => Tasks.Select(task => task.Id.Value)
         .Concat(simulator.Journal.TaskNames.Remembered.Select(task => task.Key));

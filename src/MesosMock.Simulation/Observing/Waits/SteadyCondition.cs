@@ -155,6 +155,7 @@ internal sealed record SteadyQuestion
         var question = new RecoveryQuestion(observers.RealTime.Now, FindLimits(simulator), Policy)
         {
             LintAfter = LintAfter,
+            Patience = Timeout is null ? OwnTimeout * 3 / 4 : null,
             WatchTime = isKnownHealthy ? TimeSpan.Zero : design.CalmTime,
             Revival = mayAwaitNext ? Revival.AfterExit : Revival.None,
         };

@@ -1,0 +1,254 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Keeps a <see cref="JobAccount"/> for each framework, and tells it of each launch and
+/// each end of a job.</summary>
+internal sealed class JobAccounts(Simulator simulator)
+{
+    /// <summary>How many jobs of all frameworks are remembered, beside the live and the lost ones.
+    /// </summary>
+    public const int JobsMax = 10_000;
+
+    private const int RemovedFrameworksMax = 16;
+    private const int LostAgentsMax = 10_000;
+
+    private readonly LinkedDictionary<FrameworkId, Entry> _entries = new();
+    private readonly Queue<Job> _jobs = new();
+    private readonly LinkedDictionary<AgentId, (AgentId Id, Instant? At)> _lostAgents = new();
+
+    // What the present call has launched, and the failures that it has been answered with.
+    private readonly Dictionary<TaskId, TaskState> _toldInCall = [];
+    private int _launchesInCall;
+    private bool _isInAccept;
+
+    private ClusterOptions? _options;
+    private bool _areAllStatedJobs;
+
+    private bool AreAllStatedJobs
+    {
+        get
+        {
+            var options = simulator.Options;
+            if (!ReferenceEquals(options, _options))
+            {
+                _options = options;
+                _areAllStatedJobs =
+                    Expectation.Of(options.Design, SeenWork.Of(options)).AreAllTasksJobs;
+            }
+
+            return _areAllStatedJobs;
+        }
+    }
+
+    public JobAccount Of(Framework framework) => EntryOf(framework).Account;
+
+    /// <param name="framework">The framework; null for the newest one that has had jobs.</param>
+    /// <returns>Null if it has had no job.</returns>
+    public JobsView? Describe(FrameworkId? framework) => framework is { } id
+        ? _entries.Find(id)?.Account.View
+        : _entries.LastOrDefault(entry => entry.Account.Count > 0)?.Account.View;
+
+    /// <summary>When the master last lost an agent; null if it has not.</summary>
+    public Instant? FindLoss(Agent agent) => _lostAgents.Find(agent.Id).At;
+
+    public void Remember(Job job)
+    {
+        _jobs.Enqueue(job);
+        if (_jobs.Count > JobsMax && _jobs.Dequeue() is var oldest)
+        {
+            oldest.Account.OnOld(oldest);
+        }
+    }
+
+    /// <summary>Counts even those tasks of a framework as jobs that the mock keeps running.
+    /// </summary>
+    public void TakeAllTasks(Framework framework)
+    {
+        if (EntryOf(framework) is { TakesAllTasks: false } entry)
+        {
+            entry.TakesAllTasks = true;
+            CatchUp(framework);
+        }
+    }
+
+    /// <summary>Enters the tasks that were taken for services, and have turned out to be jobs, in
+    /// the order of their launches and ends.</summary>
+    public void CatchUp(Framework framework)
+    {
+        var entry = EntryOf(framework);
+        var tasks = framework.ListedTasks.Where(task => !task.IsAccounted && IsJob(task, entry))
+            .ToList();
+        var launches = tasks.Select(task => (Task: task, At: task.LaunchedAt, IsLaunch: true));
+        var ends = tasks.Select(
+            task => (Task: task, At: task.OverAt ?? simulator.Now, IsLaunch: false));
+        var steps = launches.Concat(ends).OrderBy(step => step.At)
+            .ThenBy(step => step.Task.LaunchedAt);
+        foreach (var (task, at, isLaunch) in steps)
+        {
+            task.IsAccounted = true;
+            if (isLaunch)
+            {
+                entry.Account.OnLaunch(task);
+                continue;
+            }
+
+            var hasReturned = task.Earlier is not [];
+            entry.Account.OnState(task, hasReturned ? TaskState.Unreachable : task.State, at);
+        }
+
+        tasks.ForEach(task => OnState(task, task.State));
+    }
+
+    /// <summary>Begins a new account where running jobs have become services.</summary>
+    public void OnExpectationChanged()
+    {
+        foreach (var framework in simulator.FrameworkTable.Known)
+        {
+            var entry = EntryOf(framework);
+            entry.TakesAllTasks = false;
+            var live = framework.Tasks.Where(Steadiness.IsLive).ToList();
+            if (live.Exists(task => task.IsAccounted && !IsJob(task, entry)))
+            {
+                entry.Account = new(this);
+                live.ForEach(task => task.IsAccounted = false);
+            }
+
+            CatchUp(framework);
+        }
+    }
+
+    public void OnLaunch(ClusterTask task)
+    {
+        _launchesInCall++;
+        var entry = EntryOf(task.Framework);
+        task.IsAccounted = IsJob(task, entry);
+        entry.HasServices |= !task.IsAccounted;
+        if (task.IsAccounted)
+        {
+            entry.Account.OnLaunch(task);
+        }
+    }
+
+    public void OnState(ClusterTask task, TaskState state)
+    {
+        // A real task is known as a job only once it has its process.
+        if (task is { IsAccounted: false, Process: not null, OverAt: null }
+            && EntryOf(task.Framework) is var entry && IsJob(task, entry))
+        {
+            task.IsAccounted = true;
+            entry.Account.OnLaunch(task);
+        }
+
+        if (task.IsAccounted)
+        {
+            _entries.Find(task.Framework.Id)?.Account.OnState(task, state, simulator.Now);
+        }
+    }
+
+    public void OnAgentChanged(Agent agent)
+    {
+        if (agent.Status is not (AgentStatus.Unreachable or AgentStatus.Gone
+            or AgentStatus.Removed))
+        {
+            return;
+        }
+
+        _lostAgents.Remove(agent.Id);
+        _lostAgents.Add(agent.Id, (agent.Id, simulator.Now));
+        if (_lostAgents.Count > LostAgentsMax)
+        {
+            _lostAgents.Remove(_lostAgents.First.Id);
+        }
+    }
+
+    public void OnSent(string stream, Event message)
+    {
+        if (message.Subscribed is { FrameworkId: var id }
+            && simulator.FrameworkTable.Known.Find(id) is { } subscriber)
+        {
+            Of(subscriber).OnSubscribed(simulator.Now);
+        }
+        else if (message.Update?.Status is { } status && status.State.IsFailure()
+            && simulator.FrameworkTable.FindByStream(stream) is { } framework)
+        {
+            Of(framework).OnToldFailure(status.TaskId, status.State, simulator.Now);
+            if (_isInAccept)
+            {
+                _toldInCall[status.TaskId] = status.State;
+            }
+        }
+    }
+
+    public void BeforeAccept()
+    {
+        _launchesInCall = 0;
+        _isInAccept = true;
+    }
+
+    /// <summary>Enters the launches that have made no task, whatever has refused or lost them. Such
+    /// a launch has no run time, so it is a job only if all tasks of its framework are.</summary>
+    public void AfterAccept(FrameworkId id, Repeated<OfferOperation> operations)
+    {
+        var tasks = operations.SelectMany(operation => LaunchedTasks.Of(operation));
+        if (_entries.Find(id) is { Account.Count: > 0 } entry
+            && (entry.TakesAllTasks || !entry.HasServices)
+            && tasks.Count() > _launchesInCall)
+        {
+            foreach (var task in tasks.Where(task => !entry.Framework.Tasks.Contains(task.TaskId)))
+            {
+                TaskState? told = _toldInCall.TryGetValue(task.TaskId, out var end) ? end : null;
+                entry.Account.OnRefusal(task, told, simulator.Now);
+            }
+        }
+
+        _isInAccept = false;
+        _toldInCall.Clear();
+    }
+
+    private bool IsJob(ClusterTask task, Entry entry) => !task.Framework.IsPhantom
+        && (entry.TakesAllTasks || AreAllStatedJobs || !simulator.Observers.IsService(task));
+
+    private Entry EntryOf(Framework framework)
+    {
+        if (_entries.Find(framework.Id) is { } known)
+        {
+            known.Framework = framework;
+            return known;
+        }
+
+        var frameworks = simulator.FrameworkTable.Known;
+        if (_entries.Count > (2 * frameworks.Count) + (2 * RemovedFrameworksMax))
+        {
+            var removed = _entries.Select(old => old.Framework.Id)
+                .Where(id => !frameworks.Contains(id));
+            removed.SkipLast(RemovedFrameworksMax).ToList().ForEach(id => _entries.Remove(id));
+        }
+
+        var before = _entries.Take(2 * RemovedFrameworksMax)
+            .LastOrDefault(old => old.Framework.Info.Name == framework.Info.Name);
+        var entry = before is not null && GoesOnUnderNewId(before)
+            ? new Entry(framework, before.Account) { TakesAllTasks = before.TakesAllTasks }
+            : new Entry(framework, new JobAccount(this));
+        entry.Account.OnNewId();
+        _entries.Add(framework.Id, entry);
+        return entry;
+    }
+
+    /// <summary>A framework that has lost its id still has its lost jobs to retry.</summary>
+    private static bool GoesOnUnderNewId(Entry old) => old.Account.Finished is not null
+        || (old.Framework is { IsConnected: false, HasLeft: false } && old.Account.Lost.Any());
+
+    private sealed class Entry(Framework framework, JobAccount account)
+    {
+        public Framework Framework { get; set; } = framework;
+
+        public JobAccount Account { get; set; } = account;
+
+        public bool TakesAllTasks { get; set; }
+
+        public bool HasServices { get; set; }
+    }
+}

@@ -1,0 +1,323 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The part of a <see cref="Judge"/> that is about jobs. It applies <see cref="JobRules"/>
+/// to what the account shows since the framework was steady before the failure.</summary>
+internal sealed class JobJudge(Presence presence, Simulator simulator)
+{
+    private const int NamesMax = 100;
+    private const int AwaitedMax = 64;
+
+    // What happened until this moment belongs to an earlier test.
+    private Instant _since = simulator.Now;
+    private Instant? _steadyAt;
+    private Instant? _failedAt;
+    private FrameworkDesign _design = new();
+
+    // The oldest lost job that makes a verdict weak at worst, and how long it has been waited for.
+    private JobLaunch? _waitedFor;
+    private TimeSpan _waited;
+
+    // The jobs that ran when the framework had mended the failure; null until then.
+    private List<ClusterTask>? _awaited;
+    private TimeSpan _watchesUntil;
+    private TimeSpan _watchLimit;
+    private Instant _watchedUntil;
+
+    public JobAccount Account => simulator.Observers.Jobs.Of(presence.Framework);
+
+    /// <summary>What keeps the framework from being steady; null for nothing.</summary>
+    public Problem? Problem { get; private set; }
+
+    /// <inheritdoc cref="Judgement.Weakness"/>
+    public Problem? Weakness { get; private set; }
+
+    /// <summary>The problem, if nothing can mend it; else null.</summary>
+    public Problem? Harm => Problem is { IsFinal: true } ? Problem : null;
+
+    /// <summary>Where the lost jobs ran; null for a launch that has made no task.</summary>
+    public IEnumerable<Agent?> AgentsOfLost => LostSince.Select(job => job.Failed?.Agent);
+
+    /// <summary>The names of the lost jobs that fail the framework unless they run again.</summary>
+    public IReadOnlyList<string> Owed { get; private set; } = [];
+
+    /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
+    /// does at its end belongs to the failure.</summary>
+    public bool IsWatching => _awaited is not null && Now < _watchesUntil;
+
+    /// <summary>Whether the framework has left after a job reached what may be its retry limit.
+    /// </summary>
+    public bool HasGivenUp => presence.Framework.HasLeft && LostSince.Any(JobRules.MayBeGivenUp);
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    private string Name => presence.Framework.Info.Name;
+
+    private TimeSpan Timeout => _design.Timeout ?? Steadiness.RecoveryTimeout;
+
+    private IEnumerable<Job> LostSince =>
+        Account.Lost.Where(job => job.Failed?.EndedAt >= _since);
+
+    /// <summary>Begins a test that is not to blame for anything so far.</summary>
+    /// <param name="isOfWholeWork">Whether it compares a batch job with its usual run.</param>
+    public void BeginTest(bool isOfWholeWork)
+    {
+        Forget(simulator.Now);
+        if (isOfWholeWork)
+        {
+            Account.Finished = [];
+            simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
+        }
+    }
+
+    /// <param name="isFailure">False if the action has only given the framework work.</param>
+    /// <param name="isNewTest">Whether a failure from which the framework has recovered no longer
+    /// counts.</param>
+    public void OnAction(bool isFailure, bool isNewTest)
+    {
+        if (isNewTest && _steadyAt is { } steadyAt)
+        {
+            Forget(steadyAt);
+        }
+
+        if (isFailure)
+        {
+            OnStep();
+        }
+    }
+
+    /// <summary>A failure has begun, or has taken a step.</summary>
+    public void OnStep()
+    {
+        _failedAt ??= simulator.Now;
+        _steadyAt = null;
+        _awaited = null;
+    }
+
+    public void OnSteady() => _steadyAt = simulator.Now;
+
+    /// <summary>The work of a batch job so far.</summary>
+    public JobOutcome DescribeRun(int? exitCode)
+    {
+        var finished = (Account.Finished ?? []).Select(
+            launch => new FinishedTask(launch.Name, launch.WasLost || launch.IsAgentLost));
+        var lost = _design.RetriesJobs is false ? Account.Lost : [];
+
+        // Each lost task of a gang also costs the work of its other tasks.
+        var ofGang = Account.FailedTasks * ((_design.GangSize ?? 1) - 1);
+        return new([.. finished], exitCode)
+        {
+            RepeatsAllowed = _design.RepeatsJobs is true ? long.MaxValue : ofGang,
+            Waived = [.. lost.Select(job => new FinishedTask(job.Newest.Name, WasLost: true))],
+        };
+    }
+
+    /// <summary>Follows the jobs that run when the framework is first healthy after a failure.
+    /// </summary>
+    public void OnHealthy(TaskSurvey tasks)
+    {
+        if (_failedAt is not null && _awaited is null)
+        {
+            _awaited = [.. tasks.Jobs.Where(EndsInTime).TakeLast(AwaitedMax)];
+            _watchLimit = Now + Timeout;
+            _watchesUntil = _awaited is [] ? Now : Now + _design.CalmTime;
+        }
+    }
+
+    /// <param name="expectation">What is expected of the framework.</param>
+    /// <param name="tasks">Its present tasks.</param>
+    /// <param name="hasLeft">Whether it has left or exited.</param>
+    /// <param name="unhindered">The time since the last call in which it could retry.</param>
+    public void Update(Expectation expectation, TaskSurvey tasks, bool hasLeft, TimeSpan unhindered)
+    {
+        if (expectation.AreAllTasksJobs)
+        {
+            simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
+        }
+
+        _waited += unhindered;
+        _design = expectation.Stated;
+        var rules = new JobRules(Account, _design, _failedAt)
+        {
+            HasLeft = hasLeft,
+            HasStatedHealth = expectation.IsHealthStated,
+        };
+        Watch(hasLeft);
+        Weakness = null;
+        var ofLost = ExamineLost(rules);
+        Problem = ExamineRepeats(rules) ?? ofLost ?? FindStartingRetry(tasks);
+    }
+
+    /// <summary>Judges a batch job whose usual run is known, in what the comparison with that run
+    /// cannot show.</summary>
+    public void UpdateWholeWork(FrameworkDesign design)
+    {
+        var rules = new JobRules(Account, design, _failedAt);
+        var repeats = Account.Repeats.ToLookup(rules.OfRepeat);
+        var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
+        var recomputed = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost);
+        _design = design;
+        Problem = forbidden is null ? null : Describe(forbidden) with { IsFinal = true };
+        Weakness = recomputed is null ? null : Describe(recomputed);
+    }
+
+    /// <summary>The worst verdict on a second run at this moment, between two polls.</summary>
+    public Verdict JudgeRepeats()
+    {
+        Watch(hasLeft: false);
+        var repeats = GroupRepeats(new JobRules(Account, _design, _failedAt));
+        return Verdicts.Worst(repeats.Select(group => group.Key).Append(Verdict.Pass));
+    }
+
+    private void Forget(Instant until)
+    {
+        _since = until;
+        _failedAt = null;
+        _awaited = null;
+        _waitedFor = null;
+        Problem = null;
+        Weakness = null;
+        Owed = [];
+    }
+
+    private bool EndsInTime(ClusterTask task)
+    {
+        const double Median = 0.5;
+        var planned = task.Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState;
+        var limit = Timeout * simulator.Clock.Speed;
+        return planned.Sample(Median) < limit
+            || (task.Process is not null && Account.RunTime < limit);
+    }
+
+    private void Watch(bool hasLeft)
+    {
+        if (hasLeft)
+        {
+            _watchesUntil = Now;
+        }
+        else if (_awaited is [_, ..])
+        {
+            _awaited.RemoveAll(task => !Steadiness.IsLive(task));
+            _watchesUntil = Durations.Min(Now + _design.CalmTime, _watchLimit);
+        }
+
+        if (_steadyAt is null || IsWatching)
+        {
+            _watchedUntil = simulator.Now;
+        }
+    }
+
+    private Problem? ExamineLost(JobRules rules)
+    {
+        var lost = LostSince.ToLookup(rules.OfLost);
+        List<Job> owed = [.. lost[Verdict.Fail].Take(NamesMax)];
+        List<Job> doubtful = [.. lost[Verdict.Weak].Take(NamesMax)];
+        Owed = owed.ConvertAll(Account.NameOf);
+        var isStillLost = _waitedFor is { Job: { IsLost: true } waited }
+            && waited.Failed == _waitedFor && rules.OfLost(waited) == Verdict.Weak;
+        if (!isStillLost)
+        {
+            _waitedFor = doubtful.FirstOrDefault()?.Failed;
+            _waited = TimeSpan.Zero;
+        }
+
+        // A later retry would be weak as well, so there is no need to wait for it.
+        if (_waitedFor is { Job: var job } && (rules.HasLeft || _waited >= Timeout / 4))
+        {
+            Weakness = DescribeWeakness(job);
+        }
+
+        if (owed is not [])
+        {
+            return DescribeMissing(owed);
+        }
+
+        return doubtful is [var first, ..] && Weakness is null
+            ? DescribeMissing(doubtful) with { AtWorst = DescribeWeakness(first) }
+            : null;
+    }
+
+    private Problem DescribeMissing(List<Job> jobs)
+    {
+        var mayStillRun = _design.UnreachableWait is null
+            && jobs.TrueForAll(job => job.Failed?.State == TaskState.Unreachable);
+        var ofRetries = _design.RetriesJobs is null ? Guess.RetriesJobs : Guess.None;
+        return new(ProblemKind.WorkMissing, Name)
+        {
+            Tasks = jobs.ConvertAll(Account.NameOf),
+            Guess = mayStillRun ? Guess.ReplacesUnreachable : ofRetries,
+        };
+    }
+
+    private Problem DescribeWeakness(Job job)
+    {
+        var isGivenUp = JobRules.MayBeGivenUp(job);
+        return new(isGivenUp ? ProblemKind.JobGivenUp : ProblemKind.WorkMissing, Name)
+        {
+            Tasks = [Account.NameOf(job)],
+            Found = isGivenUp ? job.Failures : 0,
+            Guess = isGivenUp ? Guess.None : Guess.RetriesJobs,
+        };
+    }
+
+    private Problem? ExamineRepeats(JobRules rules)
+    {
+        var repeats = GroupRepeats(rules);
+        Weakness ??= repeats[Verdict.Weak].Select(Describe).FirstOrDefault();
+        if (repeats[Verdict.Fail].FirstOrDefault() is { } harm)
+        {
+            return Describe(harm) with { IsFinal = true };
+        }
+
+        return repeats[Verdict.Open].FirstOrDefault() is { } running
+            ? Describe(running) with { Kind = ProblemKind.WorkTwice }
+            : null;
+    }
+
+    private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => Account.Repeats
+        .Where(repeat => repeat.At >= _since)
+        .ToLookup(repeat => rules.OfRepeat(repeat) switch
+        {
+            // Long after a failure, a second run that may be meant has nothing to do with it.
+            Verdict.Weak when repeat.At > _watchedUntil => Verdict.Pass,
+            Verdict.Open when CannotEnd(repeat) => Verdict.Fail,
+            var verdict => verdict,
+        });
+
+    /// <summary>Whether no end of a run will show in time that a copy was speculative.</summary>
+    private bool CannotEnd(JobRepeat repeat) =>
+        repeat is { Kind: RepeatKind.Copy, IsOnNewStream: true, Second.Task: { } copy }
+        && !EndsInTime(copy);
+
+    private Problem Describe(JobRepeat repeat)
+    {
+        if (repeat.Kind == RepeatKind.Rerun)
+        {
+            return new(ProblemKind.JobRepeated, Name)
+            {
+                Tasks = [Account.NameOf(repeat.First.Job)],
+                Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
+            };
+        }
+
+        var isGuessed = repeat.Kind == RepeatKind.Copy && _design.ReplacesHealthyTasks is null;
+        var isCopy = repeat.Kind == RepeatKind.Copy;
+        return new(isCopy ? ProblemKind.HealthyTaskCopied : ProblemKind.WorkTwice, Name)
+        {
+            Tasks = [repeat.First.Id, repeat.Second.Id],
+            Guess = isGuessed ? Guess.KeepsHealthyTasks : Guess.None,
+        };
+    }
+
+    /// <summary>A retry that is still starting is no recovery, since it may fail, too.</summary>
+    private Problem? FindStartingRetry(TaskSurvey tasks)
+    {
+        var account = Account;
+        var retry = _design.RetriesJobs is false ? null : tasks.Jobs.Find(IsStartingRetry);
+        return retry is null ? null : WorkComparison.Changing(retry);
+
+        bool IsStartingRetry(ClusterTask task) => Steadiness.IsBusy(task)
+            && account.FindLaunch(task.Id) is { IsRetry: true, Job: { Finishes: 0, Width: 1 } };
+    }
+}
