@@ -150,9 +150,7 @@ internal sealed class TerminalKeeper : ITerminalKeeper
         {
             if (_isTaken)
             {
-                _isTaken = false;
-                TurnModesOff();
-                _settings?.Restore(_file);
+                Restore();
             }
         }
     }
@@ -187,7 +185,12 @@ internal sealed class TerminalKeeper : ITerminalKeeper
             Thread.Yield();
         }
 
-        GiveBack();
+        // The thread that was blocked may have given the terminal back between two flushes. The
+        // later flush has then discarded its escape sequences, so they are written in any case.
+        lock (_lock)
+        {
+            Restore();
+        }
     }
 
     public void Dispose()
@@ -201,6 +204,13 @@ internal sealed class TerminalKeeper : ITerminalKeeper
     {
         GiveBack();
         Interlocked.Exchange(ref _guard, null)?.Dispose();
+    }
+
+    private void Restore()
+    {
+        _isTaken = false;
+        TurnModesOff();
+        _settings?.Restore(_file);
     }
 
     private void TurnModesOff()
