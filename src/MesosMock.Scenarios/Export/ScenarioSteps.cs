@@ -80,6 +80,12 @@ internal sealed class ScenarioSteps(
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
+        if (start.JobsSkipped is null && First?.Story is { JobsBefore: > 0 and var jobs })
+        {
+            var finished = $"event(UPDATE, state=FINISHED) >= {jobs}";
+            yield return Table(("wait", finished), ("within", JobWithin));
+        }
+
         if (bugs.IsFoundAtStart)
         {
             // The framework never became steady, which is its failure. A "wait" step would report

@@ -148,6 +148,7 @@ internal sealed class SeenBugs
             .. _findings.Select(finding =>
                 $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}"),
             .. _written.Select(DescribeProblem).OfType<string>(),
+            .. _written.Select(step => step.Story?.Judgement?.Weakness?.Text).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
         ];
         if (_frameworkLeftAt is not null)

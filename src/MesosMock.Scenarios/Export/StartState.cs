@@ -38,8 +38,9 @@ internal sealed class StartState
         Time = work.StartTime;
 
         var jobs = stories.SelectMany(story => story.Told).Where(told => !told.IsService).ToList();
-        var lacksJob = main.Judgement?.Problem
-            is { Kind: ProblemKind.WorkMissing or ProblemKind.Left } or { IsExit: true, Found: 0 };
+        var lacksJob = (main.Judgement?.Problem ?? main.Judgement?.Weakness)
+            is { Kind: ProblemKind.WorkMissing or ProblemKind.JobGivenUp or ProblemKind.Left }
+            or { IsExit: true, Found: 0 };
         if (work.HasOnlyJobs && jobs is not [] && (lacksJob || jobs.Count > 1))
         {
             var first = main.Hits is [var hit, ..] ? hit.Time : main.Time;

@@ -60,6 +60,8 @@ internal sealed record FrameworkDesign
     /// <summary>Whether the framework's healthy state must be learned by observation, because none
     /// is configured.</summary>
     public bool NeedsLearning() => Healthy is null && Replicas is null;
+
+    public bool SpeaksOfJobs() => RetriesJobs is not null || RepeatsJobs is not null;
 }
 
 /// <summary>A framework's kind of workload, which decides what <c>steady</c> means.</summary>

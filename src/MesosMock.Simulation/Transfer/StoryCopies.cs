@@ -32,6 +32,7 @@ internal static class StoryCopies
         HasMoreHits = codec.Flag(source?.HasMoreHits),
         Summary = codec.Text(source?.Summary),
         LacksRunTime = codec.Flag(source?.LacksRunTime),
+        JobsBefore = codec.Number(source?.JobsBefore),
     };
 
     public static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(

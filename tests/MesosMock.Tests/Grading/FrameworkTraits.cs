@@ -7,6 +7,10 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 {
     public string Name { get; init; } = "flawed";
 
+    /// <summary>Starts the framework's process.</summary>
+    public Func<SimulatedRunner, FrameworkTraits, FrameworkStore, FlawedClient> Create
+    { get; init; } = (master, traits, store) => new FlawedFramework(master, traits, store);
+
     /// <summary>The name of the framework's tasks; null if each task has its own.</summary>
     public string? TaskName { get; init; }
 

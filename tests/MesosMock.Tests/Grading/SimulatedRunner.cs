@@ -23,7 +23,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private readonly Linter _linter;
     private readonly TestedFramework _subject;
     private readonly TimeSpan _heartbeatInterval;
-    private FlawedFramework? _framework;
+    private FlawedClient? _framework;
     private StreamShape _shape = StreamShape.Usual;
     private string? _streamId;
     private int _streams;
@@ -116,14 +116,14 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    public void StartFramework() => _framework = new(this, _traits, _store);
+    public void StartFramework() => _framework = _traits.Create(this, _traits, _store);
 
     public Task<LineOutcome> DoAsync(string line)
     {
         switch (line)
         {
             case Step.Work:
-                _framework!.TakeWork();
+                ((FlawedFramework)_framework!).TakeWork();
                 return Task.FromResult(new LineOutcome(null, null));
             default:
                 var reply = _cluster.Apply(new Command.Act(line));

@@ -132,7 +132,7 @@ public sealed class StatedHealthTests
 
     [Theory]
     [InlineData(Bug.None, "Pass")]
-    [InlineData(Bug.RelaunchesWhenSubscribed, "Fail HealthyTaskCopied")]
+    [InlineData(Bug.RelaunchesWhenSubscribed, "Fail JobRepeated")]
     public void A_job_that_ends_during_a_failover_must_not_run_again(Bug bug, string expected)
     {
         var run = Start(new(bug, Purpose.Queue), $"kind = 'queue'\nretries_jobs = true\n{Jobs}");
@@ -143,7 +143,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    public void A_job_that_had_finished_before_a_failover_and_runs_again_is_not_verified()
+    public void A_job_that_had_finished_before_a_failover_must_not_run_again()
     {
         // The first job after the failover has the name of the queue's first job.
         var hasFailedOver = false;
@@ -161,7 +161,8 @@ public sealed class StatedHealthTests
 
         var story = run.Wait(60);
 
-        Assert.Contains("that it meant to run jobs such as work-0 again", story.End);
+        Assert.Equal(Verdict.Fail, story.Verdict);
+        Assert.Equal("work-0 ran again after it had finished", story.End);
 
         string Rename(string work)
         {
@@ -198,29 +199,6 @@ public sealed class StatedHealthTests
 
         Assert.Equal(Verdict.Fail, judgement.Verdict);
         Assert.InRange(run.Runner.Now.TotalSeconds, 150, 220);
-    }
-
-    [Fact]
-    public void A_passing_verdict_names_the_failed_job_whose_retry_was_not_verified()
-    {
-        var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
-        run.AwaitRunningTask();
-
-        Assert.Matches(
-            "not verified: that lost jobs such as work-[0-9]+ ran again$", run.Act(Fail, 30).End);
-    }
-
-    [Fact]
-    public void A_verdict_has_one_clause_for_all_the_jobs_that_one_ratio_has_failed()
-    {
-        var run = Start(new(Bug.DropsFailedWork, Purpose.Queue), Jobs);
-        run.AwaitRunningTask();
-        run.Act("ratio set ratio_task_failed=0.5", 0);
-
-        var ends = Enumerable.Range(0, 120).Select(_ => run.Wait(1).End).ToList();
-
-        Assert.Contains(ends, end => end.Contains("ran again"));
-        Assert.All(ends, end => Assert.DoesNotMatch("ran again.*ran again", end));
     }
 
     [Theory]

@@ -28,6 +28,9 @@ public sealed class FailureSourceTests
         """;
 
     private const string Ends = """
+        [framework]
+        retries_jobs = true
+
         [[task_rule]]
         match = "task(work-1)"
         run_for = "30s"

@@ -67,13 +67,12 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         _pause = TimeSpan.Zero;
     }
 
-    /// <summary>Keeps the baseline from before a failure that the framework has not mended.
-    /// </summary>
-    public void OnFailed(Judge failed)
+    /// <summary>Keeps the baseline from before a failure, unless there is one already.</summary>
+    public void KeepBaselineOf(Judge judge)
     {
         if (!_hasBaseline)
         {
-            Judge = failed;
+            Judge = judge;
             _hasBaseline = true;
             _isDisturbed = true;
         }
@@ -195,8 +194,14 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// tests in turn, each with its own framework.</summary>
     private void ChooseFramework()
     {
-        // A baseline must not be learned from the tasks of a framework that is still recovering.
+        // Jobs need no learning, and only the judge of the stories knows which of them were hit.
         var ofStories = AreStoriesOpen ? judges.All.FirstOrDefault() : null;
+        if (ofStories is { HasJobs: true, Steady.Replicas: 0 })
+        {
+            KeepBaselineOf(ofStories);
+        }
+
+        // A baseline must not be learned from the tasks of a framework that is still recovering.
         if (!_hasBaseline && ofStories is { Problem: not null })
         {
             Judge = null;

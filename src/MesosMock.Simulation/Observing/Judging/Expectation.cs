@@ -40,7 +40,7 @@ internal sealed record Expectation
     /// has stated replicas, and may be until one of them finishes.</summary>
     public bool MayTakeJobsAsServices => !AreAllTasksJobs
         && (Stated.Replicas is not null
-            || !(Seen.HasFinishedJob || IsHealthStated || Stated.RetriesJobs is not null));
+            || !(Seen.HasFinishedJob || IsHealthStated || Stated.SpeaksOfJobs()));
 
     /// <summary>Whether the framework may leave or exit with 0 once its work is done. No run can
     /// show that a queue will never end, so only a stated one must stay.</summary>
@@ -82,11 +82,11 @@ internal sealed record Expectation
         return Services > 0 && !Seen.MayGrow ? design with { Replicas = Services } : design;
     }
 
-    /// <summary>Unless a rule makes some tasks jobs, a statement about retries can only be about
+    /// <summary>Unless a rule makes some tasks jobs, a statement about jobs can only be about
     /// all of them. It does not say whether the work ends.</summary>
     private static FrameworkKind? FindImpliedKind(FrameworkDesign stated, SeenWork seen)
     {
-        if (stated.RetriesJobs is null || seen.HasJobRule)
+        if (!stated.SpeaksOfJobs() || seen.HasJobRule)
         {
             return null;
         }

@@ -30,8 +30,6 @@ internal sealed class JobAccount(JobAccounts accounts)
     private long _retriedJobs;
     private long _lostJobs;
     private long _twiceJobs;
-    private long _finishedTasks;
-    private long _failedTasks;
     private long _killedTasks;
     private long _jobsBeforeStream;
     private int _stream;
@@ -67,8 +65,12 @@ internal sealed class JobAccount(JobAccounts accounts)
     /// batch job is wanted.</summary>
     public List<JobLaunch>? Finished { get; set; }
 
-    /// <summary>How many launches have failed or were lost.</summary>
-    public long FailedTasks => _failedTasks;
+    public int RunningTasks => _live.Count;
+
+    public long FinishedTasks { get; private set; }
+
+    /// <inheritdoc cref="JobsView.FailedTasks"/>
+    public long FailedTasks { get; private set; }
 
     /// <inheritdoc cref="JobIndex.HasOnlyNumbers"/>
     public bool HasOnlyNumbers => Count > 1 && _index.HasOnlyNumbers;
@@ -135,7 +137,7 @@ internal sealed class JobAccount(JobAccounts accounts)
             // The ACCEPT was only delayed, or the framework has sent it again.
             launch.At = task.LaunchedAt;
             launch.WasLost = false;
-            _failedTasks--;
+            FailedTasks--;
             Revive(launch);
         }
         else
@@ -304,7 +306,7 @@ internal sealed class JobAccount(JobAccounts accounts)
             PrecedesNewJobs = Count == _jobsBeforeStream,
             WasAgentLost = first.IsAgentLost,
         };
-        if (repeat.IsUnprovoked && runs)
+        if (repeat.IsUnprovoked && runs && (job.Failed is null || Count < DistinctJobsMin))
         {
             job.Width = Math.Max(job.Width, live.Count(one => one.Stream == _stream) + 1);
             _widthMax = Math.Max(_widthMax, job.Width);
@@ -371,7 +373,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private void OnLost(JobLaunch launch)
     {
         var job = launch.Job;
-        _failedTasks++;
+        FailedTasks++;
         launch.WasLost = true;
         job.Failed = launch;
         job.Unanswered++;
@@ -385,7 +387,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private void OnFinished(JobLaunch launch, Instant now)
     {
         var job = launch.Job;
-        _finishedTasks++;
+        FinishedTasks++;
         _finishedAt = now;
         RunTime = launch.WasLost ? RunTime : now - launch.At;
         Finished?.Add(launch);
@@ -454,9 +456,9 @@ internal sealed class JobAccount(JobAccounts accounts)
         return new(_finishedJobs, _retriedJobs, _lostJobs, _twiceJobs)
         {
             AreAlike = AreAlike,
-            RunningTasks = _live.Count,
-            FinishedTasks = _finishedTasks,
-            FailedTasks = _failedTasks,
+            RunningTasks = RunningTasks,
+            FinishedTasks = FinishedTasks,
+            FailedTasks = FailedTasks,
             KilledTasks = _killedTasks,
             Listed = [.. listed.Select(Describe)],
         };

@@ -30,6 +30,9 @@ internal sealed class JobIndex
     private bool _areAllNumbered = true;
     private bool _hasRenamed;
 
+    // One launch may have a running job's command by chance, but hardly two in a row.
+    private bool _wasLastRenamed;
+
     /// <summary>Whether jobs differ only in a number that may count their launches.</summary>
     public bool HasOnlyNumbers => _areAllNumbered && _byCommand is null;
 
@@ -70,6 +73,7 @@ internal sealed class JobIndex
 
     public void Add(Job job)
     {
+        _wasLastRenamed = false;
         Index(job);
         _recent.Enqueue(job);
         if (_recent.Count > RecentMax)
@@ -88,7 +92,8 @@ internal sealed class JobIndex
             return;
         }
 
-        _hasRenamed |= job.IsLost && signs.Command == job.Signs.Command;
+        _wasLastRenamed = signs.Command == job.Signs.Command;
+        _hasRenamed |= job.IsLost && _wasLastRenamed;
         Remove(job);
         job.Signs = signs;
         Index(job);
@@ -151,7 +156,8 @@ internal sealed class JobIndex
             return null;
         }
 
-        var countsLaunches = _areAllNumbered || _hasRenamed || SharesOwnText(new(job), task);
+        var countsLaunches = _areAllNumbered || _hasRenamed || _wasLastRenamed
+            || SharesOwnText(new(job), task);
         return countsLaunches ? job : null;
     }
 

@@ -24,6 +24,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private TimeSpan _watchesUntil;
     private TimeSpan _watchLimit;
     private Instant _watchedUntil;
+    private bool _awaitsRepeat;
 
     public JobAccount Account => simulator.Observers.Jobs.Of(presence.Framework);
 
@@ -96,6 +97,14 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     }
 
     public void OnSteady() => _steadyAt = simulator.Now;
+
+    /// <summary>Finds nothing at this poll, since no task counts as a job.</summary>
+    public void Clear()
+    {
+        Problem = null;
+        Weakness = null;
+        Owed = [];
+    }
 
     /// <summary>The work of a batch job so far.</summary>
     public JobOutcome DescribeRun(int? exitCode)
@@ -176,9 +185,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _failedAt = null;
         _awaited = null;
         _waitedFor = null;
-        Problem = null;
-        Weakness = null;
-        Owed = [];
+        _awaitsRepeat = false;
+        Clear();
     }
 
     private bool EndsInTime(ClusterTask task)
@@ -264,7 +272,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private Problem? ExamineRepeats(JobRules rules)
     {
         var repeats = GroupRepeats(rules);
-        Weakness ??= repeats[Verdict.Weak].Select(Describe).FirstOrDefault();
+        if (repeats[Verdict.Weak].FirstOrDefault() is { } doubtful)
+        {
+            Weakness ??= Describe(doubtful);
+            AwaitOnce(doubtful);
+        }
+
         if (repeats[Verdict.Fail].FirstOrDefault() is { } harm)
         {
             return Describe(harm) with { IsFinal = true };
@@ -273,6 +286,16 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         return repeats[Verdict.Open].FirstOrDefault() is { } running
             ? Describe(running) with { Kind = ProblemKind.WorkTwice }
             : null;
+    }
+
+    /// <summary>What follows a second run may show that the jobs are not periodic.</summary>
+    private void AwaitOnce(JobRepeat repeat)
+    {
+        if (!_awaitsRepeat && _awaited is not null && repeat.Second.Task is { } task)
+        {
+            _awaitsRepeat = true;
+            _awaited.Add(task);
+        }
     }
 
     private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => Account.Repeats

@@ -36,8 +36,10 @@ internal sealed class JobRules(JobAccount account, FrameworkDesign design, Insta
             return Verdict.Weak;
         }
 
-        var isPeriodic = design.RepeatsJobs ?? job.Finishes > 0;
-        var hadMoreWork = account.Followers > 0 && !isPeriodic;
+        // A periodic job has its next run to show, if its period is shorter than the time limit.
+        var hadMoreWork = job.Finished is { } last
+            ? job.Newest.At - last.At < (design.Timeout ?? Steadiness.RecoveryTimeout)
+            : account.Followers > 0 && design.RepeatsJobs is not true;
         var hasStopped = !hasGoneOn && !HasStatedHealth && (HasLeft || hadMoreWork);
         return design.RetriesJobs is true || hasStopped ? Verdict.Fail : Verdict.Weak;
     }

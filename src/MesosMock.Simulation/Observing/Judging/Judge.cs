@@ -369,7 +369,7 @@ internal sealed class Judge
         }
         else if (Expected.IgnoresJobs || _kinds.TakesJobsAsServices)
         {
-            Jobs.BeginTest(isOfWholeWork: false);
+            Jobs.Clear();
         }
         else
         {
@@ -594,7 +594,7 @@ internal sealed class Judge
         var doubt = _excuses.Find(problem, host, _tasks, tasks, Steady?.Known)
             ?? _excuses.FindWait(problem, Design, agents);
         var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork
-            && !IsWorkStated && Design.RetriesJobs is null;
+            && !IsWorkStated && !Design.SpeaksOfJobs();
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 }

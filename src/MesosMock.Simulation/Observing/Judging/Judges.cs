@@ -70,7 +70,7 @@ internal sealed class Judges(Simulator simulator)
         if (ServesWaits && _watched.FirstOrDefault() is { } tested
             && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
         {
-            Awaited.OnFailed(tested.Judge);
+            Awaited.KeepBaselineOf(tested.Judge);
         }
 
         var shared = ServesWaits ? FindSharedJudge(isBeforeAction: learnsWork) : null;

@@ -62,7 +62,8 @@ internal sealed class TaskSurvey
     /// <inheritdoc cref="ActionStory.Work"/>
     public SeenWork Describe(WorkComparison steady, SeenWork seen)
     {
-        var jobs = Jobs.Where(job => job.State == TaskState.Running);
+        // The failure may have ended some of the jobs by now.
+        var jobs = Jobs.Where(job => job.RanAt is not null);
         var running = seen.HasOnlyJobs ? jobs.Count() : Math.Min(Running, steady.Replicas);
         Instant[] beginnings = [_framework.RegisteredAt, _simulator.Started];
         var subscribed = beginnings.Max();

@@ -115,6 +115,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public bool LacksRunTime { get; init; }
 
+    /// <summary>How many jobs a test lets finish before the failure. It is 0 unless jobs have run
+    /// twice, since the verdict then depends on what they did before.</summary>
+    public int JobsBefore { get; init; }
+
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>
     public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;

@@ -32,6 +32,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private bool _hasUnlistedFailures;
     private SeenWork? _work;
     private bool _hasGrown;
+    private int? _jobsBefore;
+    private bool _hasRepeatedJobs;
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
@@ -218,6 +220,14 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
+    public void OnJobs(JobAccount account)
+    {
+        // Two rounds of jobs show whether they run once.
+        var rounds = 2 * Math.Max(2, account.RunningTasks + 1);
+        _jobsBefore ??= (int)Math.Min(account.FinishedTasks, rounds);
+        _hasRepeatedJobs |= account.Repeats.Any();
+    }
+
     /// <summary>Follows a change from services to jobs, or back.</summary>
     public void OnOtherWork(SeenWork? work)
     {
@@ -319,6 +329,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
             HasMoreHits = Hits.IsPartial,
             LacksRunTime = delay is not null && cause.LacksRunTime,
+            JobsBefore = _hasRepeatedJobs ? _jobsBefore.GetValueOrDefault() : 0,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;

@@ -166,6 +166,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         _isHarmed = false;
         _blamedSince = null;
+        if (judgement.Weakness is not null)
+        {
+            // The weakness has taken the place of the problem.
+            _blamedFor = TimeSpan.Zero;
+        }
+
         var isCalmTimeOver = judgement.Problem is null;
         if (isCalmTimeOver)
         {

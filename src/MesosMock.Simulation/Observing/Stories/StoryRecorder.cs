@@ -537,6 +537,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _stories.Undecided.ForEach(story => story.OnWork(work));
         foreach (var story in _stories.Undecided)
         {
+            if (judges.All.FirstOrDefault() is { } tested)
+            {
+                story.OnJobs(tested.Jobs.Account);
+            }
+
             // A framework that has finished its jobs need not stay for the rest of the failure.
             var ofStory = judges.IsWorkDone ? story.End.Running : running;
             story.OnJudgement(judgement, changedAt, ofStory, _stories.Followed);

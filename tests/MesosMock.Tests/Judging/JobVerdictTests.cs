@@ -1,0 +1,195 @@
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>The table of verdicts on jobs holds alike in a story, its export, a scenario and a
+/// test's wait.</summary>
+public sealed class JobVerdictTests
+{
+    private const string Fail = "tasks force task(state=RUNNING) FAILED --mode one";
+    private const string FailAll = "tasks force task(state=RUNNING) FAILED";
+    private const string Loop = "tasks crash-loop task(map-1) after=1s --for 15s";
+    private const string Disconnect = "frameworks disconnect all";
+    private const string Failover = "master failover --gap 10s";
+    private const string Cut = "agents partition task(state=RUNNING) --mode one --detect 1s";
+    private const string Kill = "agents kill task(state=RUNNING) --mode one --detect 1s";
+    private const string Retries = "retries_jobs = true";
+    private const string Once = "repeats_jobs = false";
+    private const string Repeats = "repeats_jobs = true";
+
+    private static readonly JobDesign Periodic = new(JobHabit.Periodic) { Stages = [3] };
+    private static readonly JobDesign Limited = new() { TriesMax = 3 };
+    private static readonly JobDesign Dropping = new(JobHabit.DropsFailed);
+
+    private static readonly Dictionary<string, Case> Cases = new()
+    {
+        ["retried"] = new(new(), Fail, "Pass"),
+        ["retried, as stated"] = new(new(), Fail, "Pass", $"{Retries}\n{Once}"),
+        ["retried after other jobs"] = new(new() { Backoff = 15 }, Fail, "Pass"),
+        ["a failover"] = new(new(), Failover, "Pass", Once),
+        ["dropped"] = new(Dropping, Fail, "Weak WorkMissing"),
+        ["dropped with its agent"] = new(Dropping, Kill, "Weak WorkMissing"),
+        ["dropped, against the statement"] = new(Dropping, Fail, "Fail WorkMissing", Retries),
+        ["dropped, as stated"] = new(Dropping, Fail, "Pass", "retries_jobs = false"),
+        ["the queue stops"] = new(new(JobHabit.StopsAtFailure), Fail, "Fail WorkMissing"),
+        ["the retry runs again"] = new(new(JobHabit.RepeatsRetried), Fail, "Fail JobRepeated"),
+        ["a long retry runs again"] =
+            new(new(JobHabit.RepeatsRetried), Fail, "Fail JobRepeated", Once) { RunTime = 40 },
+        ["the retry may run again"] = new(new(JobHabit.RepeatsRetried), Fail, "Pass", Repeats),
+        ["two retries"] = new(new(JobHabit.RetriesTwice), Fail, "Fail HealthyTaskCopied"),
+        ["it begins again"] = new(new(JobHabit.BeginsAgainWhenBack), Failover, "Fail JobRepeated"),
+        ["copies"] =
+            new(new(JobHabit.CopiesWhenBack), Disconnect, "Fail HealthyTaskCopied", Repeats)
+            {
+                RunTime = 40,
+            },
+        ["each new job twice"] =
+            new(new(JobHabit.DoublesNewJobsWhenBack), Disconnect, "Fail HealthyTaskCopied"),
+        ["always twice"] = new(new(JobHabit.RepeatsAll), Fail, "Pass"),
+        ["always twice, against the statement"] =
+            new(new(JobHabit.RepeatsAll), Fail, "Fail JobRepeated", Once),
+        ["a returned job is kept"] =
+            new(new(JobHabit.KeepsReturned), $"{Cut} --return-after 8s", "Fail WorkTwice", Retries)
+            {
+                RunTime = 50,
+            },
+        ["a returned job is killed"] =
+            new(new(), $"{Cut} --return-after 8s", "Pass", Once) { RunTime = 50 },
+        ["finished behind a partition"] = new(new(), $"{Cut} --return-after 20s", "Pass", Once),
+        ["periodic"] = new(Periodic with { Period = 10 }, Failover, "Pass"),
+        ["periodic, as stated"] = new(Periodic with { Period = 25 }, Failover, "Pass", Repeats),
+        ["periodic for the first time"] =
+            new(Periodic, "master failover --gap 45s", "Weak JobRepeated") { RunTime = 30 },
+        ["periodic and rare, without retries"] =
+            new(Periodic with { Period = 3600, TriesMax = 1 }, FailAll, "Weak WorkMissing")
+            {
+                Stated = "kind = 'queue'",
+                RunTime = 40,
+            },
+        ["a retry limit"] = new(Limited, Loop, "Weak JobGivenUp", Retries) { RunTime = 40 },
+        ["a speculative copy"] =
+            new(new(JobHabit.Speculates), Fail, "Weak HealthyTaskCopied", Once),
+        ["a stage is computed again"] =
+            new(new(JobHabit.RecomputesStage), Kill, "Weak JobRepeated", Once),
+        ["a batch job ends"] = new(new() { Stages = [12] }, Fail, "Pass"),
+        ["a batch job drops its last jobs"] =
+            new(Dropping with { Stages = [3] }, FailAll, "Fail") { RunTime = 40 },
+        ["a batch job gives up"] =
+            new(Limited with { Stages = [3] }, Loop, "Weak JobGivenUp") { RunTime = 40 },
+    };
+
+    public static TheoryData<string> Names => [.. Cases.Keys];
+
+    [SampledTheory(4)]
+    [MemberData(nameof(Names))]
+    public async Task All_ways_of_judging_jobs_give_the_verdict_of_the_table(string name)
+    {
+        var row = Cases[name];
+        var lines = row.Failure.Split(';');
+        var run = row.Start();
+        Array.ForEach(lines, line => run.Act(line, 0));
+        var story = run.Wait(170);
+        var export = run.Export();
+
+        var test = row.Start();
+        var action = test.Journal.Last + 1;
+        Array.ForEach(lines, line => test.Act(line, 0));
+        Judgement[] judgements =
+        [
+            story.Judgement!,
+            await PlayAsync(export, row),
+            await PlayAsync(row.Scenario, row),
+            test.Ask(new() { Timeout = TimeSpan.FromMinutes(2), Action = action }),
+        ];
+
+        var verdicts = judgements
+            .Select(one => $"{one.Verdict} {(one.Problem ?? one.Weakness)?.Kind}").ToList();
+        Assert.True(
+            verdicts.TrueForAll(one => one.StartsWith(row.Expected, StringComparison.Ordinal)),
+            $"{string.Join(" | ", verdicts)}; {story.End}\n{export}");
+    }
+
+    [Theory]
+    [InlineData("dropped", "^map-[0-9]+ did not run again; state retries_jobs$")]
+    [InlineData("always twice", "^recovered after .*; [0-9]+ finished jobs ran again$")]
+    [InlineData("a retry limit", "^it gave up map-1 after 3 tries")]
+    public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
+        Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);
+
+    [Theory]
+    [InlineData(JobHabit.None, "Pass")]
+    [InlineData(JobHabit.DropsFailed, "Weak")]
+    [InlineData(JobHabit.RepeatsRetried, "Fail")]
+    public async Task The_story_of_a_ratio_and_its_export_follow_the_table(
+        JobHabit habit, string expected)
+    {
+        var row = new Case(new(habit) { Backoff = 2 }, Fail, expected);
+        var run = row.Start();
+
+        var story = run.Act("ratio set ratio_task_failed=0.2", 100);
+        var export = run.Export(story.Sequence);
+        var replay = await PlayAsync(export, row);
+
+        Assert.True(
+            $"{story.Verdict} {replay.Verdict}" == $"{expected} {expected}",
+            $"{story.Verdict} {replay.Verdict} {story.End}\n{export}");
+    }
+
+    [Fact]
+    public void A_lost_job_does_not_count_against_the_next_test()
+    {
+        var run = Cases["dropped"].Start();
+
+        var first = run.ExpectRecovery(10, Fail);
+        var second = run.ExpectRecovery(60, Disconnect);
+
+        Assert.Equal((Verdict.Weak, Verdict.Pass), (first.Verdict, second.Verdict));
+    }
+
+    [Fact]
+    public void A_job_that_one_failure_has_repeated_does_not_excuse_the_next()
+    {
+        var run = Cases["the retry runs again"].Start();
+
+        var first = run.Act(Fail, 40);
+        run.AwaitRunningTask();
+        var second = run.Act(Fail, 40);
+
+        Assert.Equal((Verdict.Fail, Verdict.Fail), (first.Verdict, second.Verdict));
+    }
+
+    private static async Task<Judgement> PlayAsync(string scenario, Case row)
+    {
+        var result = await HandRun.PlayAsync(scenario, row.Design.ToTraits());
+        return result.Steps.Last(step => step.Verdict == result.Verdict).Judgement;
+    }
+
+    private sealed record Case(
+        JobDesign Design, string Failure, string Expected, string Stated = "")
+    {
+        public int RunTime { get; init; } = 6;
+
+        public string Scenario => $$"""
+            seed = 1
+            step = [
+              { wait = 'steady', within = '60s' },
+              { after = '5s', when = 'count(task(state=RUNNING)) > 0', do = ['{{Lines}}'] },
+              { expect = 'steady', within = '35s', late = '125s' },
+            ]
+            [cluster]
+            {{JobAccountTests.ClusterOf($"{RunTime}s", Stated)}}
+            """;
+
+        private string Lines => Failure.Replace(";", "', '");
+
+        public HandRun Start()
+        {
+            var scenario = ScenarioReader.Read("a.toml", Scenario, ScenarioOverrides.None).Scenario;
+            var run = new HandRun(Design.ToTraits(), scenario!.Server, seconds: 0);
+            run.Runner.ShowsProcess = true;
+            run.Wait(18);
+            run.AwaitRunningTask();
+            return run;
+        }
+    }
+}
