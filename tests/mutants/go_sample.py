@@ -7,10 +7,10 @@ from pathlib import Path
 from mutant import HERE, SAMPLES, Edit, Mutant, apply_edits
 
 
-def list_mutants() -> list[Mutant]:
-    with SAMPLES["go"].open("rb") as source:
+def list_mutants(sample: str) -> list[Mutant]:
+    with SAMPLES[sample].open("rb") as source:
         output = subprocess.check_output(["go", "run", "edits.go"], stdin=source, cwd=HERE)
-    return apply_edits("go", [Edit(**fields) for fields in json.loads(output)])
+    return apply_edits(sample, [Edit(**fields) for fields in json.loads(output)])
 
 
 def build(source: Path) -> list[str]:

@@ -42,6 +42,14 @@ class Outcome(StrEnum):
 
 
 @dataclass
+class Framework:
+    """A mutant that is ready to run."""
+
+    command: list[str]
+    statement: tuple[str, ...]  # the options that tell grade its design
+
+
+@dataclass
 class Result:
     """What one stage says of one mutant."""
 
@@ -88,7 +96,7 @@ class Grader:
         rows = [line.split() for line in lines if line[:1].isalpha()]
         return [(row[0], row[1]) for row in rows]
 
-    def grade(self, framework: list[str], folder: Path, stage: str, checks: list[str]) -> Result:
+    def grade(self, framework: Framework, folder: Path, stage: str, checks: list[str]) -> Result:
         """Runs the checks, and repeats those that get no verdict."""
         runs: list[Result] = []
         for attempt in range(1, TRIES_MAX + 1):
@@ -109,7 +117,7 @@ class Grader:
         return result
 
     def grade_once(
-        self, framework: list[str], folder: Path, name: str, stage: str, checks: list[str]
+        self, framework: Framework, folder: Path, name: str, stage: str, checks: list[str]
     ) -> Result:
         began = time.monotonic()
         processor_seconds = self.run(self.command_of(framework, name, stage, checks), folder, name)
@@ -122,15 +130,15 @@ class Grader:
         return result
 
     def command_of(
-        self, framework: list[str], name: str, stage: str, checks: list[str]
+        self, framework: Framework, name: str, stage: str, checks: list[str]
     ) -> list[str]:
         return [
             *(self.program, "grade", "--profile", profile_of(stage), "--only", ",".join(checks)),
-            *("--kind", "service", "--replicas", "3", "--timeout", "40s"),
+            *(*framework.statement, "--timeout", "40s"),
             *("--jobs", str(len(checks)), "--json-file", f"{name}.json", "--output", name),
             *("--env", "MESOSMOCK_STATE_DIR={state_dir}"),
             # A mutant in a hot loop must not starve the mocks.
-            *("--", "nice", "-n", "5", *framework, "{url}"),
+            *("--", "nice", "-n", "5", *framework.command, "{url}"),
         ]
 
     def run(self, command: list[str], folder: Path, name: str) -> float:
@@ -230,9 +238,10 @@ def judge(report: Report, stage: str) -> Result:
 
 
 def findings_of(report: Report) -> list[Report]:
-    """A check that only ran because another builds on it is in `not_counted`."""
+    """The failed checks, and then the weak ones."""
+    # A check that only ran because another builds on it is in `not_counted`.
     checks = report.get("checks", []) + report.get("not_counted", [])
-    return [check for check in checks if check["verdict"] in ("fail", "weak")]
+    return [check for word in ("fail", "weak") for check in checks if check["verdict"] == word]
 
 
 def was_too_slow(report: Report) -> bool:

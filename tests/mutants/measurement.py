@@ -11,10 +11,13 @@ from pathlib import Path
 
 import go_sample
 import python_sample
-from grading import Grader, Outcome, Result, StoppedError
-from mutant import SAMPLES, Mutant
+from grading import Framework, Grader, Outcome, Result, StoppedError
+from mutant import HERE, SAMPLES, Mutant
 
-BUILDERS = {"python": python_sample.build, "go": go_sample.build}
+BUILDERS = {".py": python_sample.build, ".go": go_sample.build}
+SERVICE = ("--kind", "service", "--replicas", "3")
+QUEUE = ("--config", str(HERE / "queue.toml"))
+STATEMENTS = {"python": SERVICE, "go": SERVICE, "jobs": QUEUE}
 
 # A mock and its framework need most of their processor time when they start.
 START_SECONDS_PER_CHECK = 0.25
@@ -108,8 +111,9 @@ class Stage:
         return trial
 
 
-def build(trial: Trial) -> list[str]:
+def build(trial: Trial) -> Framework:
     trial.folder.mkdir(parents=True, exist_ok=True)
     trial.source_file.write_bytes(trial.mutant.source)
     (trial.folder / "id.txt").write_text(f"{trial.mutant.id}\n")
-    return BUILDERS[trial.mutant.sample](trial.source_file)
+    command = BUILDERS[trial.source_file.suffix](trial.source_file)
+    return Framework(command, STATEMENTS[trial.mutant.sample])

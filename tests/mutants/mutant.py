@@ -10,6 +10,7 @@ HERE = Path(__file__).resolve().parent
 SAMPLES = {
     "python": HERE.parents[1] / "samples/python/framework.py",
     "go": HERE.parents[1] / "samples/go/framework.go",
+    "jobs": HERE.parents[1] / "samples/python/jobs.py",
 }
 ID_TEXT_MAX = 56
 

@@ -1,4 +1,4 @@
-"""Finds the mutants of the Python sample, and runs one."""
+"""Finds the mutants of a Python sample, and runs one."""
 
 import ast
 import sys
@@ -24,8 +24,8 @@ SIMPLE_STATEMENTS = (
 )
 
 
-def list_mutants() -> list[Mutant]:
-    source = SAMPLES["python"].read_bytes()
+def list_mutants(sample: str) -> list[Mutant]:
+    source = SAMPLES[sample].read_bytes()
     edits = []
     for function in functions_of(ast.parse(source)):
         for statement in statements_of(function):
@@ -35,7 +35,7 @@ def list_mutants() -> list[Mutant]:
             start, end = span_of(condition, source)
             negation = f"(not ({source[start:end].decode()}))"
             edits.append(Edit(function.name, "negate", start, end, negation))
-    return [mutant for mutant in apply_edits("python", edits) if compiles(mutant)]
+    return [mutant for mutant in apply_edits(sample, edits) if compiles(mutant)]
 
 
 def build(source: Path) -> list[str]:

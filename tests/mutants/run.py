@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Mutates two samples, and measures how many of the harmful mutants `mesosmock grade` finds.
+"""Mutates three samples, and measures how many of the harmful mutants `mesosmock grade` finds.
 
 docs/contributing/MEASURING.md describes the method. The exit code is 1 if a harmful mutant
 survives or survivors.toml lists an unknown id, 2 for an error, and 4 if a mutant stays unclear.
@@ -24,16 +24,16 @@ from measurement import Stage, Trial
 from mutant import HERE, SAMPLES, Mutant
 from summary import describe_mutant, describe_shares, describe_trial
 
-LISTERS = {"python": python_sample.list_mutants, "go": go_sample.list_mutants}
+LISTERS = {".py": python_sample.list_mutants, ".go": go_sample.list_mutants}
 SURVIVORS = HERE / "survivors.toml"
 
 
 def main() -> int:
     options = parse_options()
-    samples = [options.sample] if options.sample else list(SAMPLES)
-    mutants = [mutant for sample in samples for mutant in LISTERS[sample]()]
+    samples = [sample for sample in SAMPLES if not options.sample or sample in options.sample]
+    mutants = [mutant for sample in samples for mutant in LISTERS[SAMPLES[sample].suffix](sample)]
     reasons = read_reasons()
-    unknown_ids = find_unknown_ids(reasons, mutants, options.sample)
+    unknown_ids = find_unknown_ids(reasons, mutants, samples)
     for unknown_id in unknown_ids:
         print(f"{SURVIVORS.name} lists a mutant that does not exist: {unknown_id}")
 
@@ -60,7 +60,7 @@ def parse_options() -> argparse.Namespace:
     add("--program", default=program, help="default: $MESOSMOCK_PROGRAM, or mesosmock")
     add("--output", type=Path, default=Path("mutants-output"), help="default: %(default)s")
     add("--list", action="store_true", help="list the mutants, and grade none")
-    add("--sample", choices=SAMPLES)
+    add("--sample", action="append", choices=SAMPLES, help="may be repeated; default: all")
     add("--only", action="append", metavar="TEXT", help="ids with this text; may be repeated")
     add("--draw", type=positive, metavar="N", help="N mutants, from each sample in turn")
     add("--seed", type=int, default=1, help="of --draw; default: %(default)s")
@@ -103,11 +103,11 @@ def read_reasons() -> dict[str, str]:
 
 
 def find_unknown_ids(
-    reasons: dict[str, str], mutants: list[Mutant], sample: str | None
+    reasons: dict[str, str], mutants: list[Mutant], samples: list[str]
 ) -> list[str]:
     known = {mutant.id for mutant in mutants}
-    prefix = f"{sample} " if sample else ""
-    return [listed for listed in reasons if listed.startswith(prefix) and listed not in known]
+    others = tuple(f"{sample} " for sample in SAMPLES if sample not in samples)
+    return [listed for listed in reasons if not listed.startswith(others) and listed not in known]
 
 
 def choose(
