@@ -22,6 +22,9 @@ STATEMENTS = {"python": SERVICE, "go": SERVICE, "jobs": QUEUE}
 # A mock and its framework need most of their processor time when they start.
 START_SECONDS_PER_CHECK = 0.25
 
+# Many mutants spin or flood in baseline, and its findings are not tried again alone.
+WIDTH_MAX = 48
+
 
 @dataclass
 class Trial:
@@ -88,7 +91,8 @@ class Stage:
         self.name = name
         self.grader = grader
         self.checks = grader.checks_of(name)
-        self.width = max(1, parallel * len(grader.checks_of("quick")) // len(self.checks))
+        mocks = parallel * len(grader.checks_of("quick"))
+        self.width = min(max(1, mocks // len(self.checks)), WIDTH_MAX)
         self.turn = threading.Lock()
 
     def run(self, trials: list[Trial], on_result: Callable[[Trial], None]) -> None:
