@@ -11,7 +11,10 @@ internal static class ExpectationCopies
         var id = codec.TextOrNull(source?.Framework?.Value);
         return new(
             id is null ? null : new FrameworkId(id),
-            codec.Part(source?.Work, StoryCopies.CopyWork));
+            codec.Part(source?.Work, StoryCopies.CopyWork))
+        {
+            Jobs = codec.PartOrNull(source?.Jobs, JobCopies.CopyJobs),
+        };
     }
 
     public static FrameworkDesign CopyDesign(ViewCodec codec, FrameworkDesign? source) => new()
@@ -25,6 +28,7 @@ internal static class ExpectationCopies
         UnreachableWait = codec.NumberOrNull(source?.UnreachableWait),
         CalmTime = codec.Number(source?.CalmTime),
         Timeout = codec.NumberOrNull(source?.Timeout),
+        RepeatsJobs = codec.FlagOrNull(source?.RepeatsJobs),
     };
 
     /// <summary>An older mock sends its statements only as keys of its configuration.</summary>
