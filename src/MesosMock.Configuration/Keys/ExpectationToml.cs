@@ -16,7 +16,8 @@ internal static class ExpectationToml
             var path = key == RunTimes.Key ? runTimePath : $"{FrameworkDesign.Table}.{key}";
             var isUnstated = text == FrameworkDesign.Unstated;
             var isBare = !isUnstated
-                && key is FrameworkDesign.ReplicasKey or FrameworkDesign.RetriesJobsKey;
+                && key is FrameworkDesign.ReplicasKey or FrameworkDesign.RetriesJobsKey
+                    or FrameworkDesign.RepeatsJobsKey;
             if (!isUnstated || document.Find(path.Split('.')) is not null)
             {
                 keys.Add(KeyValuePair.Create(path, isBare ? text : TomlText.Quote(text)));

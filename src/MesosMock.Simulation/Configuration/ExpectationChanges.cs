@@ -94,6 +94,11 @@ internal sealed record ExpectationKey(
             isRetried => isRetried ? "true" : "false",
             (design, value) => design with { RetriesJobs = value }),
         OfDesign(
+            FrameworkDesign.RepeatsJobsKey,
+            TextTypes.Boolean,
+            isRepeated => isRepeated ? "true" : "false",
+            (design, value) => design with { RepeatsJobs = value }),
+        OfDesign(
             FrameworkDesign.TimeoutKey,
             TextTypes.DurationBetween(FrameworkDesign.TimeoutMin, FrameworkDesign.TimeoutMax),
             DurationText.Format,

@@ -43,13 +43,15 @@ public sealed class SavedSettingsTests
     {
         using var file = new TemporaryFile("# mine\n[framework]\nreplicas = 3 # web\n");
 
-        SaveExpectation(file.Path, "run_for=5s kind=queue retries_jobs=true timeout=10s");
+        SaveExpectation(
+            file.Path, "run_for=5s kind=queue retries_jobs=true repeats_jobs=false timeout=10s");
 
         var cluster = ConfigurationLoader.Load(file.Path, []).Settings!.Cluster;
         var expected = new FrameworkDesign
         {
             Kind = FrameworkKind.Queue,
             RetriesJobs = true,
+            RepeatsJobs = false,
             Timeout = TimeSpan.FromSeconds(10),
         };
         Assert.Equal(expected, cluster.Design);

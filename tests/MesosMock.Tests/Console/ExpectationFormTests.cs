@@ -20,11 +20,23 @@ public sealed class ExpectationFormTests
     [Fact]
     public void The_form_sends_only_what_the_user_has_changed()
     {
-        var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab 9 s Enter");
+        var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab Tab 9 s Enter");
 
         Assert.Equal(["expect set replicas=4 timeout=9s"], console.Lines);
         Assert.Contains("expects 4 services back within 9 s", console.Screen);
         Assert.DoesNotContain("4 (guessed)", console.Press("V").Screen);
+    }
+
+    [Fact]
+    public void The_form_states_whether_jobs_are_repeated_and_takes_that_back()
+    {
+        const string Field = "V Tab Tab Tab Tab";
+
+        var console = new PlayedConsole()
+            .Press($"{Field} y e s Enter {Field} n o Enter {Field} Backspace Enter");
+
+        string[] values = ["true", "false", "auto"];
+        Assert.Equal(values.Select(value => $"expect set repeats_jobs={value}"), console.Lines);
     }
 
     [Fact]

@@ -9,7 +9,7 @@ internal static class ExpectationForm
     private const string Default = " (default)";
     private const string Yes = "yes";
     private const string No = "no";
-    private const string NotChecked = "not checked";
+    private const string NotStated = "not stated";
 
     public static void Open(ConsoleContext context)
     {
@@ -26,10 +26,12 @@ internal static class ExpectationForm
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
         }
 
-        var isWaiting = ExpectationKeys.HasLastingProblem(context);
+        var offered = ExpectationKeys.HasLastingProblem(context)
+            ? FrameworkDesign.TimeoutKey
+            : ExpectationKeys.FindDecidingKey(view);
         context.Open(new Form("what the mock expects", fields, texts => Send(rows, texts, context))
         {
-            First = isWaiting ? rows.Length - 1 : 0,
+            First = Math.Max(0, Array.FindIndex(rows, row => row.Key == offered)),
         });
     }
 
@@ -42,12 +44,6 @@ internal static class ExpectationForm
             rules.TakeWhile(rule => !RunTimes.CoversAll(rule)).Any(rule => rule.RunFor is not null);
         var label = view.Options.RunsTasks ? "tasks are ended after" : "tasks finish after";
         var limit = DurationText.Format(expectation.Timeout);
-        var retries = stated.RetriesJobs switch
-        {
-            true => Yes,
-            false => No,
-            null => NotChecked,
-        };
         var runTimeHelp = view.Options.RunsTasks
             ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
             : "a time such as 5s, or never to keep them running; a task rule comes first";
@@ -67,8 +63,12 @@ internal static class ExpectationForm
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
                 "jobs are retried",
-                "yes: a failed or lost job must run again; no: it need not",
-                Mark(retries, stated.RetriesJobs is not null, Default))),
+                "yes: a lost job must run again; no: it need not; empty: a lost job is weak",
+                WordOf(stated.RetriesJobs))),
+            new(FrameworkDesign.RepeatsJobsKey, new(
+                "jobs are repeated",
+                "yes: a finished job may run again; no: that fails; empty: the mock guesses",
+                WordOf(stated.RepeatsJobs))),
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit",
                 "such as 10s: a longer recovery fails; one above a quarter of it is weak",
@@ -78,6 +78,13 @@ internal static class ExpectationForm
         static string Mark(string value, bool isStated, string mark) =>
             isStated ? value : value + mark;
     }
+
+    private static string WordOf(bool? statement) => statement switch
+    {
+        true => Yes,
+        false => No,
+        null => NotStated,
+    };
 
     private static void Send(Row[] rows, IReadOnlyList<string> texts, ConsoleContext context)
     {
@@ -123,12 +130,13 @@ internal static class ExpectationForm
     private static string ValueOf(Row row, string text)
     {
         var value = text.Replace(Guessed, "").Replace(Default, "").ToLowerInvariant();
+        var isYesOrNo = row.Key is FrameworkDesign.RetriesJobsKey or FrameworkDesign.RepeatsJobsKey;
         return (row.Key, value) switch
         {
             (RunTimes.Key, "") => RunTimes.Format(RunTimes.Endless),
-            (_, "") or (FrameworkDesign.RetriesJobsKey, NotChecked) => FrameworkDesign.Unstated,
-            (FrameworkDesign.RetriesJobsKey, Yes) => "true",
-            (FrameworkDesign.RetriesJobsKey, No) => "false",
+            (_, "" or NotStated) => FrameworkDesign.Unstated,
+            (_, Yes) when isYesOrNo => "true",
+            (_, No) when isYesOrNo => "false",
             _ => value,
         };
     }

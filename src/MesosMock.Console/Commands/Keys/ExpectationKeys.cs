@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The key of the form with the mock's expectation, and the hints that offer it.</summary>
@@ -19,10 +21,41 @@ internal static class ExpectationKeys
         && problem.Length >= LongProblem * view.Clock.Speed
         && left > LongProblem;
 
-    /// <summary>The hint for a user who would otherwise wait in vain; null for none.</summary>
+    /// <summary>The unstated key that would make the newest story a pass or a failure; null unless
+    /// that story is weak for a lost or repeated job.</summary>
+    public static string? FindDecidingKey(ClusterView view)
+    {
+        if (view.StoriesByLastAction is not [.., { Verdict: Verdict.Weak } story])
+        {
+            return null;
+        }
+
+        var stated = view.Options.Design;
+        return story.Judgement?.Weakness?.Guess switch
+        {
+            Guess.RetriesJobs when stated.RetriesJobs is null => FrameworkDesign.RetriesJobsKey,
+            Guess.RunsJobsOnce when stated.RepeatsJobs is null => FrameworkDesign.RepeatsJobsKey,
+            _ => null,
+        };
+    }
+
+    /// <summary>The hint for a user who would otherwise wait in vain, or get no clear verdict; null
+    /// for none.</summary>
     public static ToneText? SuggestUrgently(ConsoleContext context)
     {
-        if (!CanChange(context) || context.View is not { } view)
+        if (context.IsReadOnly || context.View is not { } view)
+        {
+            return null;
+        }
+
+        // A batch job may have left by now. The statement then counts for its replay.
+        if (context.Checks.Playing is null && FindDecidingKey(view) is { } key)
+        {
+            var what = key == FrameworkDesign.RetriesJobsKey ? "retried" : "repeated";
+            return HintWithReplay($"states whether jobs are {what}", context);
+        }
+
+        if (!CanChange(context))
         {
             return null;
         }
@@ -31,11 +64,7 @@ internal static class ExpectationKeys
         var followsLimit = context.Checks.Playing is null or { Entry.IsReplay: true };
         if (followsLimit && HasLastingProblem(context))
         {
-            var line = new TextLine()
-                .Add(SchedulerKeys.Hint(context, (Name, "shortens the time limit")));
-            return view.Scheduler is null
-                ? line.Finish()
-                : line.Add(SchedulerKeys.HintBeforeVerdict(context)).Finish();
+            return HintWithReplay("shortens the time limit", context);
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
@@ -53,6 +82,14 @@ internal static class ExpectationKeys
             ? SchedulerKeys.Hint(
                 context, (Name, "changes what the mock expects, and how long tasks run"))
             : null;
+
+    private static ToneText HintWithReplay(string text, ConsoleContext context)
+    {
+        var line = new TextLine().Add(SchedulerKeys.Hint(context, (Name, text)));
+        return context.View?.Scheduler is null
+            ? line.Finish()
+            : line.Add(SchedulerKeys.HintBeforeVerdict(context)).Finish();
+    }
 
     private static bool CanChange(ConsoleContext context) =>
         !context.IsReadOnly && context.View?.Tested?.Framework is not null;

@@ -14,6 +14,9 @@ internal static class ExpectationText
     {
         { IsHealthStated: true } => "expects the stated health",
         { Services: > 0 and var count } => $"expects {Counts.Of(count, "service")} back",
+        { IsOfJobs: true, Stated: { RetriesJobs: true, RepeatsJobs: false } } =>
+            "expects each job done once",
+        { IsOfJobs: true, Stated.RepeatsJobs: false } => "expects no job twice, and calm",
         { IsOfJobs: true, Stated.RetriesJobs: true } => "expects failed jobs retried",
         { IsOfJobs: true, Stated.RetriesJobs: false } => "expects no retries, and calm",
         { IsOfJobs: true } => "expects jobs to go on",
