@@ -165,7 +165,8 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     {
         var map = app.Context.Keys;
         var all = app.Bindings;
-        var hints = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
+        var hints = all.Where(binding => (binding.FindWord() ?? binding.Word).Length > 0)
+            .Where(binding => binding.Applies())
             .Select(binding => new KeyHint(binding, map.KeysOf(binding, all).FirstOrDefault("")))
             .Where(hint => hint.Key.Length > 0)
             .ToList();

@@ -13,9 +13,10 @@ internal sealed class PlayedConsole
         Bug bug = Bug.None,
         int agents = 3,
         Theme? theme = null,
-        bool isAscii = false)
+        bool isAscii = false,
+        FrameworkTraits? traits = null)
     {
-        Run = new(new(bug), agents);
+        Run = new(traits ?? new(bug), agents);
         Terminal = new(width, height, isAscii, theme);
         Terminal.App.Context.Sources.Journal = Run.Journal;
         Wait(0);

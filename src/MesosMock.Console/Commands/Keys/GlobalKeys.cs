@@ -30,7 +30,7 @@ internal static class GlobalKeys
             ActiveChangeMenu.Open),
         new(Stories, "W", "stories", "shows what followed each action",
             context => context.Open(new StoriesPage(context))),
-        new(Export, "E", "export test", "writes the failed story, or the whole run, as a test",
+        new(Export, "E", "export test", "writes the failed or weak story, or the run, as a test",
             _ => app.Commands.Run(ScenarioExport.Command)),
         new("pause", ",", "pause time", BreakKeys.PauseHelp, BreakKeys.PauseOrGoOn),
         new("step", ";", "step time", BreakKeys.StepHelp, BreakKeys.Step),

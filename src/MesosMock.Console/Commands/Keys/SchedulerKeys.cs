@@ -9,7 +9,7 @@ internal static class SchedulerKeys
 
     public static KeyBinding[] Create() =>
     [
-        new(Replay, ".", "", "plays the failed story again, with a fresh cluster and framework",
+        new(Replay, ".", "", "plays the failed or weak story again, from a fresh start",
             PlayAgain),
         new(Output, "o", "", "shows the framework's output", ShowOutput)
         {

@@ -47,6 +47,9 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         return best;
     }
 
+    public static bool Fit(int count, int columns, Size room) =>
+        SizeOf(count, columns, room).Height >= HeightMin;
+
     public void Draw(int columns, Rectangle area)
     {
         var size = SizeOf(data.Agents.Count, columns, area.Size);
@@ -118,9 +121,14 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var beyondLimit = Math.Max(0, agent.Tasks.Count - BoardData.TasksMax);
         var unlisted = agent.UnknownTaskCount - agent.UnknownTasks.Count;
         var hidden = all.Count - shown.Count + beyondLimit + unlisted;
-        if (hidden > 0)
+        if (hidden > 0 && inner.Bottom < picture.Size.Height)
         {
             picture.Put(inner.X + 1, inner.Bottom, Tone.Dim, $" +{hidden:N0} more ");
+        }
+        else if (hidden > 0)
+        {
+            var count = $" +{hidden:N0} ";
+            picture.Put(inner.Right - count.Length, card.Y, Tone.Dim, count);
         }
     }
 

@@ -2,8 +2,8 @@ using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws the top of the board: frameworks, ratios, running tasks over time, and masters.
-/// </summary>
+/// <summary>Draws the top of the board: frameworks, ratios, running tasks over time, jobs and
+/// masters.</summary>
 internal sealed class BoardHead(ConsoleSources sources)
 {
     private const int GraphWidth = 30;
@@ -76,6 +76,12 @@ internal sealed class BoardHead(ConsoleSources sources)
         }
 
         var rows = 1 + DrawExpectation(picture, view, x, end);
+        if (view.Tested?.Jobs is { } jobs)
+        {
+            DrawJobs(picture, jobs, rows);
+            rows++;
+        }
+
         if (view.Master.All.Count > 1)
         {
             DrawMasters(picture, view, rows);
@@ -125,6 +131,31 @@ internal sealed class BoardHead(ConsoleSources sources)
         var names = SafeText.Of(string.Join(", ", view.UnknownFrameworks.Take(3)));
         var owners = names.Length > 0 ? $" ({names})" : "";
         return $"{tasks} on, unknown to the master{owners}";
+    }
+
+    private static void DrawJobs(BoardPicture picture, JobsView jobs, int y)
+    {
+        const string More = " (select for more)";
+        const string Advice = $"; {JobsText.Advice}";
+        var line = new TextLine();
+        foreach (var (text, isWarning) in JobsText.PartsOf(jobs))
+        {
+            line.Add(isWarning ? Tone.Lost : Tone.Text, text);
+        }
+
+        var room = picture.Size.Width - line.Span.Length;
+        var hasMore = jobs.AreAlike || jobs.Listed.Count > 0;
+        if (jobs.AreAlike && Advice.Length < room)
+        {
+            line.Add(Tone.Dim, Advice);
+        }
+        else if (hasMore && More.Length < room)
+        {
+            line.Add(Tone.Dim, More);
+        }
+
+        var target = new BoardTarget(BoardKind.Jobs, Id: "");
+        picture.Put(new BoardSpot(target, X: 0, y, picture.Size.Width, Row: 0), line);
     }
 
     private static void DrawMasters(BoardPicture picture, ClusterView view, int y)

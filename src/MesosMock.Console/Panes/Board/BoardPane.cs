@@ -33,7 +33,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     public override TargetKind? Targets => _cursor.Kind switch
     {
-        BoardKind.Nothing => null,
+        BoardKind.Nothing or BoardKind.Jobs => null,
         BoardKind.Framework => TargetKind.Framework,
         BoardKind.Task => TargetKind.Task,
         BoardKind.Offers => TargetKind.Offer,
@@ -68,7 +68,7 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     private IReadOnlyList<AgentView> Agents => _cursor.Kind switch
     {
         BoardKind.Group => _groups?.Find(_cursor.Id)?.Agents ?? [],
-        BoardKind.Nothing or BoardKind.Framework => [],
+        BoardKind.Nothing or BoardKind.Framework or BoardKind.Jobs => [],
         _ => CursorAgent is { } agent ? [agent] : [],
     };
 
@@ -184,7 +184,10 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         {
             TakesOnlyFreeKeys = true,
         },
-        new("open", "Enter", "", "explains the state; lists a group's agents, or offers", Open),
+        new("open", "Enter", "", "explains the state; lists a group's agents, offers or jobs", Open)
+        {
+            FindWord = () => _cursor.Kind == BoardKind.Jobs ? "list jobs" : null,
+        },
         KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
         KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
@@ -259,9 +262,14 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
         var top = _head.Draw(picture, data.View);
         var area = new Rectangle(0, top, size.Width, size.Height - top);
-        if (AgentCards.FindColumns(data.Agents.Count, area.Size) is { } columns)
+
+        // The line of jobs must not rearrange the cards. If they need its row, the last ones do
+        // without their bottom border.
+        var usual = data.View.Tested?.Jobs is null ? area : area with { Height = area.Height + 1 };
+        if (AgentCards.FindColumns(data.Agents.Count, usual.Size) is { } columns)
         {
-            new AgentCards(picture, data, _task).Draw(columns, area);
+            var room = AgentCards.Fit(data.Agents.Count, columns, area.Size) ? area : usual;
+            new AgentCards(picture, data, _task).Draw(columns, room);
         }
         else if (data.Agents.Count > 0)
         {
@@ -409,6 +417,9 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
                 break;
             case BoardKind.Framework when view.FindFramework(new(_cursor.Id)) is { } framework:
                 Explanations.OfFramework(framework, view, context);
+                break;
+            case BoardKind.Jobs when view.Tested?.Jobs is { } jobs:
+                context.Open(JobsPage.Of(jobs));
                 break;
             case BoardKind.Group:
                 context.Open(new TextPage(_cursor.Id, Describe(Agents)));

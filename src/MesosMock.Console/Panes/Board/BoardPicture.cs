@@ -135,6 +135,9 @@ internal enum BoardKind
 {
     Nothing,
     Framework,
+
+    /// <summary>The cursor is on the line that counts the jobs.</summary>
+    Jobs,
     Group,
     Agent,
     Task,

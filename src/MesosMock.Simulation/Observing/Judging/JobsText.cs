@@ -1,0 +1,106 @@
+using System.Globalization;
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The words for an account of jobs. Names and ids are the framework's own text, so the
+/// caller escapes them.</summary>
+internal static class JobsText
+{
+    public const string Advice = "give each job its own name or command";
+
+    private const int NamesMax = 3;
+
+    /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost, 0 twice</c>.</summary>
+    public static string Of(JobsView jobs)
+    {
+        var line = string.Concat(PartsOf(jobs).Select(part => part.Text));
+        return jobs.AreAlike ? $"{line}; {Advice}" : line;
+    }
+
+    /// <summary>The line without <see cref="Advice"/>, for a screen that has colours.</summary>
+    public static (string Text, bool IsWarning)[] PartsOf(JobsView jobs)
+    {
+        if (jobs.AreAlike)
+        {
+            var tasks = $"{jobs.FinishedTasks} finished, {jobs.FailedTasks} failed";
+            return [($"jobs cannot be told apart; tasks: {tasks}", false)];
+        }
+
+        return
+        [
+            ($"jobs: {jobs.Finished} finished, {jobs.Retried} retried, ", false),
+            ($"{jobs.Lost} lost", jobs.Lost > 0),
+            (", ", false),
+            ($"{jobs.Twice} twice", jobs.Twice > 0),
+        ];
+    }
+
+    /// <summary>The line, and the names of a few lost or repeated jobs.</summary>
+    public static string WithNames(JobsView jobs) => Of(jobs)
+        + NamesOf(jobs, JobFate.Lost, jobs.Lost)
+        + NamesOf(jobs, JobFate.Twice, jobs.Twice);
+
+    public static string TasksOf(JobsView jobs) =>
+        $"tasks: {jobs.RunningTasks} live, {jobs.FinishedTasks} finished, "
+        + $"{jobs.FailedTasks} failed or lost, {jobs.KilledTasks} killed by the framework";
+
+    /// <summary>The listed jobs, each with its launches below it.</summary>
+    /// <param name="jobs">The account.</param>
+    /// <param name="timeOf">Spells a time as the text around the list does.</param>
+    public static IEnumerable<string> List(JobsView jobs, Func<Instant, string> timeOf)
+    {
+        foreach (var job in jobs.Listed)
+        {
+            yield return Of(job);
+            foreach (var launch in job.Launches)
+            {
+                yield return $"  {timeOf(launch.At)}  {Of(launch)}";
+            }
+        }
+
+        if (!jobs.AreAlike && Math.Max(jobs.Lost, jobs.Twice) > JobsView.ListedMax)
+        {
+            yield return $"only the newest {JobsView.ListedMax} jobs of each kind are listed";
+        }
+    }
+
+    public static string Of(JobView job) => job switch
+    {
+        { Fate: JobFate.Lost, Failures: > 1 } =>
+            $"{job.Name} is lost: no retry so far, after {job.Failures} failures",
+        { Fate: JobFate.Lost } => $"{job.Name} is lost: no retry so far",
+        _ => $"{job.Name} has finished more than once",
+    };
+
+    /// <summary>Such as <c>job-3.1 on S2: TASK_FAILED after 2.5 s</c>.</summary>
+    public static string Of(JobLaunchView launch)
+    {
+        var task = launch.Agent is "" ? launch.Task : $"{launch.Task} on {launch.Agent}";
+        if (launch.State is not { } state)
+        {
+            return $"{task}: the master has not accepted the launch";
+        }
+
+        var text = $"{task}: {EnumNames<TaskState>.Name(state)}";
+        if (launch.EndedAt is not { } end)
+        {
+            return text;
+        }
+
+        var seconds = (end - launch.At).TotalSeconds;
+        return string.Create(CultureInfo.InvariantCulture, $"{text} after {seconds:0.0} s");
+    }
+
+    private static string NamesOf(JobsView jobs, JobFate fate, long count)
+    {
+        var names = jobs.Listed
+            .Where(job => job.Fate == fate)
+            .Select(job => job.Name)
+            .TakeLast(NamesMax)
+            .ToList();
+        var more = count > names.Count ? $" and {count - names.Count} more" : "";
+        return names is [] ? "" : $"; {TextTypes.WordOf(fate)}: {string.Join(", ", names)}{more}";
+    }
+}
