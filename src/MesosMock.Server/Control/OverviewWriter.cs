@@ -53,6 +53,7 @@ internal sealed class OverviewWriter(
         state.Write("waits");
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
+        JobsJson.Write(tested?.Jobs, json);
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);

@@ -14,7 +14,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private static readonly string[] Parts =
     [
         "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults",
-        StateWriter.NoOffers, "waits", "messages", "masters",
+        StateWriter.NoOffers, "waits", "messages", "masters", JobsJson.Member,
     ];
 
     private readonly string _run = Guid.NewGuid().ToString("N");
@@ -73,9 +73,16 @@ internal sealed class StateHandlers(EndpointServices services)
         var tested = overview is null
             ? null
             : await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveTested());
+        var jobs = parts.Contains(JobsJson.Member)
+            ? await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveJobs())
+            : null;
         return ControlAnswer.Create(json =>
         {
-            var writer = new StateWriter(view, json, offset, limit) { Reasons = reasons };
+            var writer = new StateWriter(view, json, offset, limit)
+            {
+                Reasons = reasons,
+                Jobs = jobs,
+            };
             foreach (var part in parts)
             {
                 writer.Write(part);

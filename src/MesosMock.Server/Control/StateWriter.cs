@@ -11,6 +11,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
     /// lack.</summary>
     public IReadOnlyList<OfferReason> Reasons { get; init; } = [];
 
+    /// <summary>The jobs of the framework under test; null if it has had none.</summary>
+    public JobsView? Jobs { get; init; }
+
     public static string StateOf(FrameworkView framework) =>
         framework.IsConnected ? "connected" : "disconnected";
 
@@ -50,6 +53,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
                 break;
             case "masters":
                 WriteList(part, view.Master.All, Write);
+                break;
+            case JobsJson.Member:
+                JobsJson.Write(Jobs, json);
                 break;
             default:
                 WriteList(part, view.Waits, Write);

@@ -31,7 +31,9 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteStrings("unverified", [.. judgement.Unverified, .. unmatched]);
                 if (judgement.Weakness is { } weakness)
                 {
-                    json.WriteString("weakness"u8, JudgementText.OfWeakness(weakness));
+                    // The bindings print this text as it is, and it has the name of a job.
+                    var text = SafeText.Of(JudgementText.OfWeakness(weakness));
+                    json.WriteString("weakness"u8, text);
                 }
             }
             else if (unmatched is not [])

@@ -56,6 +56,7 @@ function showCluster(overview) {
   showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
   showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
   showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showJobs(overview);
   showNoOffers(overview);
   showStories(overview);
   showFindings(overview);
@@ -196,6 +197,30 @@ function frameworkRow() {
     const counts = `${counted(framework.tasks, "task")}, ${counted(framework.offers, "offer")}`;
     setText(note, framework.expects ? `${counts}; the mock ${framework.expects}` : counts);
   }];
+}
+
+function showJobs({ jobs }) {
+  const listed = (jobs?.listed ?? []).map((job, place) => ({ ...job, place }));
+  byId("jobs-panel").hidden = !jobs;
+  byId("jobs-details").hidden = listed.length === 0;
+  setText(byId("jobs-line"), jobs?.text);
+  setClass(byId("jobs-line"), jobs?.lost > 0 || jobs?.twice > 0 ? "warn" : "");
+  showList(byId("jobs"), listed, job => job.place, jobRow);
+}
+
+function jobRow() {
+  const title = element("b");
+  const list = element("ol", "steps");
+  return [element("li", "", title, list), job => {
+    setText(title, job.text);
+    const launches = job.launches.map((launch, place) => ({ ...launch, place }));
+    showList(list, launches, launch => launch.place, launchRow);
+  }];
+}
+
+function launchRow() {
+  const row = element("li", "hint");
+  return [row, launch => setText(row, `${timeOf(launch.launched_at)} ${launch.text}`)];
 }
 
 function withoutRepeatedAdvice(waits) {

@@ -81,6 +81,14 @@ internal sealed class Observers
         return tested with { Jobs = Jobs.Describe(tested.Framework) };
     }
 
+    /// <summary>The jobs of <see cref="ObserveTested"/>, without its walk over all tasks.</summary>
+    public JobsView? ObserveJobs()
+    {
+        var tested = _judges.All.FirstOrDefault()?.Framework
+            ?? _simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
+        return Jobs.Describe(tested?.Id);
+    }
+
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
     public TimeSpan? Cut(TimeSpan? timeLeft) =>

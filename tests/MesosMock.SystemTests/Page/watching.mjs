@@ -6,6 +6,21 @@ import { launch, mapPort, startMock } from "./mock.mjs";
 const assertFits = async page => assert.ok(
   await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "too wide");
 
+test("it counts the jobs, and lists a lost one with its name as text", async t => {
+  const mock = await startMock(t, `framework = { kind = "queue" }`);
+  const page = await open(t, mock.url);
+  await launch(mock, "shop", ["<i>one", "two"]);
+  await sees(page, "#jobs-line", "jobs: 0 finished, 0 retried, 0 lost, 0 twice");
+
+  await mock.act("tasks force task(*one) TASK_FAILED");
+  await sees(page, "#jobs-line.warn", "1 lost");
+  await page.locator("#jobs-details summary").click();
+
+  await sees(page, "#jobs", /<i>one is lost.*<i>one on S0: TASK_FAILED/);
+  await assertAccessible(page);
+  assert.deepEqual(page.errors, []);
+});
+
 test("it follows the cluster, is accessible, and asks no other address", async t => {
   const mock = await startMock(t, "", "9007199254740993");
   const page = await open(t, mock.url);

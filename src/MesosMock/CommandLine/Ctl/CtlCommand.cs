@@ -142,7 +142,7 @@ internal sealed record CtlQuery(
     [
         new("actions", "All actions with their parameters.", []),
         new("state", "Seed, clock, ratios, agents, frameworks, tasks, offers, faults, waits, "
-            + "held messages and masters.",
+            + "held messages, masters and jobs.",
             [
                 new("only", "parts of it, separated by commas"),
                 new("limit", "maximum number of rows in each part"),

@@ -88,6 +88,14 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private void PrintHeld(JsonElement root)
     {
         WriteLine($"holds at {root.GetProperty("seq")}");
+
+        // The notes go to standard error, since scripts expect only one line, with the number, on
+        // standard output.
+        if (root.TryGetProperty("weakness", out var weakness))
+        {
+            Context.Error.WriteLine(SafeText.Of($"weak: {weakness}"));
+        }
+
         if (!root.TryGetProperty("unverified", out var unverified))
         {
             return;
@@ -95,8 +103,6 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
         foreach (var clause in unverified.EnumerateArray())
         {
-            // This note goes to standard error, since scripts expect only one line, with the
-            // number, on standard output.
             Context.Error.WriteLine(SafeText.Of($"not verified: {clause}"));
         }
     }
@@ -244,7 +250,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     {
         foreach (var part in root.EnumerateObject())
         {
-            if (part.Value.ValueKind == JsonValueKind.Array)
+            if (part.Name == "jobs")
+            {
+                PrintJobs(part.Value);
+            }
+            else if (part.Value.ValueKind == JsonValueKind.Array)
             {
                 PrintTable(part.Name, [.. part.Value.EnumerateArray()]);
             }
@@ -257,6 +267,25 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
             else
             {
                 WriteLine($"{part.Name}: {part.Value}");
+            }
+        }
+    }
+
+    private void PrintJobs(JsonElement jobs)
+    {
+        if (jobs.ValueKind != JsonValueKind.Object)
+        {
+            WriteLine("jobs: 0");
+            return;
+        }
+
+        WriteLine($"{jobs.GetProperty("text")}");
+        foreach (var job in jobs.GetProperty("listed").EnumerateArray())
+        {
+            WriteLine($"  {job.GetProperty("text")}");
+            foreach (var launch in job.GetProperty("launches").EnumerateArray())
+            {
+                WriteLine($"    {launch.GetProperty("launched_at")}  {launch.GetProperty("text")}");
             }
         }
     }
