@@ -51,7 +51,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
             .ConfigureAwait(false);
         if (report.IsMet)
         {
-            ShowUnverified(report);
+            ShowNotes(report);
             return report.Sequence.Value;
         }
 
@@ -85,7 +85,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
 
-        ShowUnverified(report);
+        ShowNotes(report);
     }
 
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
@@ -146,12 +146,17 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         return new($"{report}\njournal: {file}\nagain: {TestRun.CommandFor(Test, seed)}", journal);
     }
 
-    private static void ShowUnverified(WaitReport report)
+    private static void ShowNotes(WaitReport report)
     {
         foreach (var clause in report.Unverified ?? [])
         {
             // Writes to standard output, the only channel that all test runners support.
             System.Console.WriteLine($"not verified: {clause}");
+        }
+
+        if (report.Weakness is { } weakness)
+        {
+            System.Console.WriteLine($"weak: {weakness}");
         }
     }
 
@@ -193,7 +198,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }
 
-        ShowUnverified(report);
+        ShowNotes(report);
         return true;
     }
 

@@ -159,6 +159,11 @@ public sealed record WaitReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Unverified { get; init; }
 
+    /// <summary>The lost or repeated job that makes a recovery weak; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Weakness { get; init; }
+
     /// <summary>What a failed wait expected; null for a pass, and from an older mock.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
