@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace MesosMock.Scenarios.Reports;
@@ -112,6 +113,13 @@ internal static class HtmlPage
 
     private static void Write(HtmlText html, HtmlRun run)
     {
+        foreach (var (name, jobs) in run.Jobs)
+        {
+            html.Add($"<section><h2>{name}</h2>");
+            Write(html, jobs, isOpen: true);
+            html.AddMarkup("</section>");
+        }
+
         foreach (var (name, timeline) in run.Pictures)
         {
             html.Add($"<section><h2>{name}</h2>");
@@ -125,6 +133,17 @@ internal static class HtmlPage
             WriteFindings(html, run.Findings, countMax: run.Findings.Count);
             html.AddMarkup("</section>");
         }
+    }
+
+    private static void Write(HtmlText html, JobsView jobs, bool isOpen)
+    {
+        var style = jobs.Listed.Count > 0 ? "finding warn" : "quiet";
+        html.Add($"""<p class="{style}">{JobsText.Of(jobs)}</p>""");
+        WriteLines(html, "Lost and repeated jobs", isOpen, [.. JobsText.List(jobs, ClockOf)]);
+
+        // The evidence beside it has local times, too.
+        static string ClockOf(Instant time) => (DateTimeOffset.UnixEpoch + (time - Instant.Epoch))
+            .ToLocalTime().ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
     }
 
     private static void WriteSections(HtmlText html, (int Index, HtmlSection Item)[] row)
@@ -163,6 +182,11 @@ internal static class HtmlPage
         foreach (var note in section.Notes.Take(NotesMax))
         {
             html.Add($"""<p class="quiet">{note}</p>""");
+        }
+
+        if (section.Jobs is { } jobs)
+        {
+            Write(html, jobs, isOpen: section.Verdict != Verdict.Pass);
         }
 
         new TimelinePicture(html, section.Timeline).Write();
@@ -305,7 +329,11 @@ internal sealed record HtmlGroup(int Number, string Title, string Remedy)
 /// <param name="Pictures">The timeline of each cluster, with its heading.</param>
 /// <param name="Findings">The linter's findings.</param>
 internal sealed record HtmlRun(
-    IReadOnlyList<(string Name, Timeline Timeline)> Pictures, IReadOnlyList<Finding> Findings);
+    IReadOnlyList<(string Name, Timeline Timeline)> Pictures, IReadOnlyList<Finding> Findings)
+{
+    /// <summary>The account of each cluster that had jobs, with its heading.</summary>
+    public IReadOnlyList<(string Name, JobsView Jobs)> Jobs { get; init; } = [];
+}
 
 /// <param name="Note">Where to save the file, or why there is none.</param>
 /// <param name="File">The scenario that repeats a story; null if none can.</param>
@@ -327,6 +355,9 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     public TimeSpan Duration { get; init; }
 
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What became of the framework's jobs; null to say nothing of jobs.</summary>
+    public JobsView? Jobs { get; init; }
 
     public Timeline Timeline { get; init; } = Timeline.Empty;
 

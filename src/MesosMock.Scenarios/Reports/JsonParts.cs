@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Server.Control;
 
 namespace MesosMock.Scenarios.Reports;
 
@@ -45,6 +46,9 @@ internal static class JsonParts
             json.WriteBoolean("ignored", finding.IsIgnored);
             json.Write(proven.Evidence);
         });
+
+    public static void Write(this Utf8JsonWriter json, JobsView? jobs) =>
+        JobsJson.Write(jobs, json);
 
     public static void Write(this Utf8JsonWriter json, Timeline timeline)
     {

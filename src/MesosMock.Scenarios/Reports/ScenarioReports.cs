@@ -55,6 +55,7 @@ internal sealed class ScenarioReports(
             json.WriteStrings("unverified", step.Unverified);
             json.Write(step.Evidence);
         });
+        json.Write(result.Framework.Jobs);
         json.Write(result.Findings);
         json.Write(result.Timeline);
     }
@@ -168,6 +169,7 @@ internal sealed class ScenarioReports(
                 $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}{expects}",
             Duration = result.Duration,
             Notes = [.. result.Steps.Select(NoteOf), .. CauseOf(result)],
+            Jobs = result.Framework.Jobs,
             Timeline = result.Timeline,
             Evidence = worst?.Evidence ?? result.Evidence,
             Findings = result.Findings,

@@ -54,7 +54,8 @@ internal static class TextReport
             lines.AddRange(output);
         }
 
-        return [.. lines, "", .. Wrap("", Summarize(result)), ""];
+        var account = result.Framework.Jobs is { } jobs ? Wrap("", JobsText.WithNames(jobs)) : [];
+        return [.. lines, "", .. account, .. Wrap("", Summarize(result)), ""];
     }
 
     /// <summary>The line with the totals, printed after several scenarios have run.</summary>

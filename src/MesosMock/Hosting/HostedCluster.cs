@@ -235,6 +235,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return new(cluster.Simulator.Started, observers.Stories.Views, Checks.Runs, lint)
         {
             Now = cluster.Now,
+            Jobs = observers.ObserveJobs(),
         };
     }
 

@@ -102,6 +102,8 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             SafeText.Of(text).Replace("%", "%25", StringComparison.Ordinal);
     }
 
+    private static bool HasAlikeJobs(CheckResult result) => result.Jobs is { AreAlike: true };
+
     private static string DescribeTally((string What, string Number, string Parts) row) =>
         row.Parts.Length > 0
             ? $"{row.What} {row.Number} ({row.Parts})"
@@ -155,6 +157,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteNumberOrNull("exit_code", result.ExitCode);
         json.WriteStrings("output", result.Output);
         json.Write(result.Evidence);
+        json.Write(result.Jobs);
         json.Write(result.Findings);
         json.Write(result.Timeline);
     }
@@ -218,11 +221,15 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             result.Repetition,
         ];
         var cause = CauseOf(result);
+
+        // The page says only once that jobs cannot be told apart.
+        var isSaidAlready = HasAlikeJobs(result) && result != NoteworthyFirst.First(HasAlikeJobs);
         return new(result.Check.Id, result.Verdict, word, result.Sentence)
         {
             Description = result.Check.Description,
             Duration = result.Duration,
             Notes = [.. notes.OfType<string>()],
+            Jobs = isSaidAlready ? null : result.Jobs,
             Timeline = result.Timeline,
             Group = cause is null ? null : GroupOf(cause),
             Evidence = cause?.Find(result)?.Evidence ?? result.Evidence,

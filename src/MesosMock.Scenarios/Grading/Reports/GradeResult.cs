@@ -180,6 +180,9 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
     /// <summary>The result of the check's scenario; null if none was run.</summary>
     public ScenarioResult? Played { get; init; }
 
+    /// <inheritdoc cref="SeenFramework.Jobs"/>
+    public JobsView? Jobs => Played?.Framework.Jobs;
+
     /// <summary>The check's assumptions about the framework; null if the check was not
     /// run.</summary>
     public FrameworkFacts? Facts { get; init; }

@@ -161,6 +161,11 @@ internal static partial class GradeText
             lines.Add($"#{FrameworkDesign.RetriesJobsKey} = true  # if failed jobs must run again");
         }
 
+        if (learned is { Kind: FrameworkKind.Queue, RepeatsJobs: null })
+        {
+            lines.Add($"#{FrameworkDesign.RepeatsJobsKey} = false  # if no job may finish twice");
+        }
+
         return lines;
     }
 
@@ -183,6 +188,11 @@ internal static partial class GradeText
         if (isOfStart && result.Played is { } played)
         {
             lines.AddRange(StartText.Advise(Indent, played.LikelyCause, played.LogFile));
+        }
+
+        if (result.Jobs is { Listed.Count: > 0 } jobs)
+        {
+            lines.AddRange(Wrap(Indent, JobsText.WithNames(jobs)));
         }
 
         lines.AddRange(result.Notes.SelectMany(note => Wrap(Indent, note)));

@@ -83,9 +83,14 @@ internal sealed class ResultsPage(RunResults results)
         var findings = lint.Findings is [] ? "" : $"; lint: {lint.Summarize()}";
         var pictures = _timelines.Select(one =>
             (results.Clusters == 1 ? "The whole run" : $"Cluster {one.Key}", one.Value));
+        var jobs = results.Jobs.Select(one =>
+            (results.Clusters == 1 ? "Jobs" : $"Jobs of cluster {one.Key}", one.Value));
         var run = new HtmlRun(
             [.. pictures],
-            [.. lint.From(Severity.Warning).DistinctBy(finding => finding.Rule)]);
+            [.. lint.From(Severity.Warning).DistinctBy(finding => finding.Rule)])
+        {
+            Jobs = [.. jobs],
+        };
         HtmlPage.Write(
             stream,
             "MesosMock: results of a run",

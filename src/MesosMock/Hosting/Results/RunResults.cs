@@ -12,6 +12,9 @@ internal sealed record ClusterResults(
     LintView Lint)
 {
     public Instant Now { get; init; } = StartedAt;
+
+    /// <inheritdoc cref="TestedWork.Jobs"/>
+    public JobsView? Jobs { get; init; }
 }
 
 /// <summary>The verdict on a story, a check or a replay.</summary>
@@ -51,11 +54,15 @@ internal sealed class RunResults
     /// dropped first, and all stay counted.</summary>
     public const int EarlierMax = 500;
 
+    /// <summary>The most clusters whose jobs are kept: the first, and the newest ones.</summary>
+    public const int AccountsMax = 5;
+
     private static readonly Verdict[] CountedVerdicts =
         [Verdict.Pass, Verdict.Weak, Verdict.Fail, Verdict.Unclear, Verdict.Open];
 
     private readonly List<RunResult> _earlier = [];
     private readonly Dictionary<Verdict, int> _dropped = [];
+    private readonly SortedDictionary<int, JobsView> _jobs = [];
     private OrderedDictionary<(bool IsCheck, long Number), RunResult> _current = [];
     private IReadOnlyList<Finding> _earlierFindings = [];
     private ClusterResults? _cluster;
@@ -68,6 +75,9 @@ internal sealed class RunResults
     /// <summary>The results that the newest cluster still has.</summary>
     public IEnumerable<RunResult> Current => _current.Values;
 
+    /// <summary>The accounts of jobs, by the number of their cluster.</summary>
+    public IReadOnlyDictionary<int, JobsView> Jobs => _jobs;
+
     /// <summary>The findings of all clusters, the worst first.</summary>
     public LintView Lint => new(
         [
@@ -79,7 +89,8 @@ internal sealed class RunResults
         Dropped: 0,
         IsEnabled: true);
 
-    /// <returns>Whether a verdict or a finding has changed, or a story has gone on.</returns>
+    /// <returns>Whether a verdict, a finding or the number of lost or repeated jobs has changed, or
+    /// a story has gone on.</returns>
     public bool Update(ClusterResults cluster)
     {
         var isNew = cluster.StartedAt != _cluster?.StartedAt;
@@ -96,6 +107,7 @@ internal sealed class RunResults
         _cluster = cluster;
         _current = new(ResultsOf(cluster));
         var hasChanged = isNew || hasNewFinding || before.Count != _current.Count;
+        hasChanged |= KeepJobs(cluster.Jobs);
         foreach (var (key, result) in _current)
         {
             var old = before.GetValueOrDefault(key);
@@ -127,7 +139,7 @@ internal sealed class RunResults
             : $"{Counts.Of(counts.Sum(one => one.Count), "verdict")}: {string.Join(", ", parts)}";
     }
 
-    /// <summary>The lines for the terminal; none if nothing was judged or found.</summary>
+    /// <summary>The lines for the terminal; none if nothing was judged, counted or found.</summary>
     /// <param name="listed">Findings that the caller prints itself.</param>
     public IEnumerable<string> Describe(IEnumerable<Finding> listed)
     {
@@ -140,6 +152,11 @@ internal sealed class RunResults
         }
 
         lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Summary}"));
+        foreach (var (cluster, jobs) in _jobs)
+        {
+            var text = JobsText.WithNames(jobs);
+            lines.Add(Clusters > 1 ? $"{text} (cluster {cluster})" : text);
+        }
 
         var listedRules = listed.Select(finding => finding.Rule).ToHashSet();
         var errors = Lint.From(Severity.Error).Where(error => !listedRules.Contains(error.Rule));
@@ -217,6 +234,24 @@ internal sealed class RunResults
             Duration = failure is null ? TimeSpan.Zero : DurationOf(failure, cluster),
             Exported = failure?.Sequence ?? run.StartEntry,
         };
+    }
+
+    /// <returns>Whether the number of lost or repeated jobs has changed.</returns>
+    private bool KeepJobs(JobsView? jobs)
+    {
+        if (jobs is null)
+        {
+            return false;
+        }
+
+        var before = _jobs.GetValueOrDefault(Clusters);
+        _jobs[Clusters] = jobs;
+        if (_jobs.Count > AccountsMax)
+        {
+            _jobs.Remove(_jobs.Keys.Skip(1).First());
+        }
+
+        return (before?.Lost, before?.Twice) != (jobs.Lost, jobs.Twice);
     }
 
     private void Keep(IEnumerable<RunResult> results)

@@ -82,7 +82,11 @@ internal static class RemoteConsole
             () => Task.FromResult(Read()), () => Task.FromResult(cluster.Newest), cluster.Journal);
 
         ClusterResults? Read() => cluster.Newest is { } view
-            ? new(view.StartedAt, view.Stories, cluster.Checks.Runs, view.Lint) { Now = view.Now }
+            ? new(view.StartedAt, view.Stories, cluster.Checks.Runs, view.Lint)
+            {
+                Now = view.Now,
+                Jobs = view.Tested?.Jobs,
+            }
             : null;
     }
 
