@@ -51,7 +51,9 @@ internal static class StoryText
             Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
             _ => CheckState.Playing,
         };
-        var left = CountdownOf(story.Outcome == StoryOutcome.Disturbed ? story.TimeLeft : null);
+        var left = CountdownOf(
+            story.Outcome == StoryOutcome.Disturbed ? story.TimeLeft : null,
+            isWeakAtWorst: story.Judgement?.Problem?.AtWorst is not null);
         var hasMore = story.Judgement is { Unverified.Count: > 0 } or { Doubt.EndLine: not null }
             || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
@@ -60,8 +62,11 @@ internal static class StoryText
     }
 
     /// <returns>Empty if no time limit runs.</returns>
-    public static string CountdownOf(TimeSpan? left) =>
-        left is { } time ? $"; fails in {SpanText.Countdown(time)}" : "";
+    public static string CountdownOf(TimeSpan? left, bool isWeakAtWorst = false)
+    {
+        var verdict = isWeakAtWorst ? "weak" : "fails";
+        return left is { } time ? $"; {verdict} in {SpanText.Countdown(time)}" : "";
+    }
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
     public static ToneText DetailsOf(ActionStory story)

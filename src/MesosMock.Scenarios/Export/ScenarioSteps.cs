@@ -14,6 +14,7 @@ internal sealed class ScenarioSteps(
     private const string Optional = "optional";
     private const int SeenMax = 8;
     private const string Connected = "count(framework(state=connected)) > 0";
+    private const string Running = "count(task(state=RUNNING)) > 0";
     private const string Steady = "steady";
     private const string Duel = "framework.duel";
 
@@ -84,6 +85,7 @@ internal sealed class ScenarioSteps(
         {
             var finished = $"event(UPDATE, state=FINISHED) >= {jobs}";
             yield return Table(("wait", finished), ("within", JobWithin));
+            yield return Table(("after", "1s"), ("wait", Running), ("within", JobWithin));
         }
 
         if (bugs.IsFoundAtStart)
@@ -118,7 +120,7 @@ internal sealed class ScenarioSteps(
         return start.Work switch
         {
             _ when isSteady => Healthy,
-            null => first is null ? Healthy : "count(task(state=RUNNING)) > 0",
+            null => first is null ? Healthy : Running,
             { Running: 0 } => Connected,
             var work => $"count(task(state=RUNNING)) >= {work.Running}",
         };

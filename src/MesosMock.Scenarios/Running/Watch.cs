@@ -128,7 +128,7 @@ internal sealed class Watch(
         var history = RecordPoll(holds, run.Subject);
         var decision = Recovery.Decide(history, question with { Revival = revival });
         var isHarmed = step.Verb == Verb.Expect
-            && decision.Judgement.Problem is { EndsByItself: false };
+            && decision.Judgement.Problem is { EndsByItself: false, AtWorst: null };
         TimeLeft = isHarmed ? decision.Judgement.TimeLeft : null;
         if (decision is { SoFar: not null, LintError: null })
         {

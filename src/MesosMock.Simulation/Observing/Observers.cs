@@ -75,19 +75,10 @@ internal sealed class Observers
     public bool IsService(ClusterTask task) => FinishedWork.IsService(task);
 
     /// <inheritdoc cref="Judges.Observe"/>
-    public TestedWork ObserveTested()
-    {
-        var tested = _judges.Observe();
-        return tested with { Jobs = Jobs.Describe(tested.Framework) };
-    }
+    public TestedWork ObserveTested() => _judges.Observe() with { Jobs = ObserveJobs() };
 
     /// <summary>The jobs of <see cref="ObserveTested"/>, without its walk over all tasks.</summary>
-    public JobsView? ObserveJobs()
-    {
-        var tested = _judges.All.FirstOrDefault()?.Framework
-            ?? _simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
-        return Jobs.Describe(tested?.Id);
-    }
+    public JobsView? ObserveJobs() => Jobs.Describe(_judges.Tested?.Id);
 
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>

@@ -104,6 +104,7 @@ internal static class StoryCopies
         Detail = codec.Text(source?.Detail),
         Guess = codec.Number(source?.Guess),
         Output = codec.List(source?.Output, (part, item) => part.Text(item, "line")),
+        AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
     };
 
     private static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(

@@ -206,6 +206,7 @@ public sealed partial class AgreementTests
         return new(result.Verdict, result.Framework.Problem, doubt)
         {
             Unverified = result.Unverified,
+            Weakness = result.Steps[^1].Judgement.Weakness,
         };
     }
 

@@ -123,6 +123,27 @@ public sealed class JobAccountTests
         Assert.Equal((3, 1, 0), (jobs.RunningTasks, jobs.Retried, jobs.Lost));
     }
 
+    [Theory]
+    [InlineData(-1, 1)]
+    [InlineData(0, 0)]
+    public void A_finished_job_is_forgotten_once_the_stated_number_of_jobs_has_followed(
+        int beyond, int repeats)
+    {
+        var design = new JobDesign(JobHabit.Periodic) { Stages = [2] };
+        var run = new HandRun(design.ToTraits(), OptionsOf("6s"), seconds: 10);
+        var accounts = run.Cluster.Simulator.Observers.Jobs;
+        var other = new JobAccount(accounts);
+
+        for (var i = 0; i < JobAccounts.JobsMax + beyond - 1; i++)
+        {
+            accounts.Remember(new(other, default));
+        }
+
+        run.Wait(40);
+
+        Assert.Equal(2 * repeats, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
+    }
+
     internal static MasterServerOptions OptionsOf(string runTime) =>
         new AgreementTests.Row(default, "heal", "", ClusterOf(runTime, "")).Options;
 

@@ -136,6 +136,19 @@ public sealed class JobVerdictTests
     }
 
     [Fact]
+    public void A_story_counts_down_to_weak_and_never_calls_a_lost_job_recovered()
+    {
+        var run = Cases["dropped"].Start();
+
+        var early = run.Act(Fail, 10);
+        var later = Enumerable.Range(0, 40).Select(_ => run.Wait(1)).ToList();
+
+        Assert.InRange(early.TimeLeft!.Value.TotalSeconds, 20, 22);
+        Assert.All(later, story => Assert.DoesNotContain("recovered", story.Summary));
+        Assert.Equal(Verdict.Weak, later[^1].Verdict);
+    }
+
+    [Fact]
     public void A_lost_job_does_not_count_against_the_next_test()
     {
         var run = Cases["dropped"].Start();

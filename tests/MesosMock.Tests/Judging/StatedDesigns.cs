@@ -135,7 +135,8 @@ public sealed partial class AgreementTests
         bug == Bug.None ? judgement.HasRecovered : judgement.Verdict == Verdict.Fail;
 
     private static bool IsCertain(Judgement judgement) => judgement
-        is { Verdict: not Verdict.Unclear, Unverified: [], Problem: null or { Guess: Guess.None } };
+        is { Verdict: not Verdict.Unclear, Unverified: [] }
+        && (judgement.Problem ?? judgement.Weakness) is null or { Guess: Guess.None };
 
     internal static string Tell(Judgement[] judgements) => string.Join(
         " | ", judgements.Select(one => $"{one.Verdict} {one.Problem?.Text} {one.Doubt?.Text}"));

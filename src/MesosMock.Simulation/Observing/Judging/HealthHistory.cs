@@ -172,6 +172,9 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness { get; init; }
 
+    /// <inheritdoc cref="JobJudge.PatienceLeft"/>
+    public TimeSpan PatienceLeft { get; init; }
+
     /// <inheritdoc cref="JobJudge.IsWatching"/>
     public bool WatchesJobs { get; init; }
 

@@ -67,7 +67,7 @@ internal sealed class JobAccounts(Simulator simulator)
     /// </summary>
     public void TakeAllTasks(Framework framework)
     {
-        if (EntryOf(framework) is { TakesAllTasks: false } entry)
+        if (EntryOf(framework) is { TakesAllTasks: false } entry && !AreAllStatedJobs)
         {
             entry.TakesAllTasks = true;
             CatchUp(framework);
@@ -105,10 +105,12 @@ internal sealed class JobAccounts(Simulator simulator)
     /// <summary>Begins a new account where running jobs have become services.</summary>
     public void OnExpectationChanged()
     {
+        var isService = simulator.Options.Design
+            is { Kind: FrameworkKind.Service } or { Replicas: not null };
         foreach (var framework in simulator.FrameworkTable.Known)
         {
             var entry = EntryOf(framework);
-            entry.TakesAllTasks = false;
+            entry.TakesAllTasks &= !isService;
             var live = framework.Tasks.Where(Steadiness.IsLive).ToList();
             if (live.Exists(task => task.IsAccounted && !IsJob(task, entry)))
             {
@@ -194,7 +196,7 @@ internal sealed class JobAccounts(Simulator simulator)
     {
         var tasks = operations.SelectMany(operation => LaunchedTasks.Of(operation));
         if (_entries.Find(id) is { Account.Count: > 0 } entry
-            && (entry.TakesAllTasks || !entry.HasServices)
+            && (entry.TakesAllTasks || AreAllStatedJobs || !entry.HasServices)
             && tasks.Count() > _launchesInCall)
         {
             foreach (var task in tasks.Where(task => !entry.Framework.Tasks.Contains(task.TaskId)))

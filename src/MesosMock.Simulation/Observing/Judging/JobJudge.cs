@@ -43,6 +43,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>The names of the lost jobs that fail the framework unless they run again.</summary>
     public IReadOnlyList<string> Owed { get; private set; } = [];
 
+    /// <summary>The time until a lost job that need not be retried makes the verdict weak.
+    /// </summary>
+    public TimeSpan PatienceLeft => (Timeout / 4) - _waited;
+
     /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
     /// does at its end belongs to the failure.</summary>
     public bool IsWatching => _awaited is not null && Now < _watchesUntil;
@@ -231,7 +235,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
 
         // A later retry would be weak as well, so there is no need to wait for it.
-        if (_waitedFor is { Job: var job } && (rules.HasLeft || _waited >= Timeout / 4))
+        if (_waitedFor is { Job: var job } && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero))
         {
             Weakness = DescribeWeakness(job);
         }

@@ -14,7 +14,7 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// "that".</summary>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
-    /// <summary>The real time until the problem fails the framework; null if no limit runs.
+    /// <summary>The real time until the problem decides the verdict; null if no limit runs.
     /// </summary>
     public TimeSpan? TimeLeft { get; init; }
 

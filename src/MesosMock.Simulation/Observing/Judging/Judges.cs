@@ -53,6 +53,10 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
+    /// <summary>The framework under test; null without one.</summary>
+    public Framework? Tested => All.FirstOrDefault()?.Framework
+        ?? simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
+
     /// <summary>Whether the tested framework is gone because its jobs are done.</summary>
     public bool IsWorkDone => _watched is []
         && _departed is { Problem: null, HasAllowedExit: false, Expectation.IsOfJobs: true };
@@ -112,8 +116,7 @@ internal sealed class Judges(Simulator simulator)
             return new(tested.Judge.Framework.Id, work);
         }
 
-        var table = simulator.FrameworkTable;
-        if (table.Known.FirstOrDefault(known => !known.IsPhantom) is not { } framework)
+        if (Tested is not { } framework)
         {
             return new(Framework: null, SeenWork.Of(simulator.Options));
         }

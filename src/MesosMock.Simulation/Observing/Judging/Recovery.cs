@@ -93,6 +93,13 @@ internal sealed class Recovery
         var decision = problem is null
             ? DecideSteady(poll, awaited)
             : DecideUnsteady(problem, poll, awaited);
+        if (poll.Weakness is { } weakness && decision.Judgement.Verdict == Verdict.Open)
+        {
+            // The weakness is certain, even if further failures never leave the framework calm.
+            var open = decision.Judgement with { Weakness = weakness };
+            decision = decision with { Judgement = open };
+        }
+
         _lacksOnlyCalm = lacksCalm;
         if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
         {
@@ -239,7 +246,8 @@ internal sealed class Recovery
         if (Policy.AwaitsEnd && WaitsForReturn(problem, awaited))
         {
             _times.Excuse(ExcuseKind.WaitsForReturn);
-            return StayOpen(problem, poll.StepDueAt - poll.At + Limits.Timeout - _times.Counted);
+            var timeLeft = poll.StepDueAt - poll.At + Limits.Timeout - _times.Counted;
+            return StayOpen(problem, problem.AtWorst is null ? timeLeft : null);
         }
 
         _times.Excuse(ExcuseKind.None);
@@ -263,7 +271,8 @@ internal sealed class Recovery
             return new(new(Verdict.Unclear, problem, slow), IsFinal: true) { Excuse = slow };
         }
 
-        return StayOpen(problem, limit - _times.Counted);
+        var patience = problem.AtWorst is null ? limit : poll.PatienceLeft;
+        return StayOpen(problem, Durations.Min(limit - _times.Counted, patience));
     }
 
     private bool MayBeRevived(Problem problem) => _question.Revival switch
@@ -278,8 +287,7 @@ internal sealed class Recovery
         var excused = _times.Excused + _times.Lost;
         var wasNearlySteady = excused > TimeSpan.Zero && problem.EndsByItself;
         var isUsedUp = (excused > _times.Elapsed / 2 || wasNearlySteady) && !problem.IsExit;
-        var untilFailure = problem.AtWorst is null ? timeLeft : null;
-        return new(new(Verdict.Open, problem) { TimeLeft = untilFailure }, IsFinal: false)
+        return new(new(Verdict.Open, problem) { TimeLeft = timeLeft }, IsFinal: false)
         {
             Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
         };

@@ -47,7 +47,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public Instant ProblemSeenAt { get; private set; }
 
     /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness => _passed.Weakness;
+    public Problem? Weakness => _passed.Weakness ?? Judgement.Weakness;
 
     public FailureCount Failures { get; } = new();
 
@@ -229,9 +229,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             var reason = facts.Lasting is { } lasting
                 ? $"{lasting.Subject} goes on"
                 : facts.Planned?.Text;
-            if (Weakness is { } weakness)
+            if (Weakness is not null)
             {
-                return new($"{weakness.Text}; {reason}");
+                return new($"{line.Text}; {reason}");
             }
 
             return new($"{line.Text}; {reason}")
@@ -378,6 +378,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private LastLine DescribeSteady(StoryState state, StoryFacts facts)
     {
+        if (Weakness is { } weakness && state != StoryState.Helped)
+        {
+            return new(weakness.Text);
+        }
+
         if (_recovery is not { } recovery)
         {
             var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";

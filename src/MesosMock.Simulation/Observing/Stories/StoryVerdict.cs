@@ -84,7 +84,9 @@ internal static class StoryVerdict
         {
             // A ratio goes on for ever, so its verdict is about the failures that are over.
             var passed = facts.WorstPass.HasRecovered ? facts.WorstPass : new(Verdict.Pass);
-            return new(StoryState.CopesWithRatio, passed);
+            var weakness = passed.Weakness ?? facts.Newest.Weakness;
+            var weak = passed with { Verdict = Verdict.Weak, Weakness = weakness };
+            return new(StoryState.CopesWithRatio, weakness is null ? passed : weak);
         }
 
         if (!facts.HasCountedFailures)
