@@ -15,4 +15,18 @@ public sealed class JobSampleTests
         RecipeRun.AssertFindsAsync(DropsJob, run => run.RunAsync(
             MockProgram.Path, "grade", "--kind", "batch", "--only", "task-lost",
             "--", "python3", "jobs.py", "{url}", "--count", "6"));
+
+    [FactWith("tmux", "python3")]
+    public async Task The_command_of_the_README_shows_the_account_of_the_sample()
+    {
+        var command = Pages.Blocks.Single(block => block.OtherTest == nameof(JobSampleTests)).Text;
+        await using var screen = await Terminal.TmuxScreen.OpenAsync(width: 80, height: 24);
+        await screen.EnterAsync($"cd {Checkout.Root}");
+
+        await screen.StartMockAsync(command.ReplaceOnce("mesosmock", "--seed 7"));
+        await screen.WaitForMatchAsync(@"jobs: [1-9]\d* finished, 0 retried, 0 lost, 0 twice");
+        await screen.PressAsync("R", "5", "0", "Enter");
+
+        await screen.WaitForMatchAsync(@"finished, [1-9]\d* retried, 0 lost, 0 twice");
+    }
 }
