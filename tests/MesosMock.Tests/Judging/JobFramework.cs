@@ -38,6 +38,7 @@ internal sealed record JobDesign(JobHabit Habit = JobHabit.None)
         ["name, sleep"] = (_, job, _, n) => ($"j{job}", $"t{n}", $"sleep {n % 7}"),
         ["command"] = (stage, job, _, n) => (stage, UuidOf(n), $"run {job}"),
         ["id"] = (stage, job, attempt, _) => (stage, $"part-{job}.{attempt}", "work"),
+        ["id in command"] = (_, job, _, n) => ($"job-{job}", $"job-{job}.{n}", $"do job-{job}.{n}"),
         ["counter"] = (_, job, _, n) => ($"task {n}", $"{n}", $"run {job}"),
         ["uuid"] = (_, job, _, n) => ($"task {UuidOf(n)}", UuidOf(n), $"run {job} {UuidOf(n)}"),
         ["tries"] = (stage, job, attempt, _) =>
@@ -53,6 +54,8 @@ internal sealed record JobDesign(JobHabit Habit = JobHabit.None)
     public int[] Stages { get; init; } = [int.MaxValue];
 
     public int Workers { get; init; } = 3;
+
+    public int Copies { get; init; } = 1;
 
     public int TriesMax { get; init; } = int.MaxValue;
 
@@ -176,7 +179,7 @@ internal sealed class JobFramework(
         }
         else if (Does(JobHabit.CopiesWhenBack))
         {
-            Enqueue(_live.Keys.Select(id => _launched[id]));
+            Enqueue(_live.Keys.SelectMany(id => Enumerable.Repeat(_launched[id], design.Copies)));
         }
     }
 

@@ -43,6 +43,8 @@ public sealed class JobVerdictTests
             {
                 RunTime = 40,
             },
+        ["many copies"] =
+            new(new(JobHabit.CopiesWhenBack) { Copies = 3 }, Disconnect, "Fail"),
         ["each new job twice"] =
             new(new(JobHabit.DoublesNewJobsWhenBack), Disconnect, "Fail HealthyTaskCopied"),
         ["always twice"] = new(new(JobHabit.RepeatsAll), Fail, "Pass"),
@@ -146,6 +148,21 @@ public sealed class JobVerdictTests
         Assert.InRange(early.TimeLeft!.Value.TotalSeconds, 20, 22);
         Assert.All(later, story => Assert.DoesNotContain("recovered", story.Summary));
         Assert.Equal(Verdict.Weak, later[^1].Verdict);
+    }
+
+    [Theory]
+    [InlineData(0, "2s")]
+    [InlineData(20, "2s")]
+    [InlineData(20, "30s")]
+    public void A_periodic_pipeline_is_no_queue_that_begins_again(int wait, string gap)
+    {
+        var run = new Case(Periodic with { Stages = [1, 1, 1], Period = 60 }, Fail, "").Start();
+        run.Wait(wait);
+
+        var story = run.Act($"master failover --gap {gap}", 100);
+
+        Assert.True(story.Judgement!.HasRecovered, story.End);
+        Assert.Equal(3, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
     }
 
     [Fact]

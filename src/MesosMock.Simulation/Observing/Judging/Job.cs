@@ -27,6 +27,9 @@ internal sealed class Job(JobAccount account, JobSigns signs)
 
     public bool WasRetried { get; set; }
 
+    /// <summary>Whether it has got a copy that a failure may have caused.</summary>
+    public bool HasProvokedCopy { get; set; }
+
     public int Live { get; set; }
 
     /// <summary>The most of its tasks that have run side by side without a failure.</summary>
@@ -105,6 +108,9 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 
     public bool IsRetry { get; init; }
 
+    /// <inheritdoc cref="JobMatch.IsCertain"/>
+    public bool IsCertain { get; init; }
+
     /// <summary>Whether the framework has had a reason to think that the launch was lost.</summary>
     public bool WasLost { get; set; }
 
@@ -139,13 +145,11 @@ internal enum RepeatKind
 /// <summary>A job has got a second run, which is no retry.</summary>
 internal sealed record JobRepeat(RepeatKind Kind, JobLaunch First, JobLaunch Second, Instant At)
 {
-    /// <inheritdoc cref="JobMatch.IsCertain"/>
-    public bool IsCertain { get; init; } = true;
-
     /// <summary>How many jobs the framework had begun until then.</summary>
     public long JobsBefore { get; init; }
 
-    /// <summary>Whether the framework had begun no job since it last subscribed.</summary>
+    /// <summary>Whether the framework had neither begun a job nor been idle since it last
+    /// subscribed.</summary>
     public bool PrecedesNewJobs { get; init; }
 
     /// <inheritdoc cref="JobLaunch.IsAgentLost"/>

@@ -31,7 +31,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private long _lostJobs;
     private long _twiceJobs;
     private long _killedTasks;
-    private long _jobsBeforeStream;
+    private bool _isJustBack;
     private int _stream;
     private int _widthMax;
     private Instant? _finishedAt;
@@ -87,6 +87,9 @@ internal sealed class JobAccount(JobAccounts accounts)
     /// <summary>Whether a job may stand for several that have the same signs.</summary>
     public bool IsAlike(Job job) => IsWide(job.Width) || IsOneJobAgainAndAgain;
 
+    /// <summary>Whether a job runs, or one has only just finished.</summary>
+    public bool IsBusy(Instant now) => _live.Count > 0 || IsRecent(_finishedAt, now);
+
     /// <summary>When a job first had such a second run without a failure; null if none has.
     /// </summary>
     public Instant? FindFirstUnprovoked(RepeatKind kind) =>
@@ -115,11 +118,10 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     public void OnSubscribed(Instant now)
     {
-        const int DoubtedMax = 8;
         _stream++;
-        _jobsBeforeStream = Count;
+        _isJustBack = true;
         SubscribedAt = now;
-        foreach (var launch in _live.Values.Take(DoubtedMax))
+        foreach (var launch in _live.Values.OrderBy(live => live.At).Take(JobIndex.DoubtedMax / 2))
         {
             _index.Doubt(launch.Job);
         }
@@ -237,16 +239,21 @@ internal sealed class JobAccount(JobAccounts accounts)
         _ => state.IsTerminal() ? JobFate.Lost : JobFate.Running,
     };
 
+    private bool IsRecent(Instant? moment, Instant now) =>
+        now - moment <= FollowingTime * accounts.Speed;
+
     private bool IsWide(int width) =>
         width > 1 && (_widthMax >= StageWidthMin || Count < DistinctJobsMin);
 
     private JobLaunch Add(TaskInfo task, JobSigns signs, JobMatch? match, Instant now)
     {
+        _isJustBack &= IsBusy(now) || IsRecent(SubscribedAt, now);
         var job = match?.Job ?? Begin(signs, now);
         var launch = new JobLaunch(job, task, now)
         {
             Stream = _stream,
             IsRetry = job.Unanswered > 0,
+            IsCertain = match?.IsCertain ?? true,
         };
         if (launch.IsRetry)
         {
@@ -254,9 +261,9 @@ internal sealed class JobAccount(JobAccounts accounts)
             _retriedJobs += job.WasRetried ? 0 : 1;
             job.WasRetried = true;
         }
-        else if (match is { IsCertain: var isCertain } && job.Width < StageWidthMin)
+        else if (match is not null && job.Width < StageWidthMin)
         {
-            NoteRepeat(launch, isCertain);
+            NoteRepeat(launch);
         }
 
         if (match is not null)
@@ -274,7 +281,8 @@ internal sealed class JobAccount(JobAccounts accounts)
     {
         var job = new Job(this, signs) { IsLater = _finishedAt is not null };
         Count++;
-        if (now - _finishedAt <= FollowingTime)
+        _isJustBack = false;
+        if (IsRecent(_finishedAt, now))
         {
             Followers++;
             FirstFollowerAt ??= now;
@@ -285,7 +293,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         return job;
     }
 
-    private void NoteRepeat(JobLaunch launch, bool isCertain)
+    private void NoteRepeat(JobLaunch launch)
     {
         var job = launch.Job;
         var live = job.Launches.Where(one => one is { Fate: JobFate.Running, IsKillAsked: false })
@@ -301,12 +309,13 @@ internal sealed class JobAccount(JobAccounts accounts)
         var kind = runs ? RepeatKind.Copy : RepeatKind.Rerun;
         var repeat = new JobRepeat(kind, first, launch, launch.At)
         {
-            IsCertain = isCertain,
             JobsBefore = Count,
-            PrecedesNewJobs = Count == _jobsBeforeStream,
+            PrecedesNewJobs = _isJustBack,
             WasAgentLost = first.IsAgentLost,
         };
-        if (repeat.IsUnprovoked && runs && (job.Failed is null || Count < DistinctJobsMin))
+        job.HasProvokedCopy |= runs && !repeat.IsUnprovoked && job.Width == 1 && Count > 1;
+        var isUnprovoked = repeat.IsUnprovoked && !(runs && job.HasProvokedCopy);
+        if (isUnprovoked && runs)
         {
             job.Width = Math.Max(job.Width, live.Count(one => one.Stream == _stream) + 1);
             _widthMax = Math.Max(_widthMax, job.Width);
@@ -314,7 +323,7 @@ internal sealed class JobAccount(JobAccounts accounts)
 
         var isFirst = !_firstUnprovoked.TryGetValue(kind, out var earlier)
             || earlier.First.Job.Width >= StageWidthMin;
-        if (repeat.IsUnprovoked && isFirst)
+        if (isUnprovoked && isFirst)
         {
             _firstUnprovoked[kind] = repeat;
         }

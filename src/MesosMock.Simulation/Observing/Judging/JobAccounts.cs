@@ -13,6 +13,7 @@ internal sealed class JobAccounts(Simulator simulator)
     public const int JobsMax = 10_000;
 
     private const int RemovedFrameworksMax = 16;
+    private const int SearchedFrameworksMax = 128;
     private const int LostAgentsMax = 10_000;
 
     private readonly LinkedDictionary<FrameworkId, Entry> _entries = new();
@@ -26,6 +27,9 @@ internal sealed class JobAccounts(Simulator simulator)
 
     private ClusterOptions? _options;
     private bool _areAllStatedJobs;
+
+    /// <summary>How much simulated time passes in the real time of a framework.</summary>
+    public double Speed => simulator.Clock.Speed;
 
     private bool AreAllStatedJobs
     {
@@ -229,8 +233,9 @@ internal sealed class JobAccounts(Simulator simulator)
             removed.SkipLast(RemovedFrameworksMax).ToList().ForEach(id => _entries.Remove(id));
         }
 
-        var before = _entries.Take(2 * RemovedFrameworksMax)
-            .LastOrDefault(old => old.Framework.Info.Name == framework.Info.Name);
+        var before = _entries.Count > SearchedFrameworksMax
+            ? null
+            : _entries.LastOrDefault(old => old.Framework.Info.Name == framework.Info.Name);
         var entry = before is not null && GoesOnUnderNewId(before)
             ? new Entry(framework, before.Account) { TakesAllTasks = before.TakesAllTasks }
             : new Entry(framework, new JobAccount(this));
@@ -241,7 +246,8 @@ internal sealed class JobAccounts(Simulator simulator)
 
     /// <summary>A framework that has lost its id still has its lost jobs to retry.</summary>
     private static bool GoesOnUnderNewId(Entry old) => old.Account.Finished is not null
-        || (old.Framework is { IsConnected: false, HasLeft: false } && old.Account.Lost.Any());
+        || (old.Framework is { UnregisteredAt: not null, HasLeft: false }
+            && old.Account.Lost.Any());
 
     private sealed class Entry(Framework framework, JobAccount account)
     {

@@ -13,9 +13,10 @@ internal readonly record struct JobMatch(Job Job, bool IsCertain);
 /// </summary>
 internal sealed class JobIndex
 {
-    // The most jobs in doubt that are compared with each launch, and the most recent jobs that are
-    // searched for a shared sign.
-    private const int DoubtedMax = 16;
+    /// <summary>The most jobs in doubt that are compared with each launch.</summary>
+    public const int DoubtedMax = 128;
+
+    // The most recent jobs that are searched for a shared sign.
     private const int RecentMax = 64;
 
     // So many jobs with a command each show that commands tell jobs apart.

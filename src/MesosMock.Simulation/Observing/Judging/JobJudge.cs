@@ -13,6 +13,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private Instant _since = simulator.Now;
     private Instant? _steadyAt;
     private Instant? _failedAt;
+    private bool _wasBusy;
+    private bool _keepsFinished;
     private FrameworkDesign _design = new();
 
     // The oldest lost job that makes a verdict weak at worst, and how long it has been waited for.
@@ -61,6 +63,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     private TimeSpan Timeout => _design.Timeout ?? Steadiness.RecoveryTimeout;
 
+    private JobRules Rules =>
+        new(Account, _design, _failedAt) { WasBusy = _wasBusy, Speed = simulator.Clock.Speed };
+
+    private IEnumerable<JobRepeat> RepeatsSince =>
+        Account.Repeats.Where(repeat => repeat.At >= _since);
+
     private IEnumerable<Job> LostSince =>
         Account.Lost.Where(job => job.Failed?.EndedAt >= _since);
 
@@ -69,9 +77,14 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public void BeginTest(bool isOfWholeWork)
     {
         Forget(simulator.Now);
+        _keepsFinished |= isOfWholeWork;
+        if (_keepsFinished)
+        {
+            Account.Finished = isOfWholeWork ? [] : null;
+        }
+
         if (isOfWholeWork)
         {
-            Account.Finished = [];
             simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
         }
     }
@@ -95,6 +108,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>A failure has begun, or has taken a step.</summary>
     public void OnStep()
     {
+        _wasBusy = _failedAt is null ? Account.IsBusy(simulator.Now) : _wasBusy;
         _failedAt ??= simulator.Now;
         _steadyAt = null;
         _awaited = null;
@@ -115,7 +129,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     {
         var finished = (Account.Finished ?? []).Select(
             launch => new FinishedTask(launch.Name, launch.WasLost || launch.IsAgentLost));
-        var lost = _design.RetriesJobs is false ? Account.Lost : [];
+        var lost = _design.RetriesJobs is false ? LostSince : [];
 
         // Each lost task of a gang also costs the work of its other tasks.
         var ofGang = Account.FailedTasks * ((_design.GangSize ?? 1) - 1);
@@ -151,11 +165,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         _waited += unhindered;
         _design = expectation.Stated;
-        var rules = new JobRules(Account, _design, _failedAt)
-        {
-            HasLeft = hasLeft,
-            HasStatedHealth = expectation.IsHealthStated,
-        };
+        var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
         Watch(hasLeft);
         Weakness = null;
         var ofLost = ExamineLost(rules);
@@ -166,11 +176,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// cannot show.</summary>
     public void UpdateWholeWork(FrameworkDesign design)
     {
-        var rules = new JobRules(Account, design, _failedAt);
-        var repeats = Account.Repeats.ToLookup(rules.OfRepeat);
+        _design = design;
+        var repeats = RepeatsSince.ToLookup(Rules.OfRepeat);
         var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
         var recomputed = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost);
-        _design = design;
         Problem = forbidden is null ? null : Describe(forbidden) with { IsFinal = true };
         Weakness = recomputed is null ? null : Describe(recomputed);
     }
@@ -179,7 +188,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public Verdict JudgeRepeats()
     {
         Watch(hasLeft: false);
-        var repeats = GroupRepeats(new JobRules(Account, _design, _failedAt));
+        var repeats = GroupRepeats(Rules);
         return Verdicts.Worst(repeats.Select(group => group.Key).Append(Verdict.Pass));
     }
 
@@ -269,7 +278,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         {
             Tasks = [Account.NameOf(job)],
             Found = isGivenUp ? job.Failures : 0,
-            Guess = isGivenUp ? Guess.None : Guess.RetriesJobs,
+            Guess = isGivenUp || _design.RetriesJobs is not null ? Guess.None : Guess.RetriesJobs,
         };
     }
 
@@ -302,8 +311,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
     }
 
-    private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => Account.Repeats
-        .Where(repeat => repeat.At >= _since)
+    private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => RepeatsSince
         .ToLookup(repeat => rules.OfRepeat(repeat) switch
         {
             // Long after a failure, a second run that may be meant has nothing to do with it.

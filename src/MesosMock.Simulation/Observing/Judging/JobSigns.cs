@@ -26,6 +26,10 @@ internal readonly partial record struct JobSigns(ulong Name, ulong IdStem, ulong
             name = name.Replace(id, "", StringComparison.Ordinal);
             command = command.Replace(id, "", StringComparison.Ordinal);
         }
+        else if (id is not "" && stem.SequenceEqual(name))
+        {
+            command = command.Replace(id, name, StringComparison.Ordinal);
+        }
 
         // An id of unknown form may be new at each launch.
         var hasStem = stem.Length < id.Length && !name.AsSpan().StartsWith(stem);

@@ -235,7 +235,7 @@ internal sealed class Judge
 
     /// <inheritdoc cref="Excuses.AllowsExit"/>
     public bool AllowsExit(int code) => HasAllowedExit || _excuses.AllowsExit(code)
-        || (!ExpectsWholeJob && Expectation.MayFinish && Jobs.HasGivenUp);
+        || (code != 0 && !ExpectsWholeJob && Expectation.MayFinish && Jobs.HasGivenUp);
 
     /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
     public void Poll(HostFacts host)
@@ -249,7 +249,7 @@ internal sealed class Judge
 
         UpdateJobs(absence);
         HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
-        Problem = HasAllowedExit ? null : Examine(absence, host);
+        Problem = HasAllowedExit ? Jobs.Harm : Examine(absence, host);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)
         {
             Problem = final with { IsFinal = false };
@@ -445,7 +445,7 @@ internal sealed class Judge
         if (hasOnlyJobs && hasLeft && absence is not null)
         {
             // A framework that has only jobs may leave or exit when they are done.
-            var isDone = HasNoWork || Jobs.HasGivenUp;
+            var isDone = HasNoWork || (Jobs.HasGivenUp && absence.Kind == ProblemKind.Left);
             var undone = isDone ? null : absence with { Tasks = [.. Undone] };
             return undone ?? Jobs.Harm ?? FindUnmetCondition();
         }

@@ -32,6 +32,8 @@ internal sealed class Recovery
 
     private VerdictPolicy Policy => _question.Policy;
 
+    private bool IsPatienceOver => _times.Elapsed >= _question.Patience;
+
     private bool IsOverdue => _times.SinceLastPlannedDelay >= 2 * Limits.Timeout;
 
     /// <summary>Gives the verdict at the history's last poll. A failure stays one, whatever came
@@ -187,7 +189,7 @@ internal sealed class Recovery
             return new(ProblemKind.FailureNotOver, poll.Framework) { Detail = awaited.Text };
         }
 
-        var hasTime = _times.Elapsed < _question.Horizon && !(_times.Elapsed >= _question.Patience)
+        var hasTime = _times.Elapsed < _question.Horizon && !IsPatienceOver
             && _times.Ran - _steadySince < Limits.Timeout;
         if (poll.WatchesJobs && (Policy.AwaitsEnd || _question.AwaitsJobs) && hasTime)
         {
@@ -252,7 +254,7 @@ internal sealed class Recovery
 
         _times.Excuse(ExcuseKind.None);
         var limit = problem.IsSettling ? Limits.Timeout + Limits.Grace : Limits.Timeout;
-        var isOutOfTime = _times.Counted >= limit || _times.Elapsed >= _question.Patience;
+        var isOutOfTime = _times.Counted >= limit || IsPatienceOver;
         var weakness = problem.AtWorst ?? (problem.IsSettling ? poll.Weakness : null);
         if (weakness is not null && isOutOfTime && limit > TimeSpan.Zero)
         {
