@@ -13,10 +13,10 @@ internal sealed partial class ScenarioVariables(
     public void Set(string name, long number) => _values[name] = $"{number}";
 
     /// <summary>Forgets the chosen target task, so that a check that targets a task category hits
-    /// the replacement next.</summary>
+    /// the replacement next, and a check of jobs another job.</summary>
     public void ForgetVictim()
     {
-        if (subject.Assumptions.Victim is not null)
+        if (subject.Assumptions.Victim is not null || subject.IsCheckOfJobs)
         {
             _values.Remove(Template.Task);
         }

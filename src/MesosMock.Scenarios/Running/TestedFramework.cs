@@ -137,6 +137,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     public Timeline Timeline => _recorder.Close();
 
+    public bool IsCheckOfJobs => Assumptions
+        is { KnowsEndOfFailure: true, Kind: FrameworkKind.Queue or FrameworkKind.Batch };
+
     private bool IsLearning => Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
 
     private bool IsTooLateToLearn =>
@@ -392,8 +395,13 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
                 .DistinctBy(task => task.Group?[0] ?? task);
 
         // Among batch tasks target the newest, since the oldest may end before the action runs.
-        var wantsJob = Replicas == 0 || sort is { IsJob: true };
-        return wantsJob ? candidates.LastOrDefault() : candidates.FirstOrDefault();
+        var wantsJob = Replicas == 0 || sort is { IsJob: true } || (IsCheckOfJobs && _isDisturbed);
+        var ordered = wantsJob ? candidates.Reverse() : candidates;
+        return IsCheckOfJobs ? ordered.MinBy(CountFailures) : ordered.FirstOrDefault();
+
+        // Failures of one job would add up to its retry limit.
+        int CountFailures(ClusterTask task) =>
+            _judge?.Jobs.Account.FindLaunch(task.Id)?.Job.Launches.Count(one => one.WasLost) ?? 0;
     }
 
     private string? ChooseTask()

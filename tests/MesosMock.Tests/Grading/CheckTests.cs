@@ -166,7 +166,7 @@ public sealed class CheckTests
     [InlineData(Bug.ForgetsItsId, "scheduler-restart", "twice", "finished twice")]
     [InlineData(Bug.ForgetsItsId, "crash-accept", "n/a", "recover from scheduler-restart")]
     [InlineData(Bug.GivesUpAtFailure, "update-twice", "n/a", "does not recover from task-failed")]
-    [InlineData(Bug.IgnoresFailed, "task-failed", "weak", "that may be its policy")]
+    [InlineData(Bug.IgnoresFailed, "task-failed", "lost", "work-0 did not finish")]
     [InlineData(Bug.HasNoFailoverTimeout, "stream-closed", "noisy", "SUB-NO-FAILOVER")]
     public async Task Grading_judges_a_batch_job_by_which_tasks_finished_and_how_often(
         Bug bug, string id, string word, string sentence)

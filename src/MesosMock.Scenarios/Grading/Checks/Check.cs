@@ -42,6 +42,14 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
 
     public Ending Ending { get; init; }
 
+    public KeptJobs KeepsJobs { get; init; }
+
+    /// <summary>Whether the steps are played again after the recovery.</summary>
+    public bool IsTwice { get; init; }
+
+    public bool HitsAgents => Steps.SelectMany(step => step.Actions)
+        .Any(parsed => parsed.Action.Info.Targets == TargetKind.Agent);
+
     /// <summary>Whether a correct framework may exit in this check, or take a new id.</summary>
     public bool MayExit { get; init; }
 
@@ -125,9 +133,8 @@ internal enum Needs
     /// <summary>The check needs a framework whose process can be restarted by SIGTERM.</summary>
     Sigterm = Restart | Signals,
 
-    /// <summary>The check needs a framework that launches long-running tasks as soon as it
-    /// starts.</summary>
-    Start = 32 | Service,
+    /// <summary>The check needs a framework that launches tasks as soon as it starts.</summary>
+    Start = 32 | Tasks,
 
     /// <summary>The check needs a framework that requests status feedback for operations, such as
     /// RESERVE, as it starts.</summary>
@@ -135,6 +142,19 @@ internal enum Needs
 
     /// <summary>The check needs a framework with a custom executor.</summary>
     Executor = 128 | Tasks,
+}
+
+/// <summary>How long a check keeps the jobs of a queue or a batch job from finishing.</summary>
+internal enum KeptJobs
+{
+    Never,
+
+    /// <summary>A later step needs a running job.</summary>
+    ForTheSteps,
+
+    /// <summary>The jobs must outlast the failure, and the KILL of one that has come back.
+    /// </summary>
+    ToTheEnd,
 }
 
 /// <summary>What must hold at the end of a check.</summary>

@@ -31,6 +31,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             Within = TimeSpan.FromSeconds(60),
         };
 
+    private readonly JobSteps _jobs = new(check, facts, plan);
+
     /// <summary>Submits work to an on-demand framework, once its API is certain to be up.</summary>
     public static CheckStep Work { get; } = Do(Step.Work).After(TimeSpan.FromSeconds(1));
 
@@ -40,17 +42,23 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// <summary>The check's steps that run before the fault is injected.</summary>
     public IReadOnlyList<CheckStep> Opening => facts.Kind switch
     {
+        _ when check.IsFromStart => [],
         FrameworkKind.Batch => OpeningOfJob(facts.NeedsWork, FirstTaskTimeout),
         FrameworkKind.Queue when check != CheckCatalogue.Baseline =>
-            OpeningOfJob(needsWork: facts.NeedsWork, plan.Timeout + FirstTaskTimeout),
+            [.. _jobs.WarmUp, .. OpeningOfJob(facts.NeedsWork, plan.Timeout + FirstTaskTimeout)],
         _ when check.Delay > TimeSpan.Zero => [Sleep(check.Delay)],
-        _ when check == CheckCatalogue.Baseline || check.IsFromStart || IsSteady => [],
+        _ when check == CheckCatalogue.Baseline || IsSteady => [],
         _ => [SteadyStart],
     };
 
     /// <summary>The steps that decide the check's own verdict, without the final liveness
     /// test.</summary>
-    public IReadOnlyList<CheckStep> OwnSteps => ExpectReconciliation(StepsToRecovery);
+    public IReadOnlyList<CheckStep> OwnSteps =>
+    [
+        .. ExpectReconciliation(StepsToRecovery),
+        .. check.Steps.Where(step => step.IsLastForJobs && facts.IsOfJobs)
+            .Select(step => step with { Within = TimeSpan.Zero }),
+    ];
 
     /// <summary>The place of the step that waits for the last recovery.</summary>
     public int ClosingIndex => StepsToRecovery.Count - 1;
@@ -85,7 +93,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
                 steps.Add(Need($"count({running}) > 0", NextJobTime + facts.FirstTaskTime));
             }
 
-            steps.AddRange(Do($"tasks force {running} FAILED --mode one"), recovery);
+            var failure = Do($"tasks force {running} FAILED --mode one");
+            var sparesRetries = facts is { IsOfJobs: true, Victim: null } && !check.IsBurst;
+            steps.AddRange(sparesRetries ? failure.AimedAtOwnTask() : failure, recovery);
             if (facts is { SurvivesRestart: true, Kind: FrameworkKind.Service } && check.IsDeep)
             {
                 steps.AddRange(Need(Steady, TimeSpan.Zero), Do(Step.Restart), recovery);
@@ -96,9 +106,16 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     }
 
     /// <summary>Replaces an agent that the check has removed, if the framework did not need that.
-    /// It comes after the verdict, since a new agent's offer can mend a framework.</summary>
+    /// It comes after the verdict, since a new agent's offer can mend a framework. It also lets
+    /// jobs finish again, in case the check has ended early.</summary>
     public IReadOnlyList<CheckStep> Repair =>
-        [.. check.Steps.Where(step => !step.Fits(facts) && step.Runs(Doubt.AddAgent))];
+    [
+        .. check.Steps.Where(step => !step.Fits(facts) && step.Runs(Doubt.AddAgent)),
+        .. _jobs.Kept == KeptJobs.Never ? [] : new[] { _jobs.Release },
+    ];
+
+    /// <summary>Whether the check makes jobs run much longer than usual.</summary>
+    public bool ProlongsJobs => _jobs.Kept == KeptJobs.ToTheEnd;
 
     /// <summary>A final pause for a framework with volumes, since the linter waits 15 s before it
     /// calls a volume abandoned.</summary>
@@ -119,7 +136,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     /// <summary>Whether a framework that is still waiting at the end is only judged weak.</summary>
     public bool MayWait => IsTimeoutTooShort || LosesData
-        || (check.Ending == Ending.SteadyOrWaiting && !IsWaitStated);
+        || (check.Ending == Ending.SteadyOrWaiting && (check.HitsAgents ? !IsWaitStated : !IsJob));
 
     /// <summary>Whether the framework may have batch tasks, which the mock keeps running
     /// forever.</summary>
@@ -139,16 +156,15 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     private List<CheckStep> StepsToRecovery =>
     [
         .. Opening,
-        .. Aim(check.Steps.Where(step => step.Fits(facts))).Concat(Closing).Select(AllowWaiting),
+        .. Aim(_jobs.Adapt(check.Steps.Where(step => step.Fits(facts)))).Select(AllowWaiting),
+        .. Closing.Select(AllowWaiting),
     ];
 
     private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
 
     private TimeSpan UnreachableWait => plan.Design.UnreachableWait ?? TimeSpan.Zero;
 
-    private bool IsWaitStated => plan.Design.UnreachableWait is not null && check.Steps
-        .SelectMany(step => step.Actions)
-        .Any(parsed => parsed.Action.Info.Targets == TargetKind.Agent);
+    private bool IsWaitStated => plan.Design.UnreachableWait is not null;
 
     private bool LosesData => check.LosesVolumes && facts.Seen.HasVolumes;
 
@@ -162,7 +178,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// so its limits count from the start of the fault.</summary>
     private TimeSpan Allowance => IsJob
         ? check.Grace + OwnWaits + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
-        : check.Grace + OwnWaits;
+        : check.Grace + OwnWaits + _jobs.RestOfRunTime;
 
     /// <summary>The time that the framework is known to wait by design.</summary>
     private TimeSpan OwnWaits
@@ -188,7 +204,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
                 return [];
             }
 
-            var awaitsEnd = check.Lasts > TimeSpan.Zero && !IsJob;
+            var awaitsEnd = check.Lasts > TimeSpan.Zero && !IsJob && !ProlongsJobs;
             return [awaitsEnd ? CheckStep.Recovery.After(check.Lasts) : CheckStep.Recovery];
         }
     }
@@ -230,7 +246,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             ("tasks", $"{facts.Seen.Replicas}"),
             ("name", facts.Seen.Name is [_, ..] name ? SelectorWriter.Quote(name) : "*"),
         ];
-        return new CheckScenario(steps, limits, values);
+        return new CheckScenario([.. steps.Select(FillCondition)], limits, values);
     }
 
     /// <summary>The scenario file that <c>--show</c> prints. It has <c>never</c> steps in place of
@@ -243,6 +259,17 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         return $"# {check.Description}\nname = '{check.Id}'\n"
             + ScenarioOf([.. Opening, .. lint, .. afterOpening]).ToToml()
             + string.Concat(tables.Select(line => $"{line}\n"));
+    }
+
+    /// <summary>Fills in <c>{is_replaced}</c>, which as a variable could hold no others.</summary>
+    private CheckStep FillCondition(CheckStep step)
+    {
+        var condition = facts.IsOfJobs
+            ? "missing(task(framework={framework})) == 0"
+            : "count(task(state=RUNNING,framework={framework})) >= {tasks}";
+        var filled =
+            step.Step.Expression?.Replace("{is_replaced}", condition, StringComparison.Ordinal);
+        return step with { Step = step.Step with { Expression = filled } };
     }
 
     /// <summary>Makes the check's steps wait for a task of the chosen category, and target that
@@ -258,9 +285,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         var aimed = new List<CheckStep>();
         foreach (var step in steps)
         {
-            var lines = step.Step.Lines
-                .Select(line => TaskSelectors.Edit(line, _ => [TaskSelectors.OwnTask]));
-            var next = step with { Step = step.Step with { Lines = [.. lines] } };
+            var next = step.AimedAtOwnTask();
             if (aimed is [] || next.Uses(Template.Task))
             {
                 aimed.Add(wait);
@@ -278,16 +303,18 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     {
         const string Id = "failover";
         var last = steps.FindLastIndex(step => step.Runs("master failover"));
-        if (last < 0 || check.IsBurst || !facts.OutlastsSteps)
+        if (last < 0 || check.IsBurst || facts.Kind == FrameworkKind.Idle)
         {
             return steps;
         }
 
-        var call = Expect("call(RECONCILE, framework={framework})", TimeLimit.Timeout)
+        // A batch job may be over before the failover.
+        var orIsOver = IsJob ? " or not event(SUBSCRIBED, framework={framework})" : "";
+        var call = Expect("call(RECONCILE, framework={framework})" + orIsOver, TimeLimit.Timeout)
             .OtherwiseWeak()
             .Because("it did not reconcile with the new master");
-        steps[last] = steps[last] with { Step = steps[last].Step with { Id = Id } };
-        return [.. steps, call with { Step = call.Step with { Since = Id } }];
+        steps[last] = steps[last].Named(Id);
+        return [.. steps, call.Since(Id)];
     }
 
     private CheckStep AllowWaiting(CheckStep step) =>

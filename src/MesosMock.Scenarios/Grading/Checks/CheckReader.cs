@@ -77,8 +77,9 @@ internal static class CheckReader
             LosesVolumes = table.Read("loses_volumes", false, OptionTypes.Boolean),
             CausesBackoff = table.Read("causes_backoff", false, OptionTypes.Boolean),
             PassSentence = table.Read("if_passed", null, OptionalText),
+            KeepsJobs = table.Read("keeps_jobs", KeptJobs.Never, EnumChoice<KeptJobs>()),
+            IsTwice = table.Read("twice", false, OptionTypes.Boolean),
         };
-        var isTwice = table.Read("twice", false, OptionTypes.Boolean);
         var situation = table.Read("interrupts", null, OptionalText);
         table.Finish();
         root.RefuseOthersThan(["check", "step", "variant"]);
@@ -95,12 +96,12 @@ internal static class CheckReader
         {
             var steps = root.Sections("step").Select(step => new CheckStepReader(step, values));
             var once = check with { Steps = [.. steps.Select(step => step.Read())] };
-            return isTwice ? WithSecondTime(once) : once;
+            return check.IsTwice ? WithSecondTime(once) : once;
         }
     }
 
-    /// <summary>Repeats the check's steps after the recovery, but only for a service. A batch job
-    /// is steady only at its end, and an idle framework may have a new ID by then.</summary>
+    /// <summary>Repeats the check's steps after the recovery. A batch job may be over by then,
+    /// unless the check keeps its jobs running, and an idle framework may have a new ID.</summary>
     private static Check WithSecondTime(Check check)
     {
         var recovery = CheckStep.Recovery.After(check.Lasts) with
@@ -109,9 +110,12 @@ internal static class CheckReader
         };
         var secondTime = check.Steps.Prepend(recovery).Select(step => step with
         {
-            Fits = facts => facts.Kind == FrameworkKind.Service && step.Fits(facts),
+            Fits = facts => IsStillThere(facts) && step.Fits(facts),
         });
         return check with { Steps = [.. check.Steps, .. secondTime] };
+
+        bool IsStillThere(FrameworkFacts facts) =>
+            facts.OutlastsSteps || (facts.IsOfJobs && check.KeepsJobs != KeptJobs.Never);
     }
 
     private static IEnumerable<Check> VaryInterruption(

@@ -39,6 +39,13 @@ internal sealed record CheckStep(Step Step)
 
     public bool AwaitsRecovery { get; private init; }
 
+    /// <summary>Whether the step waits for the retry of a batch job's task.</summary>
+    public bool AwaitsRetry { get; init; }
+
+    /// <summary>Whether this <c>need</c> follows the recovery of jobs, since only their ends show
+    /// the harm that leaves it unmet.</summary>
+    public bool IsLastForJobs { get; init; }
+
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 
     public bool IsCrash => Step.Verb == Verb.Crash;
@@ -69,6 +76,20 @@ internal sealed record CheckStep(Step Step)
     public CheckStep After(TimeSpan time) => this with { Step = Step with { After = time } };
 
     public CheckStep Because(string reason) => this with { Step = Step with { Because = reason } };
+
+    public CheckStep Named(string id) => this with { Step = Step with { Id = id } };
+
+    public CheckStep Since(string id) => this with { Step = Step with { Since = id } };
+
+    public CheckStep Optional() => this with { Step = Step with { IsOptional = true } };
+
+    /// <summary>Makes the step's actions hit the one task that the check has chosen.</summary>
+    public CheckStep AimedAtOwnTask()
+    {
+        var lines = Step.Lines
+            .Select(line => TaskSelectors.Edit(line, _ => [TaskSelectors.OwnTask]));
+        return this with { Step = Step with { Lines = [.. lines] } };
+    }
 
     public CheckStep OtherwiseWeak() => this with { Step = Step with { Otherwise = Verdict.Weak } };
 

@@ -9,6 +9,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
     private static readonly OptionType<Predicate<FrameworkFacts>> OnlyFor =
         OptionTypes.Choice<Predicate<FrameworkFacts>>(
             ("service", facts => facts.OutlastsSteps),
+            ("no-jobs", facts => !facts.IsOfJobs),
             ("no-room", facts => !facts.Seen.HasSpareAgent),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
             ("volumes", facts => facts.Seen.HasVolumes),
@@ -24,7 +25,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
     [
         "do", "wait", "need", "expect", "never", "let", "crash", "after", "when", "trigger",
         "following", "within", "late", "hold", "down", "optional", "otherwise", "id", "since",
-        "because", "damage", "only_for",
+        "because", "damage", "only_for", "last_for_jobs",
     ];
 
     /// <param name="otherKeys">The keys of the table that the caller reads.</param>
@@ -59,6 +60,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             KeyOrder = [.. table.Keys],
             BecauseWithCount = hasCount is true ? because : null,
             Fits = table.TryRead("only_for", OnlyFor, out var fits) ? fits : _ => true,
+            IsLastForJobs = table.Read("last_for_jobs", false, OptionTypes.Boolean),
             Estimate = awaitsSteady ? pause + FrameworkDesign.CalmTimeDefault : pause,
         };
     }

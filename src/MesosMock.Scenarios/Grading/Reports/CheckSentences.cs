@@ -49,7 +49,8 @@ internal sealed class CheckSentences(
             CheckReason.Flapped =>
                 $"it did not stay steady: {facts.Flaps} times it subscribed again, or launched "
                     + "and killed a second copy of a task",
-            null => NoFinding,
+            CheckReason.Harmed(var problem) => $"without any failure, {problem.Text}",
+            null => NoFinding + JudgementText.RanAgain(facts.Seen.Jobs),
             _ => throw new UnreachableException(),
         };
 
@@ -68,12 +69,16 @@ internal sealed class CheckSentences(
         CheckReason.UnmetClaim(var step, var source) =>
             Explain(step, source) + DescribeLaunches(judged.Damage),
         CheckReason.WeakJob(var weakness) => JudgementText.OfWeakness(weakness),
+        CheckReason.LongJobs(var failure) =>
+            $"{Describe(failure)}; the check kept its jobs running, so {Policy} for slow jobs",
+        CheckReason.NoRetry => "it does not retry a failed job, and launched no other",
         CheckReason.Slow(var step) => DescribeSlowness(step),
         CheckReason.Harmed(var problem) => problem.Text,
         CheckReason.Unmended(var problem) => Describe(problem),
         CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
         CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),
+        null when IsJob && facts.Seen.Jobs is not { Twice: > 0 } => DescribeRecovery(),
         null => DescribeRecovery() + JudgementText.RanAgain(Framework.Jobs),
         _ => throw new UnreachableException(),
     };
@@ -118,7 +123,8 @@ internal sealed class CheckSentences(
                 CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
         }
 
-        if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero)
+        if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero
+            || step.Duration == TimeSpan.Zero)
         {
             return reason;
         }
@@ -148,7 +154,7 @@ internal sealed class CheckSentences(
 
     private string DescribeLaunches(Damage? damage)
     {
-        if (damage != Damage.Twice)
+        if (damage != Damage.Twice || facts.IsOfJobs)
         {
             return "";
         }

@@ -43,6 +43,33 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     /// <summary>Whether the last scenario ended because a <c>need</c> timed out.</summary>
     private bool IsNeedUnmet => LastRun.Verdict == Verdict.NotApplicable;
 
+    /// <inheritdoc cref="FrameworkFacts.ForbiddenRepeat"/>
+    private Problem? ForbiddenRepeat
+    {
+        get
+        {
+            var seen = LastRun.Framework;
+            if (plan.Design.RepeatsJobs is not false)
+            {
+                return null;
+            }
+
+            if (seen.Problem is { Kind: ProblemKind.JobRepeated } repeated)
+            {
+                return repeated;
+            }
+
+            var twice = seen.Jobs?.Listed.FirstOrDefault(job => job.Fate == JobFate.Twice);
+            return twice is null
+                ? null
+                : new(ProblemKind.WorkFinishedTwice, seen.Name ?? "") { Tasks = [twice.Name] };
+        }
+    }
+
+    /// <summary>Whether all waits of a scenario were met. A doubtful job makes one weak.</summary>
+    public static bool HasHeld(ScenarioResult result) =>
+        result.Verdict is Verdict.Pass or Verdict.Weak;
+
     /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
     /// </summary>
     public static async Task<ScenarioResult> StartAsync(TestBed bed, FrameworkFacts facts)
@@ -109,6 +136,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             SubscribeTime = plan.IsByHand ? TimeSpan.Zero : FindSubscribeTime(),
             FirstTaskTime = _firstTaskTime,
             Flaps = _flaps,
+            ForbiddenRepeat = ForbiddenRepeat,
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
     }
@@ -182,7 +210,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var facts = isStated
             ? await ObserveStatedAsync(new FrameworkFacts(kind, Given))
             : await LearnReplicasAsync(new FrameworkFacts(kind, Given));
-        return plan.Kind is null ? await FindKindAsync(facts) : facts;
+        return plan.Kind is null && ForbiddenRepeat is null ? await FindKindAsync(facts) : facts;
     }
 
     /// <param name="facts">The facts from the first guess.</param>
@@ -191,7 +219,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var seen = LastRun.Framework;
         if (facts.AbortReason is null && !seen.HasExited)
         {
-            var isStated = seen.HasStatedHealth || plan.Design.RetriesJobs is not null;
+            var isStated = seen.HasStatedHealth
+                || plan.Design is { RetriesJobs: not null } or { RepeatsJobs: not null };
             if (seen is { HasJobs: true, Replicas: 0 })
             {
                 const string Ending = "all its tasks end";
@@ -228,7 +257,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     {
         listener.OnObserving(GradeText.Observing, jobTime: TimeSpan.Zero);
         _results.Add(await StartAsync(bed, facts with { NeedsWork = _needsWork }));
-        return LastRun.Verdict == Verdict.Pass ? await LearnReplicasAsync(facts) : Aborted();
+        return HasHeld(LastRun) ? await LearnReplicasAsync(facts) : Aborted();
     }
 
     /// <summary>Runs the framework as a batch job if a task has finished by itself, as real tasks
@@ -255,7 +284,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     {
         if (!await TryStepsAsync(LearningOf(facts), Steady))
         {
-            return Aborted();
+            return ForbiddenRepeat is null ? Aborted() : facts;
         }
 
         var pause = Durations.Max(Steadiness.LearningTime - LastRun.Duration, TimeSpan.Zero);
@@ -279,7 +308,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         CheckStep[] steps = [.. opening, .. CheckCatalogue.Baseline.Steps];
         for (var round = 0; round < RoundsMax; round++)
         {
-            if (await TryStepsAsync(LearningOf(facts), steps))
+            if (await TryStepsAsync(LearningOf(facts), steps) || ForbiddenRepeat is not null)
             {
                 _flaps = CountFlaps(LastRun);
                 return facts;
@@ -358,7 +387,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     }
 
     private bool MayHaveCheckpoint(FrameworkFacts? facts) =>
-        facts is { Kind: FrameworkKind.Batch, AbortReason: null }
+        facts is { Kind: FrameworkKind.Batch, AbortReason: null } && ForbiddenRepeat is null
         && !plan.IsByHand && !plan.HasStatePerMock();
 
     /// <summary>Runs a job, and repeats it if it may only have resumed from a checkpoint.</summary>
@@ -385,7 +414,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
                 + "use {state_dir}, or delete that state with --reset CMD");
         }
 
-        if (!isOver)
+        if (!isOver && ForbiddenRepeat is null)
         {
             return IsNeedUnmet ? null : Aborted();
         }
@@ -434,7 +463,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             }
         }
 
-        return LastRun.Verdict == Verdict.Pass;
+        return HasHeld(LastRun);
     }
 
     private FrameworkFacts Aborted(string? why = null) =>

@@ -41,7 +41,8 @@ internal sealed class FreshPlayer(
     /// <param name="countMax">How many checks may run.</param>
     public void StartEarly(FrameworkFacts facts, int countMax)
     {
-        if (!IsParallel || facts is not { OutlastsSteps: true, AbortReason: null })
+        var canPlay = facts is { OutlastsSteps: true, AbortReason: null, ForbiddenRepeat: null };
+        if (!IsParallel || !canPlay)
         {
             return;
         }
@@ -130,7 +131,9 @@ internal sealed class FreshPlayer(
                 return await StartAndPlayAsync(bed, check, facts);
             }
 
-            return first;
+            // A job may finish between its choice and the action that should hit it.
+            var hasMissed = facts.IsOfJobs && first.Reason is CheckReason.NotInjected;
+            return hasMissed && !check.IsBurst ? await StartAndPlayAsync(bed, check, facts) : first;
         });
         if (IsParallel && result.HasFailedToStart)
         {
@@ -164,7 +167,7 @@ internal sealed class FreshPlayer(
 
         var started = await BaselineRun.StartAsync(bed, facts);
         await StopIfStateIsSharedAsync(started);
-        return started.Verdict == Verdict.Pass
+        return BaselineRun.HasHeld(started)
             ? await bed.PlayAsync(check, facts, isSteady: true)
             : CheckResults.OfFailedStart(check, started);
     }
@@ -229,7 +232,7 @@ internal sealed class SharedPlayer(TestBed bed, IGradeListener listener) : IChec
 
     /// <summary>A framework that has exited as it may is steady, too.</summary>
     public static bool IsReady(ScenarioResult healed) =>
-        healed is { Verdict: Verdict.Pass, Framework.HasExited: false };
+        BaselineRun.HasHeld(healed) && !healed.Framework.HasExited;
 
     /// <summary>A check does not apply if its framework is rightly gone since the last one.
     /// </summary>
@@ -351,13 +354,13 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
     {
         // A framework that failed to start is not started again, since its saved state would make
         // the next start fail, too.
-        if (_lastStart is { Verdict: not Verdict.Pass } failedStart)
+        if (_lastStart is { } failedStart && !BaselineRun.HasHeld(failedStart))
         {
             return CheckResults.OfFailedStart(check, failedStart);
         }
 
         _lastStart = await BaselineRun.StartAsync(bed, facts);
-        return _lastStart.Verdict == Verdict.Pass
+        return BaselineRun.HasHeld(_lastStart)
             ? await bed.PlayAsync(check, facts, isSteady: true)
             : CheckResults.OfFailedStart(check, _lastStart);
     }

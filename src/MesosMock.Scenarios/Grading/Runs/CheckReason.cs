@@ -37,6 +37,12 @@ internal abstract record CheckReason
     /// <inheritdoc cref="Judgement.Weakness"/>
     public sealed record WeakJob(Problem Weakness) : CheckReason;
 
+    /// <summary>The harm may come from the check, which kept the jobs running.</summary>
+    public sealed record LongJobs(CheckResult Failure) : CheckReason;
+
+    /// <summary>The fault needs a launch, and the framework retries no job.</summary>
+    public sealed record NoRetry : CheckReason;
+
     public sealed record Slow(StepResult Step) : CheckReason;
 
     /// <summary>A problem that showed without a wait for the recovery.</summary>

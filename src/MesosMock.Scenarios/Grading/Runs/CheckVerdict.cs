@@ -12,9 +12,9 @@ internal sealed class CheckVerdict(
     /// <summary>The lint rule for a framework that resubscribes without its framework id.</summary>
     public const string NewIdRule = "SUB-NEW-ID";
 
-    private bool IsJob => facts.Kind == FrameworkKind.Batch;
+    private readonly JobPolicies _policies = new(check, file, facts, result);
 
-    private bool IsQueue => facts.Kind == FrameworkKind.Queue;
+    private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
     private SeenFramework Framework => result.Framework;
 
@@ -40,6 +40,11 @@ internal sealed class CheckVerdict(
     {
         ProvenFinding[] findings = [.. FindingsOf(result)];
         var calm = CreateResult(CheckCatalogue.Baseline, result, findings);
+        if (facts.ForbiddenRepeat is { } repeat)
+        {
+            return Failed(calm, Damage.Twice, new CheckReason.Harmed(repeat), repeat);
+        }
+
         if (facts.AbortReason is null)
         {
             return JudgeFindings(calm, findings, Severity.Error)
@@ -85,6 +90,13 @@ internal sealed class CheckVerdict(
     public CheckResult Judge(Doubt ofFailedStart)
     {
         var judged = JudgeSteps(ofFailedStart);
+        var mayBeOfLongJobs = _policies.MayHaveReactedToLongJob
+            || (judged.Damage == Damage.Twice && _policies.MayRunOtherJob);
+        if (judged.Verdict == Verdict.Fail && mayBeOfLongJobs)
+        {
+            var reason = new CheckReason.LongJobs(judged);
+            judged = Weak(judged with { Damage = null }, WeakReason.Other, reason, judged.Problem);
+        }
 
         // If the mock has stalled, a weak verdict becomes unclear, since a lint warning may be
         // about the framework's reaction to the stall.
@@ -104,7 +116,7 @@ internal sealed class CheckVerdict(
         {
             HasRecovered = Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
         };
-        var openingSteps = result.Steps.Take(file.Opening.Count);
+        var openingSteps = result.Steps.Take(file.Opening.Count).Where(one => !one.Step.IsOptional);
         if (result.HasNoFramework || openingSteps.Any(step => step.Verdict != Verdict.Pass))
         {
             return JudgeFailedStart(check, result, ofFailedStart);
@@ -176,8 +188,12 @@ internal sealed class CheckVerdict(
     private static CheckResult? JudgeFlaps(CheckResult calm, int flaps) =>
         flaps > 1 ? Weak(calm, WeakReason.Other, new CheckReason.Flapped()) : null;
 
-    private static (int Verdict, Damage? Damage) RankOf(CheckResult judged) =>
-        (Verdicts.RankOf(judged.Verdict), judged.Damage);
+    /// <summary>A missing retry that is known already must not hide another weakness.</summary>
+    private (int Verdict, Damage? Damage, bool IsNews) RankOf(CheckResult judged)
+    {
+        var isKnown = facts.MaySkipRetries && judged.Problem is { Damage: Damage.Lost };
+        return (Verdicts.RankOf(judged.Verdict), judged.Damage, !isKnown);
+    }
 
     private bool IsWorseThanBaseline(ProvenFinding proven)
     {
@@ -318,7 +334,7 @@ internal sealed class CheckVerdict(
 
     private CheckResult JudgeExit(CheckResult plain)
     {
-        if (IsJob && check.MayGiveUp && Framework.ExitCode != 0)
+        if (IsJob && _policies.AllowsErrorExit && Framework.ExitCode != 0)
         {
             return plain with { Reason = new CheckReason.GaveUp() };
         }
@@ -340,7 +356,7 @@ internal sealed class CheckVerdict(
             return Unclear(plain, doubt, step.Problem);
         }
 
-        if (step.Problem is { } problem)
+        if ((source.AwaitsRetry ? Framework.Problem : step.Problem) is { } problem)
         {
             return JudgeProblem(plain, problem, source);
         }
@@ -361,7 +377,7 @@ internal sealed class CheckVerdict(
 
         // A short job may end before the fault affects it.
         var hasJobEnded = IsJob && Framework.HasExited && check.Ending != Ending.Open;
-        if (hasJobEnded && step.Verdict != Verdict.Weak)
+        if (hasJobEnded && step.Verdict != Verdict.Weak && !source.IsLastForJobs)
         {
             return JudgeEarlyEnd(plain);
         }
@@ -370,6 +386,8 @@ internal sealed class CheckVerdict(
         return step.Verdict switch
         {
             Verdict.NotApplicable => NotApplicable(plain, new CheckReason.UnmetNeed(step)),
+            Verdict.Unclear when facts.MaySkipRetries && check.Needs == Needs.Retry =>
+                NotApplicable(plain, new CheckReason.NoRetry()),
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
             _ => JudgeWeakStep(plain, step, source),
@@ -447,17 +465,23 @@ internal sealed class CheckVerdict(
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork = isWorkDamaged && !isFinalForService,
         };
+
+        // Without its process, a batch job that has left cannot show its exit code.
+        var mayHaveReported = IsJob && !Framework.HasProcess && _policies.MayBeAtRetryLimit;
+        if (mayHaveReported && problem is { Kind: ProblemKind.WorkUnfinished, IsFinal: true })
+        {
+            return Weak(plain, WeakReason.Other, new CheckReason.MayBePolicy(problem), problem);
+        }
+
         var mayStillRelaunch = problem.Damage == Damage.Lost && !problem.IsFinal;
         if (!mayStillRelaunch)
         {
             return Failed(plain, problem.Damage, new CheckReason.Unmended(problem), problem);
         }
 
-        var isAtEndOfRound = source.AwaitsRecovery || Closing.Problem is not null;
-
-        // A job queue may limit its retries, and so may give up on a task.
-        var mayGiveUp = check.MayGiveUp && (IsJob || (IsQueue && check.CausesBackoff));
-        var isExcused = file.MayWait || mayGiveUp;
+        var isAtEndOfRound =
+            source.AwaitsRecovery || source.AwaitsRetry || Closing.Problem is not null;
+        var isExcused = file.MayWait || _policies.AllowsUndoneWork;
         if (isAtEndOfRound && isExcused)
         {
             return Weak(plain, WeakReason.Other, new CheckReason.MayBePolicy(problem), problem);

@@ -25,8 +25,8 @@ internal static class EachSort
             return first.Verdict == Verdict.Fail ? NameHitSorts(first) : first;
         }
 
-        // A check for services skips batch tasks, whose retry limit it might exceed.
-        var sparesJobs = check.Needs.HasFlag(Needs.Service);
+        // Several failures of one sort of job might exceed its retry limit.
+        var sparesJobs = check.Needs.HasFlag(Needs.Service) || check.CausesBackoff;
         var sorts = facts.Seen.Sorts.Where(sort => !(sort.IsJob && sparesJobs)).ToList();
         List<CheckResult> results = [first];
         if (player is not FreshPlayer)

@@ -61,6 +61,15 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>False once the framework has not replaced a failed task.</summary>
     public bool ReplacesTasks { get; init; } = true;
 
+    /// <summary>Whether it has not retried a failed job, which may be its design.</summary>
+    public bool MaySkipRetries { get; init; }
+
+    /// <summary>A job that ran twice without any failure, although the user has stated that none
+    /// does; null for none.</summary>
+    public Problem? ForbiddenRepeat { get; init; }
+
+    public bool IsOfJobs => Kind is FrameworkKind.Queue or FrameworkKind.Batch;
+
     /// <summary>Whether the framework has tasks, and surely still runs after some steps of a check,
     /// unlike a batch job.</summary>
     public bool OutlastsSteps => Kind is FrameworkKind.Service or FrameworkKind.Queue;
@@ -202,7 +211,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         _ when Kind == FrameworkKind.Idle =>
             "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
-            "the check needs long-running tasks",
+            "a job that finishes is no failure",
         Needs.Restart or Needs.Signals or Needs.Sigterm when !HasProcess =>
             "its process was not started by mesosmock",
         Needs.Executor when !Seen.HasCustomExecutors => "it has no custom executor",

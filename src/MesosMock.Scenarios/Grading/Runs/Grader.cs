@@ -160,7 +160,7 @@ internal sealed class Grader(
     /// reproduces.</summary>
     private async Task RepeatFailuresAsync(FreshPlayer player)
     {
-        if (plan.Checks.Count <= 1 || plan.IsByHand)
+        if (plan.Checks.Count <= 1 || plan.IsByHand || _facts.ForbiddenRepeat is not null)
         {
             return;
         }
@@ -235,6 +235,15 @@ internal sealed class Grader(
             return Task.FromResult(Report(unclear));
         }
 
+        if (_facts.ForbiddenRepeat is not null && _baseline is { } baseline)
+        {
+            // Each check would fail for that alone, and only planned ones decide the exit code.
+            var result = plan.Checks.Contains(baseline.Check)
+                ? new(check, Verdicts.NotApplicable, "it repeats jobs without any failure")
+                : baseline with { Check = check };
+            return Task.FromResult(Report(result));
+        }
+
         var ofCluster = player is FreshPlayer ? null : GradeCluster.FindLack(plan.Server, check);
         if ((plan.FindObstacle(check, _facts) ?? ofCluster) is { } lack)
         {
@@ -273,14 +282,20 @@ internal sealed class Grader(
             facts = facts.LearnDesign(afterRestart);
         }
 
+        var hasRecovered = afterFailure.HasRecovered && !MaySkipRetries(afterFailure);
         return facts with
         {
             // The liveness test may fail a task of any category, so the framework must have
             // recovered for all of them.
-            ReplacesTasks = afterFailure.HasRecovered || afterFailure.Verdict == Verdict.Unclear,
+            ReplacesTasks = hasRecovered || afterFailure.Verdict == Verdict.Unclear,
+            MaySkipRetries = MaySkipRetries(afterFailure),
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
     }
+
+    private static bool MaySkipRetries(CheckResult result) =>
+        result.Check == CheckCatalogue.TaskFailed && !result.HasFailedLiveness
+        && result is { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost };
 
     /// <summary>A batch job has no liveness test, but may repeat more work if it is a gang.
     /// </summary>
@@ -347,7 +362,7 @@ internal sealed class Grader(
 
     private static bool BlocksLaterChecks(CheckResult result)
     {
-        if (result is { Verdict: Verdict.Unclear }
+        if (MaySkipRetries(result) || result is { Verdict: Verdict.Unclear }
             or { Verdict: Verdict.Weak, HasFailedLiveness: true })
         {
             return false;

@@ -40,7 +40,7 @@ internal static partial class StaleState
             CheckStep.Need("count(framework({framework},state=connected)) == 1", TimeSpan.Zero),
         ];
         var restarted = await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, steps);
-        return restarted.Verdict == Verdict.Pass;
+        return BaselineRun.HasHeld(restarted);
     }
 
     /// <summary>Interrupts a batch job, and tests whether it resumes from a checkpoint on the next

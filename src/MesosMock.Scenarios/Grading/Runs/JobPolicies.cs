@@ -1,0 +1,73 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Scenarios.Grading;
+
+/// <summary>Says whether a correct policy for jobs would explain what a check has seen.</summary>
+internal sealed class JobPolicies(
+    Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
+{
+    /// <summary>Whether a job was retried, has failed again, and was then left alone.</summary>
+    public bool MayBeAtRetryLimit => Lost.Any(job => job.Failures > 1);
+
+    /// <summary>Whether a batch job may end with an error. A launch that got TASK_ERROR would be
+    /// refused again, so no statement demands its retry.</summary>
+    public bool AllowsErrorExit => MayBeAtRetryLimit || file.Design.RetriesJobs switch
+    {
+        true => check.MayGiveUp && Lost.All(job => job.Launches[^1].State == TaskState.Error),
+        false => check.MayGiveUp || HasLostJob,
+        null => check.MayGiveUp,
+    };
+
+    /// <summary>Whether the framework may stay, and leave work undone. A batch job that usually
+    /// ends may not: it hangs.</summary>
+    public bool AllowsUndoneWork => facts.Kind switch
+    {
+        FrameworkKind.Queue => check is { MayGiveUp: true, CausesBackoff: true }
+            && (MayBeAtRetryLimit || !MustRetry || !Lost.Any()),
+        FrameworkKind.Batch when UsuallyStays => MayBeAtRetryLimit
+            || (!MustRetry && (check.MayGiveUp || (facts.MaySkipRetries && HasLostJob))),
+        _ => false,
+    };
+
+    /// <summary>Whether the framework has copied or killed a job that the check kept running, and
+    /// that no failure has hit. Speculation, a time limit or a schedule would do that.</summary>
+    public bool MayHaveReactedToLongJob
+    {
+        get
+        {
+            var works = result.Timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task)
+                .GroupBy(lane => lane.Work);
+            var isCopied = result.Framework.Problem
+                is { Kind: ProblemKind.HealthyTaskCopied or ProblemKind.WorkFinishedTwice };
+            return file.ProlongsJobs && (isCopied || works.Any(IsKilledOrCopied));
+        }
+    }
+
+    /// <summary>Whether the run beside a job that has come back may be its next one, or another
+    /// job, and no retry.</summary>
+    public bool MayRunOtherJob => file.ProlongsJobs && (Jobs is { AreAlike: true }
+        || file.Design is { RepeatsJobs: true } or { RetriesJobs: false }
+        || facts.Seen.Jobs is { Twice: > 0 });
+
+    private JobsView? Jobs => result.Framework.Jobs;
+
+    private IEnumerable<JobView> Lost => Jobs?.Listed.Where(job => job.Fate == JobFate.Lost) ?? [];
+
+    private bool HasLostJob => Jobs is { Lost: > 0 } or { AreAlike: true, FailedTasks: > 0 };
+
+    private bool MustRetry => file.Design.RetriesJobs is true;
+
+    private bool UsuallyStays => facts.Seen.ExitCode is null && !facts.Calls.Contains("TEARDOWN");
+
+    private bool IsKilledOrCopied(IEnumerable<Lane> work)
+    {
+        var runs = work.ToList();
+        var unhit = runs.FindAll(run => !run.WasLost);
+        var overlaps = unhit.Zip(unhit.Skip(1)).Any(pair => !pair.First.HasEnded
+            || pair.Second.Stretches[0].From < pair.First.Stretches[^1].From);
+
+        // Each lost run that comes back justifies one KILL.
+        return runs.Count(run => run.GotKillWhileLive) > runs.Count - unhit.Count
+            || (overlaps && Jobs is { AreAlike: false });
+    }
+}
