@@ -82,6 +82,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
             MistakeKind.NoLaunchTimeout or MistakeKind.NoImplicitReconcile
                 or MistakeKind.NoSecondKill when found.LacksReconcile
                 && found.Result.Check.IsDeep => [new(MistakeKind.NoExplicitReconcile)],
+            MistakeKind.RepeatedJobAtRestart => [new(MistakeKind.RepeatedJob)],
             MistakeKind.DeclinedOffers => [revivesAnyway?.Mistake],
             MistakeKind.DroppedWorkAtSubscribe or MistakeKind.DroppedWorkAtRestart =>
             [

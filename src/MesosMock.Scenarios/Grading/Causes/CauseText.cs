@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 
@@ -74,6 +75,10 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.KillAtSubscribe => "it sent a KILL for a healthy task after a new SUBSCRIBE",
         MistakeKind.NeedlessKill => "it sent a KILL for a healthy task",
         MistakeKind.Slow => "it was slow to replace a task",
+        MistakeKind.GaveUpJob => $"it gave up {First.Job?.Name} after {First.Job?.Failures} tries",
+        MistakeKind.RepeatedJob => "it launched a job again that had finished",
+        MistakeKind.RepeatedJobAtRestart => "after its restart, it launched a finished job again",
+        MistakeKind.ReactedToLongJob => "it copied or killed a job that ran longer than usual",
         _ => cause.Simplest.Outcome,
     };
 
@@ -147,6 +152,22 @@ internal sealed class CauseText(Cause cause)
         MistakeKind.NeedlessKill =>
             "Match each update by its task id, and kill only tasks that you no longer want.",
         MistakeKind.Slow => "Launch sooner after the end of a task, or give a longer timeout.",
+        _ => RemedyOfJob,
+    };
+
+    private string RemedyOfJob => cause.Mistake.Kind switch
+    {
+        MistakeKind.GaveUpJob when cause.Simplest.Verdict == Verdict.Fail =>
+            "Retry the job until it finishes, or report that it has failed: a batch job must then "
+            + "exit with an error.",
+        MistakeKind.GaveUpJob =>
+            "Nothing, if that is its retry limit. Otherwise retry a job after each failure.",
+        MistakeKind.RepeatedJob => "Take a job off the queue at its TASK_FINISHED, also if that "
+            + "comes late, twice or from a reconciliation.",
+        MistakeKind.RepeatedJobAtRestart => "Store each launch before its ACCEPT, and that a job "
+            + "has finished before the ACKNOWLEDGE. After a restart, load that and reconcile.",
+        MistakeKind.ReactedToLongJob => "Nothing, if it has a time limit, speculative copies or "
+            + "overlapping runs. Otherwise leave a job alone until an update ends its task.",
         _ => RemedyOfSymptom,
     };
 
@@ -183,7 +204,10 @@ internal sealed class CauseText(Cause cause)
         get
         {
             var remedy = $"Launch the work again after {States}, with a new task id.";
-            if (cause.Handled is [] && cause.Simplest.Wire.NeedsRevive)
+            var wire = cause.Simplest.Wire;
+            var hasAskedOrLaunched = First.Last is { } end && wire.After(end)
+                .Any(entry => entry.Is(CallType.Revive) || entry.Is(CallType.Accept));
+            if (cause.Handled is [] && wire.NeedsRevive && !hasAskedOrLaunched)
             {
                 remedy += $" Send REVIVE then, since your {Obstacle} keeps offers away.";
             }

@@ -86,6 +86,16 @@ internal enum MistakeKind
     NeedlessKill,
     KillAtSubscribe,
     Slow,
+
+    /// <summary>The framework retried a job, and then stopped doing so.</summary>
+    GaveUpJob,
+
+    /// <summary>The framework launched a job that had finished.</summary>
+    RepeatedJob,
+    RepeatedJobAtRestart,
+
+    /// <summary>The framework copied or killed a job that a check kept running.</summary>
+    ReactedToLongJob,
 }
 
 /// <summary>The framework's mistake that one <c>grade</c> check shows.</summary>
@@ -112,6 +122,12 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
 
     /// <summary>The work of <see cref="MistakeKind.OtherWork"/>; null for other mistakes.</summary>
     public (string Launched, string Missing)? Swap { get; init; }
+
+    /// <summary>The job of <see cref="MistakeKind.GaveUpJob"/>; null for other mistakes.</summary>
+    public JobView? Job { get; init; }
+
+    /// <summary>The earlier tasks of the affected job; null if no job is known.</summary>
+    public IReadOnlyList<string>? JobTasks { get; init; }
 
     /// <summary>The messages that came together before an exit; empty for other mistakes.</summary>
     public IReadOnlyList<JournalEntry> Together { get; init; } = [];
@@ -158,7 +174,8 @@ internal sealed record Blame(CheckResult Result, Mistake Mistake, JournalEntry? 
         var before = Result.Wire.UpTo(last).SkipLast(1).ToList();
         var related = before
             .Where(entry => entry.Is(EventType.Update) && TaskEnds.IsEnd(entry))
-            .Where(update => update.Task == last.Task || last.Is(CallType.Accept));
+            .Where(update => JobTasks?.Contains(update.Task)
+                ?? (update.Task == last.Task || last.Is(CallType.Accept)));
         JournalEntry?[] latest =
         [
             before.Latest(entry => entry.Kind == JournalKind.Fault),

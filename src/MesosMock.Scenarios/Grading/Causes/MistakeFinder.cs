@@ -9,7 +9,7 @@ namespace MesosMock.Scenarios.Grading;
 /// <param name="result">A check that did not pass.</param>
 /// <param name="handled">The task terminations after which the framework launched a replacement, in
 /// any check.</param>
-internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
+internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> handled)
 {
     // Events that are this close were sent together.
     private static readonly TimeSpan BurstTime = TimeSpan.FromMilliseconds(100);
@@ -46,10 +46,16 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     public Blame Find()
     {
+        if (result.Reason is CheckReason.LongJobs)
+        {
+            return Found(MistakeKind.ReactedToLongJob, last: null);
+        }
+
         var found = result.Verdict == Verdict.Unclear
             ? null
             : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindAfterRemoval()
-                ?? FindByDamage() ?? FindRule(HasDecided) ?? FindRule(ExplainsWeakness);
+                ?? FindByJob() ?? FindByDamage() ?? FindRule(HasDecided)
+                ?? FindRule(ExplainsWeakness);
         return found ?? DescribeSymptom();
     }
 
@@ -252,7 +258,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
 
     private Blame? FindCopy()
     {
-        var live = Tasks.Where(lane => lane.Stretches is [.., { Phase: Phase.Well }]).ToList();
+        var live = Tasks.Where(HasRunOn).ToList();
         var kill = Entries.Latest(
             entry => entry.Is(CallType.Kill) && live.Exists(lane => lane.Name == entry.Task));
         if (kill is not null)
@@ -283,12 +289,13 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var additions = _ends.Additions
             .Where(added => (added.Accept.Time - Wire.Start).TotalSeconds >= failedAt)
             .Where(added => !IsUnmetStatement || twice.Contains(added.Task))
+            .Where(added => !IsOfJobs || ids.Contains(added.Task))
             .OrderByDescending(added => ids.Contains(added.Task));
-        if (additions.ToList() is not [var (_, accept), ..])
-        {
-            return null;
-        }
+        return additions.ToList() is [var (_, accept), ..] ? BlameLaunch(accept) : null;
+    }
 
+    private Blame BlameLaunch(JournalEntry accept)
+    {
         // Do not blame a launch that follows an ERROR event: the mistake is that the framework
         // continued at all.
         if (Wire.UpTo(accept).Any(entry => entry.Is(EventType.Error)))
@@ -453,7 +460,7 @@ internal sealed class MistakeFinder(CheckResult result, IReadOnlyList<TaskEnd> h
         var hasOffers = later.Exists(
             entry => entry.Is(EventType.Offers) && entry.Time - end.First.Time > BackoffTime);
         var everRevives = revive is not null || handled.Any(other => other.HasRevived);
-        if (Wire.NeedsRevive && !hasOffers && !everRevives)
+        if (Wire.NeedsRevive && !hasOffers && !everRevives && !HasGoneOn(end))
         {
             return Found(MistakeKind.NoRevive, update) with { Alternative = dropped };
         }
