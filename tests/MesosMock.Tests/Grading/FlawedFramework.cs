@@ -53,6 +53,7 @@ internal sealed partial class FlawedFramework(
         _warmAt ??= Now + Traits.WarmUp;
         FollowDemand();
         FillSlots();
+        CopyJobs();
         CoverAgents();
         RollUpdate();
         UseOffers();
@@ -316,7 +317,7 @@ internal sealed partial class FlawedFramework(
     {
         var isRecovering = !slot.IsConfirmed && _ended.ContainsValue(slot);
         _ended[status.TaskId] = slot;
-        if (TryEndChangingWork(slot, status))
+        if (TryEndByHabit(slot, status) || TryEndChangingWork(slot, status))
         {
             return;
         }

@@ -40,6 +40,8 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     public Design Design { get; init; }
 
+    public JobHabits Habits { get; init; } = new();
+
     /// <summary>The only work item to which the test framework's task design and unhandled message
     /// apply; null for all.</summary>
     public string? OddWork { get; init; }
