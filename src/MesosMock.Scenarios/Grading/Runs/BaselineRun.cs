@@ -440,7 +440,19 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
 
         _jobTime = time;
-        return FactsOf(Seen with { End = WorkEnd.Reached }, how) with { JobTime = time };
+        return FactsOf(Seen with { End = WorkEnd.Reached }, how) with
+        {
+            JobTime = time,
+            HasWaves = HasWaves(LastRun.Timeline),
+        };
+    }
+
+    private static bool HasWaves(Timeline run)
+    {
+        var tasks = run.Lanes.Where(lane => lane.Kind == LaneKind.Task).ToList();
+        var firstEnd = tasks.Where(task => task.HasEnded)
+            .Min(task => (double?)task.Stretches[^1].From);
+        return tasks.Exists(task => task.Stretches[0].From >= firstEnd);
     }
 
     private Task<bool> TryWaitForTaskAsync(TimeLimit limit) => TryStepsAsync(

@@ -47,6 +47,9 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>How long a batch job takes without faults, from its first running task.</summary>
     public TimeSpan JobTime { get; init; }
 
+    /// <summary>Whether a batch job launches further tasks after its first has ended.</summary>
+    public bool HasWaves { get; init; }
+
     /// <summary>Why no check can run; null if checks can run.</summary>
     public string? AbortReason { get; init; }
 
