@@ -97,7 +97,7 @@ internal sealed partial class MistakeFinder
 
         // A state that it has never retried explains more than a limit would.
         var hasRetriedState = job.Launches.SkipLast(1).Any(one => one.State == first.TaskState);
-        var mayBeLimit = job.Failures > 1 && (hasRetriedState
+        var mayBeLimit = JobRules.MayBeLimit(job.Failures) && (hasRetriedState
             || handled.Any(other => other.Update.State == first.State));
         return ofOffers ?? (mayBeLimit
             ? Found(MistakeKind.GaveUpJob, end.Update) with { Job = job }

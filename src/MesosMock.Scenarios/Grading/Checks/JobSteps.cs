@@ -19,7 +19,7 @@ internal sealed class JobSteps(Check check, FrameworkFacts facts, GradePlan plan
     private static readonly TimeSpan WarmUpTime = TimeSpan.FromSeconds(10);
 
     // Longer than the judge allows for the KILL of a job that has come back.
-    private static readonly TimeSpan KillTime = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan KillTime = JobRules.KillTime + TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Lets a queue finish some jobs and start another. The judge then knows whether it

@@ -219,8 +219,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var seen = LastRun.Framework;
         if (facts.AbortReason is null && !seen.HasExited)
         {
-            var isStated = seen.HasStatedHealth
-                || plan.Design is { RetriesJobs: not null } or { RepeatsJobs: not null };
+            var isStated = seen.HasStatedHealth || plan.Design.SpeaksOfJobs();
             if (seen is { HasJobs: true, Replicas: 0 })
             {
                 const string Ending = "all its tasks end";

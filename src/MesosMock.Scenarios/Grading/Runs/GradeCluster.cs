@@ -56,8 +56,8 @@ internal static class GradeCluster
     /// <summary>Whether the configuration's task rules say how long tasks run. Otherwise no task
     /// ends, since only the user can state which task terminations the framework expects.</summary>
     public static bool KeepsRunTimes(FrameworkDesign design, bool hasProbe) => hasProbe
-        || design is { Healthy: not null } or { RetriesJobs: not null } or { RepeatsJobs: not null }
-            or { Kind: FrameworkKind.Queue };
+        || design.SpeaksOfJobs()
+        || design is { Healthy: not null } or { Kind: FrameworkKind.Queue };
 
     /// <summary>One warning for each kind of key in the configuration file that <c>grade</c>
     /// ignores.</summary>

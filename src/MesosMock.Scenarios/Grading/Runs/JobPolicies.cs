@@ -7,13 +7,16 @@ internal sealed class JobPolicies(
     Check check, CheckFile file, FrameworkFacts facts, ScenarioResult result)
 {
     /// <summary>Whether a job was retried, has failed again, and was then left alone.</summary>
-    public bool MayBeAtRetryLimit => Lost.Any(job => job.Failures > 1);
+    public bool MayBeAtRetryLimit => Jobs is { AreAlike: true } alike
+        ? JobRules.MayBeLimit(alike.FailedTasks) && check.MayGiveUp
+        : Lost.Any(job => JobRules.MayBeLimit(job.Failures));
 
     /// <summary>Whether a batch job may end with an error. A launch that got TASK_ERROR would be
     /// refused again, so no statement demands its retry.</summary>
     public bool AllowsErrorExit => MayBeAtRetryLimit || file.Design.RetriesJobs switch
     {
-        true => check.MayGiveUp && Lost.All(job => job.Launches[^1].State == TaskState.Error),
+        true => check.MayGiveUp && Lost.Any()
+            && Lost.All(job => job.Launches[^1].State == TaskState.Error),
         false => check.MayGiveUp || HasLostJob,
         null => check.MayGiveUp,
     };
@@ -35,6 +38,14 @@ internal sealed class JobPolicies(
     {
         get
         {
+            // A batch job may exit at its time limit, but a queue goes on.
+            var isDeadQueue = facts.Kind == FrameworkKind.Queue
+                && result.Framework.Problem is { Damage: Damage.Dead };
+            if (isDeadQueue || file.Design.ReplacesHealthyTasks is false)
+            {
+                return false;
+            }
+
             var works = result.Timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task)
                 .GroupBy(lane => lane.Work);
             var isCopied = result.Framework.Problem

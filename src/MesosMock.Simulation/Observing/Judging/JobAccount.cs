@@ -23,6 +23,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private readonly Dictionary<string, JobLaunch> _live = [];
     private readonly LinkedDictionary<string, JobLaunch> _lostLaunches = new();
     private readonly LinkedDictionary<Job, Job> _lost = new();
+    private readonly HashSet<string> _unseenLosses = [];
     private readonly Queue<Job> _twice = new();
     private readonly Queue<JobRepeat> _repeats = new();
     private readonly Dictionary<RepeatKind, JobRepeat> _firstUnprovoked = [];
@@ -71,6 +72,10 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     /// <inheritdoc cref="JobsView.FailedTasks"/>
     public long FailedTasks { get; private set; }
+
+    /// <summary>How many launches of a batch job were reported lost, although their ACCEPT has
+    /// never reached the master.</summary>
+    public int UnseenLosses => _unseenLosses.Count;
 
     /// <inheritdoc cref="JobIndex.HasOnlyNumbers"/>
     public bool HasOnlyNumbers => Count > 1 && _index.HasOnlyNumbers;
@@ -171,6 +176,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         {
             var launch = Add(task, signs, match, now);
             launch.State = told;
+            _unseenLosses.Remove(launch.Id);
             End(launch, JobFate.Lost, now);
         }
     }
@@ -218,6 +224,11 @@ internal sealed class JobAccount(JobAccounts accounts)
         else if (launch is { IsKillAsked: false })
         {
             launch.WasLost = true;
+        }
+        else if (launch is null && Finished is not null && state != TaskState.Killed
+            && _unseenLosses.Count < LostMax)
+        {
+            _unseenLosses.Add(JobLaunch.KeptPartOf(task.Value));
         }
     }
 

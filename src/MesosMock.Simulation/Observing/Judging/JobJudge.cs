@@ -132,7 +132,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var lost = _design.RetriesJobs is false ? LostSince : [];
 
         // Each lost task of a gang also costs the work of its other tasks.
-        var ofGang = Account.FailedTasks * ((_design.GangSize ?? 1) - 1);
+        var ofGang = (Account.FailedTasks + Account.UnseenLosses) * ((_design.GangSize ?? 1) - 1);
         return new([.. finished], exitCode)
         {
             RepeatsAllowed = _design.RepeatsJobs is true ? long.MaxValue : ofGang,

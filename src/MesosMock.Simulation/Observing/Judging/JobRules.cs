@@ -27,7 +27,9 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
     /// <summary>Whether the framework has retried a job, and so may have reached its limit.
     /// </summary>
-    public static bool MayBeGivenUp(Job job) => job is { Failures: > 1, Width: 1 };
+    public static bool MayBeGivenUp(Job job) => job.Width == 1 && MayBeLimit(job.Failures);
+
+    public static bool MayBeLimit(long failures) => failures > 1;
 
     /// <summary>The verdict if no retry comes.</summary>
     public Verdict OfLost(Job job)
