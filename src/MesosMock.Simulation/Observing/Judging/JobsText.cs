@@ -1,5 +1,4 @@
 using System.Globalization;
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
