@@ -30,10 +30,8 @@ internal sealed class SidePanels(
             return ofTest;
         }
 
-        var hasPassed = view.Scheduler?.ExitCode == 0
-            && view.StoriesByLastAction is [.., { Judgement.HasRecovered: true }];
         if (view.Scheduler is { State: SchedulerState.Exited } exited
-            && !IsExitInStory(view) && !hasPassed)
+            && !IsExitInStory(view) && !IsEndOfWork(view))
         {
             return WriteExit(exited, size.Height);
         }
@@ -101,6 +99,15 @@ internal sealed class SidePanels(
         var more = shown < all.Count ? $"and {all.Count - shown} more" : "";
         return [.. lines, ToneText.Of(Tone.Dim, more)];
     }
+
+    /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
+    private static bool IsEndOfWork(ClusterView view) => view.StoriesByLastAction switch
+    {
+        [.., { Judgement.Weakness.Kind: ProblemKind.JobGivenUp }] => view.Frameworks.Count == 0,
+        [.., { Judgement: { HasRecovered: true } or { Problem.Damage: Damage.Twice } }] =>
+            view.Scheduler?.ExitCode == 0,
+        _ => false,
+    };
 
     private static bool IsExitInStory(ClusterView view) =>
         view.StoriesByLastAction is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
