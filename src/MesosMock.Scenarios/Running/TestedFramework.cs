@@ -236,7 +236,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         // A scenario that has not waited for steady is judged like a story, by the present tasks.
         var isFirstFailure = line != Step.Work && !_isDisturbed && !Assumptions.KnowsEndOfFailure;
-        if (isFirstFailure && IsLearning && _judge is { IsWorkStated: false })
+        if (isFirstFailure && IsLearning
+            && _judge is { IsWorkStated: false } or { HasJobs: true, Design.Replicas: null })
         {
             _judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
         }

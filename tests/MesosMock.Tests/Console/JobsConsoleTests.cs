@@ -1,5 +1,4 @@
 using MesosMock.Tests.Grading;
-using MesosMock.Tests.Transfer;
 
 namespace MesosMock.Tests.Console;
 

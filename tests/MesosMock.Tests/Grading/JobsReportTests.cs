@@ -35,7 +35,7 @@ public sealed class JobsReportTests
     [Fact]
     public void The_list_has_each_launch_and_says_that_it_is_cut() => Assert.Equal(
         [
-            "<i>a is lost: no retry so far, after 2 failures",
+            "<i>a is lost: no further retry so far, after 2 failures",
             "  noon  <i>a.1: the master has not accepted the launch",
             "b has finished more than once",
             "  noon  b.1 on S2: TASK_FINISHED after 0.0 s",

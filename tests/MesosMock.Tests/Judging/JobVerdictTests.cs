@@ -114,7 +114,7 @@ public sealed class JobVerdictTests
     [Theory]
     [InlineData("dropped", "^map-[0-9]+ did not run again; state retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; [0-9]+ finished jobs ran again$")]
-    [InlineData("a retry limit", "^it gave up map-1 after 3 tries")]
+    [InlineData("a retry limit", "^map-1 did not run again after 3 tries")]
     public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
         Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);
 
@@ -163,6 +163,18 @@ public sealed class JobVerdictTests
 
         Assert.True(story.Judgement!.HasRecovered, story.End);
         Assert.Equal(3, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
+    }
+
+    [Theory]
+    [InlineData(JobHabit.None, "Pass")]
+    [InlineData(JobHabit.DropsFailed, "Fail")]
+    public async Task A_stated_queue_is_judged_even_if_the_scenario_has_not_waited_for_steady(
+        JobHabit habit, string expected)
+    {
+        var row = new Case(new(habit), Fail, expected, $"kind = 'queue'\n{Retries}");
+        var scenario = row.Scenario.Replace("{ wait = 'steady', within = '60s' },", "");
+
+        Assert.Equal(expected, $"{(await PlayAsync(scenario, row)).Verdict}");
     }
 
     [Fact]

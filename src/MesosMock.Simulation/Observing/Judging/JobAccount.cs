@@ -262,7 +262,8 @@ internal sealed class JobAccount(JobAccounts accounts)
         var job = match?.Job ?? Begin(signs, now);
         var launch = new JobLaunch(job, task, now)
         {
-            Stream = _stream,
+            // A task that was taken for a service is entered late.
+            Stream = now < SubscribedAt ? _stream - 1 : _stream,
             IsRetry = job.Unanswered > 0,
             IsCertain = match?.IsCertain ?? true,
         };
@@ -292,7 +293,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     {
         var job = new Job(this, signs) { IsLater = _finishedAt is not null };
         Count++;
-        _isJustBack = false;
+        _isJustBack &= now < SubscribedAt;
         if (IsRecent(_finishedAt, now))
         {
             Followers++;

@@ -68,7 +68,7 @@ internal static class JobsText
     public static string Of(JobView job) => job switch
     {
         { Fate: JobFate.Lost, Failures: > 1 } =>
-            $"{job.Name} is lost: no retry so far, after {job.Failures} failures",
+            $"{job.Name} is lost: no further retry so far, after {job.Failures} failures",
         { Fate: JobFate.Lost } => $"{job.Name} is lost: no retry so far",
         _ => $"{job.Name} has finished more than once",
     };

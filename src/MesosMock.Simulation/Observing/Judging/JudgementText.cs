@@ -120,7 +120,7 @@ internal static class JudgementText
             ProblemKind.WorkUnfinished => $"{tasks} did not finish",
             ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
             ProblemKind.JobRepeated => $"{tasks} ran again after it had finished",
-            ProblemKind.JobGivenUp => $"it gave up {tasks} after {problem.Found} tries",
+            ProblemKind.JobGivenUp => $"{tasks} did not run again after {problem.Found} tries",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",
