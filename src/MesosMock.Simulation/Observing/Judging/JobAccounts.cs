@@ -203,7 +203,8 @@ internal sealed class JobAccounts(Simulator simulator)
             && (entry.TakesAllTasks || AreAllStatedJobs || !entry.HasServices)
             && tasks.Count() > _launchesInCall)
         {
-            foreach (var task in tasks.Where(task => !entry.Framework.Tasks.Contains(task.TaskId)))
+            var listed = simulator.FrameworkTable.Known.Find(id)?.Tasks ?? [];
+            foreach (var task in tasks.Where(task => !listed.Contains(task.TaskId)))
             {
                 TaskState? told = _toldInCall.TryGetValue(task.TaskId, out var end) ? end : null;
                 entry.Account.OnRefusal(task, told, simulator.Now);
@@ -221,37 +222,51 @@ internal sealed class JobAccounts(Simulator simulator)
     {
         if (_entries.Find(framework.Id) is { } known)
         {
-            known.Framework = framework;
             return known;
         }
 
-        var frameworks = simulator.FrameworkTable.Known;
-        if (_entries.Count > (2 * frameworks.Count) + (2 * RemovedFrameworksMax))
-        {
-            var removed = _entries.Select(old => old.Framework.Id)
-                .Where(id => !frameworks.Contains(id));
-            removed.SkipLast(RemovedFrameworksMax).ToList().ForEach(id => _entries.Remove(id));
-        }
-
+        ForgetRemoved();
+        var name = DeterministicRandom.Subject(framework.Info.Name);
         var before = _entries.Count > SearchedFrameworksMax
             ? null
-            : _entries.LastOrDefault(old => old.Framework.Info.Name == framework.Info.Name);
+            : _entries.LastOrDefault(old => old.Name == name);
         var entry = before is not null && GoesOnUnderNewId(before)
-            ? new Entry(framework, before.Account) { TakesAllTasks = before.TakesAllTasks }
-            : new Entry(framework, new JobAccount(this));
+            ? new Entry(framework.Id, name, before.Account) { TakesAllTasks = before.TakesAllTasks }
+            : new Entry(framework.Id, name, new JobAccount(this));
         entry.Account.OnNewId();
         _entries.Add(framework.Id, entry);
         return entry;
     }
 
-    /// <summary>A framework that has lost its id still has its lost jobs to retry.</summary>
-    private static bool GoesOnUnderNewId(Entry old) => old.Account.Finished is not null
-        || (old.Framework is { UnregisteredAt: not null, HasLeft: false }
-            && old.Account.Lost.Any());
-
-    private sealed class Entry(Framework framework, JobAccount account)
+    private void ForgetRemoved()
     {
-        public Framework Framework { get; set; } = framework;
+        var table = simulator.FrameworkTable;
+        var present = table.Known.Count + table.Unrecovered.Count;
+        if (_entries.Count <= 2 * (present + RemovedFrameworksMax))
+        {
+            return;
+        }
+
+        var ids = table.Known.Concat(table.Unrecovered).Select(framework => framework.Id);
+        var removed = _entries.Select(old => old.Id).Except(ids);
+        removed.SkipLast(RemovedFrameworksMax).ToList().ForEach(id => _entries.Remove(id));
+    }
+
+    /// <summary>A framework that has lost its id still has its lost jobs to retry.</summary>
+    private bool GoesOnUnderNewId(Entry old)
+    {
+        var wasRemoved = simulator.FrameworkTable.Completed
+            .Any(framework => framework.Id == old.Id && !framework.HasLeft);
+        return old.Account.Finished is not null || (wasRemoved && old.Account.Lost.Any());
+    }
+
+    /// <summary>It refers to no framework and has only a hash of the name, since those may be
+    /// large.</summary>
+    private sealed class Entry(FrameworkId id, ulong name, JobAccount account)
+    {
+        public FrameworkId Id => id;
+
+        public ulong Name => name;
 
         public JobAccount Account { get; set; } = account;
 
