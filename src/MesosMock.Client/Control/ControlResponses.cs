@@ -223,6 +223,10 @@ public sealed record MockState
 
     /// <summary>Why frameworks get no new offer.</summary>
     public IReadOnlyList<MockNoOffer> NoOffers { get; init; } = [];
+
+    /// <summary>What has become of the jobs of the framework under test.</summary>
+    /// <value>Null if it has had none.</value>
+    public MockJobs? Jobs { get; init; }
 }
 
 /// <summary>Why a framework gets no new offer of some agents.</summary>

@@ -39,12 +39,14 @@ public sealed class JobsApiTests
         var (_, _, notes) = await MockCommand.RunAsync([.. ctl, "wait", "steady"]);
         var (_, printed, _) = await MockCommand.RunAsync([.. ctl, "state", "--only", "jobs"]);
         var (_, state) = await control.GetAsync("state?only=jobs");
+        var typed = (await cluster.Control.GetStateAsync()).Jobs!;
         await stop.CancelAsync();
         await work;
 
         Assert.Matches("^weak: .*held.*; state retries_jobs", notes);
         Assert.Matches(@"(?s)^jobs: .* 1 lost.*held is lost.*on S\d: TASK_FAILED", printed);
         Assert.Equal(1, state.GetProperty("jobs").GetProperty("lost").GetInt32());
+        Assert.Equal("held", Assert.Single(typed.Listed).Launches[0].TaskId);
         var api = new ApiDescription((await control.ReadAsync("openapi.json")).Text);
         var content = api.Operations["GET state"]["responses"]!["200"]!["content"]!;
         api.Check(content, "application/json", $"{state}");
