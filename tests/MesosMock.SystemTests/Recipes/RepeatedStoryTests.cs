@@ -48,7 +48,10 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
         {
             Stated = Times + "[emulation.task_state]\nratio_task_failed = 1\n"
                 + "[[task_rule]]\nmatch = 'task(web-1*)'\nrun_for = '4s'",
-        }.AssertAsync($"{Commands}\nloop", exitCode: 0, "replay, fail: .*web-1.* replay, pass");
+        }.AssertAsync(
+            $"{Commands}\nstory 'recovered.*after 2 tries'; replay 1; touch mended; replay 2",
+            exitCode: 0,
+            "replay, weak: .*web-1 did not run again after 2 tries.* replay, pass");
 
     [FactWith("python3")]
     public Task A_ratio_that_can_hit_no_task_says_why() =>

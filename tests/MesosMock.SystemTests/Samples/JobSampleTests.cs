@@ -19,7 +19,7 @@ public sealed class JobSampleTests
     [FactWith("tmux", "python3")]
     public async Task The_command_of_the_README_shows_the_account_of_the_sample()
     {
-        var command = Pages.Blocks.Single(block => block.OtherTest == nameof(JobSampleTests)).Text;
+        var command = Pages.Blocks.First(block => block.OtherTest == nameof(JobSampleTests)).Text;
         await using var screen = await Terminal.TmuxScreen.OpenAsync(width: 80, height: 24);
         await screen.EnterAsync($"cd {Checkout.Root}");
 

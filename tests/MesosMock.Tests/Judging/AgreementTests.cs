@@ -226,7 +226,14 @@ public sealed partial class AgreementTests
                 IgnoresRunTimes = !keepsRunTimes && row.Options.Cluster.HasJobRule,
             };
         var result = (await SimulatedGrade.RunAsync(row.Traits, plan)).Checks[0];
-        return new(result.Verdict, result.Problem, result.Doubt) { Unverified = result.Unverified };
+
+        // A job that has finished behind a partition is no failure, but the pass must count it.
+        var count = JudgementText.RanAgain(result.Played?.Framework.Jobs);
+        var isCounted = count is not "" && result.Sentence.Contains(count);
+        return new(result.Verdict, result.Problem, result.Doubt)
+        {
+            Unverified = isCounted ? [.. result.Unverified, count] : result.Unverified,
+        };
     }
 
     /// <param name="Bug">The framework.</param>
