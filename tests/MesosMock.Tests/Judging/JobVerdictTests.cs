@@ -132,6 +132,9 @@ public sealed class JobVerdictTests
         var export = run.Export(story.Sequence);
         var replay = await PlayAsync(export, row);
 
+        Assert.False(
+            habit == JobHabit.DropsFailed
+            && story.Steps.Any(step => step.Kind == StoryStepKind.Recovered));
         Assert.True(
             $"{story.Verdict} {replay.Verdict}" == $"{expected} {expected}",
             $"{story.Verdict} {replay.Verdict} {story.End}\n{export}");

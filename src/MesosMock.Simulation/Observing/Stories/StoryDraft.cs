@@ -260,7 +260,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         End.OnJudgement(judgement, changedAt, running);
         Hits.Choose(End.Problem ?? End.Weakness, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
-        if (recoveryBefore is { } time && End.FirmRecovery is null)
+        if (recoveryBefore is { } time && End is { FirmRecovery: null, Weakness: null })
         {
             // The framework has a new problem, so its earlier recovery moves from the story's last
             // line to a step.
