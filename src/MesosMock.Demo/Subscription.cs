@@ -13,6 +13,10 @@ internal sealed class Subscription : IDisposable
     private static readonly TimeSpan TakeoverPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(10);
 
+    // A slow master may yet carry out a SUBSCRIBE without an id, and a second one would then
+    // register a second framework. docs/scheduler-http-api.md recommends this timeout.
+    private static readonly TimeSpan RegistrationTimeout = TimeSpan.FromSeconds(75);
+
     // The default heartbeat interval of Mesos.
     private static readonly TimeSpan HeartbeatIntervalDefault = TimeSpan.FromSeconds(15);
 
@@ -213,7 +217,8 @@ internal sealed class Subscription : IDisposable
     /// Network partitions).</summary>
     private void CheckHeartbeats(Connection connection)
     {
-        if (!connection.IsSubscribed && connection.Age > _options.CallTimeout)
+        var mayRegisterTwice = FrameworkId is null && connection.Age <= RegistrationTimeout;
+        if (!connection.IsSubscribed && connection.Age > _options.CallTimeout && !mayRegisterTwice)
         {
             Disconnect("no SUBSCRIBED came");
         }

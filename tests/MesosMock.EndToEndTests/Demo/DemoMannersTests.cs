@@ -37,6 +37,27 @@ public sealed class DemoMannersTests
             : "there is no new framework");
     }
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("f-1", true)]
+    public void The_demo_gives_up_a_slow_subscription_only_if_that_cannot_register_it_twice(
+        string? id, bool givesUp)
+    {
+        var clock = new TestClock();
+        List<string> log = [];
+        using var http = new HttpClient(new SilentMaster());
+        var options = new DemoOptions { Master = new("http://127.0.0.1:1") };
+        using var subscription = new MesosMock.Demo.Subscription(
+            options, http, new(clock, () => 1), (_, _, _) => { }, log.Add);
+        subscription.FrameworkId = id;
+        subscription.Tick();
+
+        clock.Advance(TimeSpan.FromSeconds(30));
+        subscription.Tick();
+
+        Assert.Equal(givesUp, log.Contains("disconnected: no SUBSCRIBED came"));
+    }
+
     private static async Task<int> TasksOnAsync(DemoWorld world, string agent) =>
         (await world.StateAsync("agents")).GetProperty("agents").EnumerateArray()
             .Where(one => one.GetProperty("id").GetString()!.EndsWith(
@@ -48,4 +69,11 @@ public sealed class DemoMannersTests
             .. (await world.StateAsync("frameworks")).GetProperty("frameworks").EnumerateArray()
                 .Select(one => one.GetProperty("id").GetString()!),
         ];
+
+    private sealed class SilentMaster : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            new TaskCompletionSource<HttpResponseMessage>().Task.WaitAsync(cancellationToken);
+    }
 }
