@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Files;
 
 /// <summary>A category of tasks that look alike on the wire. A framework may handle each category
@@ -9,11 +7,9 @@ namespace MesosMock.Scenarios.Files;
 /// <param name="IsInPod">Whether the tasks run in a task group.</param>
 /// <param name="HasCustomExecutor">Whether the framework's own executor runs the tasks.</param>
 /// <param name="HasVolume">Whether the tasks have a persistent volume.</param>
-internal sealed partial record TaskSort(
+internal sealed record TaskSort(
     string Name, bool IsJob, bool IsInPod, bool HasCustomExecutor, bool HasVolume)
 {
-    private const int NameLengthMax = 200;
-
     /// <summary>The task category as text, such as <c>backup-* (job, volume)</c>.</summary>
     public string Text
     {
@@ -28,19 +24,4 @@ internal sealed partial record TaskSort(
             return words is [] ? Name : $"{Name} ({string.Join(", ", words)})";
         }
     }
-
-    public static string PatternOf(string name) =>
-        Instance().Replace(name[..Math.Min(name.Length, NameLengthMax)], "*");
-
-    // Matches the part of a name that distinguishes the instances of one app.
-    [GeneratedRegex(
-        """
-        [0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}   # a UUID
-        | (?<![a-z0-9])[0-9a-f]{6,}(?![a-z0-9])     # a hash
-        | (?<=[a-z0-9][^a-z0-9])[a-z]*[0-9][a-z0-9]*  # a later word with a digit
-        | [0-9]+
-        """,
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
-            | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Instance();
 }

@@ -21,7 +21,7 @@ internal sealed class TaskSorts
     {
         var members = task.Group ?? [task];
         return new(
-            TaskSort.PatternOf(members[0].Info.Name),
+            NamePattern.Of(members[0].Info.Name),
             IsJob: !members.Any(member => simulator.Observers.IsService(member)),
             TaskTraits.IsInPod(task),
             TaskTraits.HasCustomExecutor(task),

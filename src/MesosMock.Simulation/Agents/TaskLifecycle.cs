@@ -511,6 +511,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         var hasFinished = status.State == TaskState.Finished && task.Kill is null;
         if (hasFinished)
         {
+            task.HasFinishedByItself = true;
             simulator.Observers.OnFinishedByItself(task);
         }
 

@@ -50,7 +50,7 @@ public sealed record ClusterOptions
     internal bool IsOfRecordUpTo6 { get; init; }
 
     /// <summary>Whether the cluster replays a record of behaviour version 7 or earlier, in which no
-    /// ratio failed a real task as it finished.</summary>
+    /// ratio failed a real task as it finished, and such a task awaited a replacement.</summary>
     internal bool IsOfRecordUpTo7 { get; init; }
 
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as

@@ -141,6 +141,9 @@ internal sealed class ClusterTask
 
     public bool IsKillAsked { get; set; }
 
+    /// <summary>Whether a real task has finished, and nobody has told it to.</summary>
+    public bool HasFinishedByItself { get; set; }
+
     /// <summary>The number of the task's replica; see <see cref="TaskSuccession"/>.</summary>
     public int Replica
     {

@@ -311,7 +311,8 @@ internal sealed class TaskTable(Simulator simulator)
     private void NoteOver(ClusterTask task, TaskState state)
     {
         var isService = task.KeepsRunning(simulator);
-        var isDone = state == TaskState.Finished && !isService;
+        var isRealJob = task.HasFinishedByItself && !simulator.Options.IsOfRecordUpTo7;
+        var isDone = state == TaskState.Finished && (!isService || isRealJob);
         task.Framework.Succession.OnOver(task, isService, needsReplacement: !isDone);
     }
 

@@ -21,7 +21,7 @@ public sealed class TaskSortTests
     [InlineData("node-0-server", "node-0-backup", false)]
     public void Grading_groups_tasks_whose_names_differ_only_in_numbers_or_ids(
         string one, string other, bool isSame) =>
-        Assert.Equal(isSame, TaskSort.PatternOf(one) == TaskSort.PatternOf(other));
+        Assert.Equal(isSame, NamePattern.Of(one) == NamePattern.Of(other));
 
     [Theory]
     [InlineData("task-failed", TaskState.Failed, "lost")]

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Grading;
 
@@ -105,7 +106,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     }
 
     private static (string? State, string Tasks) EndOf(Blame found) =>
-        (found.Last?.State, TaskSort.PatternOf(found.Last?.Task ?? ""));
+        (found.Last?.State, NamePattern.Of(found.Last?.Task ?? ""));
 
     private static (bool, bool, Profile, int, TimeSpan) ComplexityOf(CheckResult result) => (
         result.Check.IsDeep,

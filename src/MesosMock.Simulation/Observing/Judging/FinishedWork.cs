@@ -1,17 +1,13 @@
-using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>What finished tasks have shown about tasks that the mock would keep running. A real
 /// task that finishes by itself is a job, and so are the tasks that are like it.</summary>
-internal sealed partial class FinishedWork(Simulator simulator)
+internal sealed class FinishedWork(Simulator simulator)
 {
     private const int FrameworksMax = 64;
     private const int SignsMax = 1_000;
-
-    // A longer name is compared only by its start.
-    private const int NameLengthMax = 200;
 
     private readonly LinkedDictionary<FrameworkId, OfFramework> _frameworks = new();
 
@@ -40,7 +36,6 @@ internal sealed partial class FinishedWork(Simulator simulator)
     public void OnFinishedByItself(ClusterTask task)
     {
         var known = Find(task.Framework);
-        known.FinishedByItself = task;
         if (!IsLikeJob(task) && known.Signs.Count < SignsMax)
         {
             known.Signs.UnionWith(SignsOf(task));
@@ -56,7 +51,7 @@ internal sealed partial class FinishedWork(Simulator simulator)
         }
 
         var known = Find(task.Framework);
-        if (task != known.FinishedByItself && task != known.Finished)
+        if (!task.HasFinishedByItself && task != known.Finished)
         {
             known.Finished = task;
             known.Next.Clear();
@@ -86,8 +81,7 @@ internal sealed partial class FinishedWork(Simulator simulator)
     /// </summary>
     private static IEnumerable<(WorkSign, string)> SignsOf(ClusterTask task)
     {
-        var name = TextLengths.Clip(task.Info.Name, NameLengthMax);
-        yield return (WorkSign.NameStem, NumberOrHash().Replace(name, ""));
+        yield return (WorkSign.NameStem, NamePattern.Of(task.Info.Name));
         if (WorkSigns.Of(task, WorkSign.Command).ToString() is { Length: > 0 } command)
         {
             yield return (WorkSign.Command, command);
@@ -116,16 +110,10 @@ internal sealed partial class FinishedWork(Simulator simulator)
         return added;
     }
 
-    // For example "12" in "job-12", or "3fa9c1" in "job-3fa9c1".
-    [GeneratedRegex("[a-f]{0,64}[0-9][0-9a-f]*")]
-    private static partial Regex NumberOrHash();
-
     private sealed record OfFramework(FrameworkId Id)
     {
         /// <summary>The signs of the tasks that have finished by themselves.</summary>
         public HashSet<(WorkSign, string)> Signs { get; } = [];
-
-        public ClusterTask? FinishedByItself { get; set; }
 
         /// <summary>The last service that was made to finish; null for none.</summary>
         public ClusterTask? Finished { get; set; }
