@@ -176,7 +176,20 @@ internal sealed class JobIndex
 
         return (hasSameCommand && HasOwnCommand(candidate))
             || (signs.IdStem == job.Signs.IdStem && HasOwnStem(candidate))
-            || SharesOwnText(candidate, task);
+            || (SharesOwnText(candidate, task) && !MayBeginStage(job));
+    }
+
+    /// <summary>Whether a job that no failure has hit is the first of its sort. The next one of its
+    /// stage then shares a text that no other job has.</summary>
+    private bool MayBeginStage(Job job)
+    {
+        if (job.IsLost || !job.IsLater)
+        {
+            return false;
+        }
+
+        var pattern = NamePattern.Of(job.Newest.Name);
+        return !IsShared(job, other => NamePattern.Of(other.Newest.Name) == pattern);
     }
 
     private bool HasOwnCommand(Candidate candidate) =>
