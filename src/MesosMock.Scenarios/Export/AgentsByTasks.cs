@@ -9,8 +9,8 @@ internal sealed class AgentsByTasks
     // The most tasks that stand for one agent. The framework may spread them next time.
     private const int TasksMax = 8;
 
-    private readonly int _tasksMax;
-    private readonly bool _hasOneAgent;
+    private readonly int _agents;
+    private readonly StartState _start;
     private readonly IReadOnlySet<int> _replicas;
 
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
@@ -20,10 +20,13 @@ internal sealed class AgentsByTasks
     /// <param name="actions">The exported actions, the oldest first.</param>
     /// <param name="agents">The size of the cluster, in which one agent must be left.</param>
     /// <param name="replicas">The replicas that the export is about.</param>
-    public AgentsByTasks(IEnumerable<DoneAction> actions, int agents, IReadOnlySet<int> replicas)
+    /// <param name="start">Knows the jobs.</param>
+    public AgentsByTasks(
+        IEnumerable<DoneAction> actions, int agents, IReadOnlySet<int> replicas, StartState start)
     {
         _replicas = replicas;
-        _tasksMax = Math.Clamp(agents - 1, 1, TasksMax);
+        _agents = agents;
+        _start = start;
         Dictionary<string, DoneAction> lastFailures = [];
         foreach (var action in actions.Where(action => action.Facts.Agents is not []))
         {
@@ -44,13 +47,11 @@ internal sealed class AgentsByTasks
                 lastFailures[agent] = action;
             }
         }
-
-        _hasOneAgent = actions.SelectMany(action => action.Facts.Agents).Distinct().Count() == 1;
     }
 
-    /// <summary>Whether the scenario's only agent had too many tasks to name, so that it is the one
-    /// with the most tasks.</summary>
-    public bool TakesFullest { get; private set; }
+    /// <summary>Whether a story has shown harm, which may have needed several tasks to fail.
+    /// </summary>
+    public static bool HasProblem(ActionStory? story) => FindProblem(story) is not null;
 
     /// <summary>The failure that a repair of its agent ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -73,26 +74,46 @@ internal sealed class AgentsByTasks
 
         var byAgent = action.Facts.Tasks.GroupBy(task => task.Agent)
             .Where(tasks => !_fixed.Contains(tasks.Key));
-        return [.. byAgent.SelectMany(tasks => ChooseOfAgent([.. tasks], story))];
+        return [.. byAgent.SelectMany(tasks => ChooseOfAgent([.. tasks], action, story))];
     }
 
-    /// <summary>All services, so that the framework is told of the same failures. Of too many, and
-    /// of jobs, the one that the framework has not replaced.</summary>
-    private List<TaskIdentity> ChooseOfAgent(List<TaskIdentity> tasks, ActionStory? story)
+    /// <summary>How many tasks a step must fail at once, wherever they run.</summary>
+    /// <returns>Null if the number does not matter, or the step cannot bring it about.</returns>
+    public int? CountTogether(WrittenStep step, ActionStory? story)
+    {
+        var tasks = step.Action.Facts.Tasks;
+        var count = step.Targets.Any(_start.Jobs.IsJob) && HasProblem(story)
+            ? tasks.Count
+            : tasks.Count(task => !_start.Jobs.IsJob(task));
+        return FailsOneAgent(step.Action) && count > 1 ? count : null;
+    }
+
+    private static Problem? FindProblem(ActionStory? story) =>
+        story?.Judgement?.Problem ?? story?.Judgement?.Weakness;
+
+    private static bool FailsOneAgent(DoneAction action) =>
+        action is { Parsed.Action.Info.Role: ActionRole.AgentFailure, Facts.Agents: [_] };
+
+    /// <summary>The task that the verdict blames comes first. One run cannot show that the other
+    /// services had no part in it, so they follow, unless they are too many.</summary>
+    private List<TaskIdentity> ChooseOfAgent(
+        List<TaskIdentity> tasks, DoneAction action, ActionStory? story)
     {
         var open = story?.OpenTasks ?? [];
-        var named = story?.Judgement?.Problem?.Tasks ?? [];
-        var services = tasks.FindAll(task => task.IsService);
+        var named = FindProblem(story)?.Tasks ?? [];
+        var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
         var blamed = tasks.Find(task => open.Contains(task.Id))
             ?? tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name))
             ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
-        if (services.Count > _tasksMax && blamed is null && _hasOneAgent)
-        {
-            TakesFullest = true;
-            return [];
-        }
+        var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];
 
-        var main = blamed ?? services.FirstOrDefault() ?? tasks[0];
-        return main.IsService && services.Count <= _tasksMax ? services : [main];
+        // Any job of the agent may have made the framework exit.
+        var isExit = FindProblem(story) is { Damage: Damage.Dead };
+        var jobs = isExit && FailsOneAgent(action) && !_start.TakesEarlyJob ? tasks : [];
+        var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
+
+        // Only a step with "together" makes up for the agents that it hits.
+        var countMax = FailsOneAgent(action) ? TasksMax : Math.Min(_agents - 1, TasksMax);
+        return all.Count <= countMax ? all : [main];
     }
 }

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
 
@@ -7,18 +5,16 @@ namespace MesosMock.Scenarios.Export;
 
 /// <summary>Replaces the ids in an action line by selectors that find the same targets when the
 /// exported scenario runs. For tasks these come from <see cref="TaskIdentities"/>.</summary>
-internal sealed partial class LastingNames
+internal sealed class LastingNames
 {
     private const string Target = "target";
 
-    // These markers replace variables until the braces in users' texts are doubled.
+    // This marker replaces its variable until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
-    private readonly string _agentMarker = $"{Guid.NewGuid():N}";
     private readonly AgentsByTasks _agents;
     private readonly ClusterView _view;
     private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
-    private readonly ILookup<string, TaskView> _finishedJobs;
     private readonly Instant _firstActionAt;
     private readonly long? _subscriptionSequence;
 
@@ -47,10 +43,6 @@ internal sealed partial class LastingNames
             .ToList();
         var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
         Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
-        var endsByItself = view.DrawnEnds.Any(end => end.Value > 0) || view.Options.RunsTasks;
-        _finishedJobs = _frameworks.SelectMany(PastRun.AllTasksOf)
-            .Where(task => endsByItself && task.State == TaskState.Finished)
-            .ToLookup(task => JobPatternOf(task.Info.Name));
         _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
@@ -71,11 +63,7 @@ internal sealed partial class LastingNames
         var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
         var pinned = mayPin ? SelectTasks(tasks, found) : [];
         step.Targets = mayPin ? tasks : [];
-        if (_agents.TakesFullest && step.Action.Facts.Agents is not [])
-        {
-            pinned = [new(TargetKind.Agent, [new Glob(_agentMarker)], [])];
-        }
-
+        step.Together = pinned is [] || found.AreVague ? null : _agents.CountTogether(step, story);
         var selectors = pinned is [] || parsed.Selectors is []
             ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
             : pinned;
@@ -207,9 +195,9 @@ internal sealed partial class LastingNames
     {
         var action = found.Step.Action;
         found.Count++;
-        if (SelectJob(task, found) is { } job)
+        if (_start.Jobs.IsJob(task))
         {
-            return job;
+            return SelectJob(task, found);
         }
 
         var own = Selector.Of(task.Selector);
@@ -222,11 +210,6 @@ internal sealed partial class LastingNames
         {
             AwaitStart(With(selector, Field(TargetField.State, "STAGING", "STARTING")), found);
         }
-        else if (selector.Names is not [] && IsOfLaterStage(task))
-        {
-            var running = Field(TargetField.State, "RUNNING");
-            AwaitJob(new(TargetKind.Task, selector.Names, [running]), found);
-        }
         else if (wasLaunchedLater || !_start.AwaitsSteady || action.IsRepeated)
         {
             var running = With(selector, Field(TargetField.State, "RUNNING"));
@@ -234,26 +217,6 @@ internal sealed partial class LastingNames
         }
 
         return selector;
-    }
-
-    /// <summary>Whether a real task began after jobs had finished, all of them unlike it. No
-    /// earlier task may then stand in for it.</summary>
-    private bool IsOfLaterStage(TaskIdentity task)
-    {
-        if (!_view.Options.RunsTasks)
-        {
-            return false;
-        }
-
-        var ended = _frameworks.SelectMany(PastRun.AllTasksOf)
-            .Where(other => other.History is [.., var end]
-                && end.Status.State != TaskState.Running
-                && end.Time <= task.LaunchedAt
-                && other.LaunchedAt < task.LaunchedAt)
-            .ToList();
-        var pattern = JobPatternOf(task.Name);
-        return ended.Exists(other => other.State == TaskState.Finished)
-            && !ended.Exists(other => JobPatternOf(other.Info.Name) == pattern);
     }
 
     private static void AwaitStart(Selector starting, Targets found)
@@ -268,41 +231,41 @@ internal sealed partial class LastingNames
         }
     }
 
-    /// <summary>Selects a task that ends by itself. Unless the scenario counts jobs, only a
-    /// periodic job comes again; any other may have ended or not yet started.</summary>
-    /// <returns>Null if no similar task has finished by itself.</returns>
-    private Selector? SelectJob(TaskIdentity task, Targets found)
+    private Selector SelectJob(TaskIdentity task, Targets found)
     {
-        var state = found.Step.Action.HitsStart
+        var own = _start.Jobs.Select(task);
+        var fields = own.Fields.Select(field => RenameField(field, TargetKind.Task, found));
+        var selector = new Selector(TargetKind.Task, own.Names, [.. fields]);
+        var action = found.Step.Action;
+        if (found.Count > 1 && action.Facts.Agents is [_])
+        {
+            // The other jobs of an agent need not run at the same time again.
+            return selector;
+        }
+
+        if (_start.TakesEarlyJob)
+        {
+            found.MarkVague($"job {task.Id} came late in endless work, so any like it is taken");
+        }
+
+        var state = action.HitsStart
             ? Field(TargetField.State, "STAGING", "STARTING")
             : Field(TargetField.State, "RUNNING");
-        Glob[] names = task.Name is "" ? [] : [new(task.Name)];
-        var pattern = JobPatternOf(task.Name);
-        if (_start.JobsSkipped is { } skipped && !task.IsService)
+        selector = AwaitJob(With(selector, state), found);
+        if (own.Names is not [] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
         {
-            // A name helps only if no other job has it, and the scenario waits for this very job.
-            var tasks = _frameworks.SelectMany(PastRun.AllTasksOf);
-            var hasOwnName = skipped == 0 && Selector.Of(task.Selector).Names is not []
-                && tasks.All(job => job.Info.Name != task.Name || job.Replica == task.Replica);
-            var number = Field(TargetField.ElseJob, $"{Math.Max(1, task.Replica - skipped)}");
-            names = hasOwnName ? names : [];
-            return AwaitJob(new(TargetKind.Task, [.. names], [number, state]), found);
+            // No job stands in for this one while the run has names of the story.
+            found.Conditions.Add($"({CountOf(task.Name)} > 0 or {CountOf(others)} == 0)");
         }
 
-        // A real task that is like a finished one is a job, whatever its run time was to be.
-        var mayBeJob = !task.IsService || _view.Options.RunsTasks;
-        if (!mayBeJob || !_finishedJobs.Contains(pattern))
-        {
-            return null;
-        }
+        return selector;
 
-        found.MarkVague($"job {task.Id} may be over next time, so any like it is taken then");
-        var isPeriodic = _finishedJobs[pattern].Any(job => job.Info.Name == task.Name
-            && job.LaunchedAt < task.LaunchedAt);
-        FieldCondition[] others = isPeriodic
-            ? []
-            : [Field(TargetField.Name, pattern), Field(TargetField.ElseReplica, "*")];
-        return AwaitJob(new(TargetKind.Task, [.. names], [state, .. others]), found);
+        static string CountOf(params IEnumerable<string> names)
+        {
+            Glob[] globs = [.. names.Select(name => new Glob(name))];
+            var ever = new Selector(TargetKind.Task, [.. globs], [Field(TargetField.State, "*")]);
+            return $"count({TextOf(ever)})";
+        }
     }
 
     /// <summary>Batch tasks are short-lived, so the exported step first waits for one.</summary>
@@ -339,7 +302,7 @@ internal sealed partial class LastingNames
         var names = RenameGlobs(selector.Names, name => RenameTarget(kind, name, found));
         var fields = selector.Fields.Select(field => RenameField(field, kind, found));
         var renamed = new Selector(kind, [.. names], [.. fields]);
-        var selectsAnyJob = kind == TargetKind.Task && _finishedJobs.Count > 0
+        var selectsAnyJob = kind == TargetKind.Task && _start.Jobs.HasFinished
             && selector.Names.All(name => name.IsOpen)
             && selector.Find(TargetField.State) is not null;
         return selectsAnyJob ? AwaitJob(renamed, found) : renamed;
@@ -430,21 +393,14 @@ internal sealed partial class LastingNames
         return hasFirstId ? _frameworkMarker : frameworkName;
     }
 
-    private static string JobPatternOf(string name) => NumberedEnd().Replace(name, "*");
-
     private static bool RefersTo(string name, string id) =>
         name == id || name == SelectorMatcher.Suffix(id);
 
     private static string TextOf(Selector selector) => selector.ToStringWithParentheses();
 
-    /// <summary>Doubles all braces, then turns the markers into their variables.</summary>
+    /// <summary>Doubles all braces, then turns the marker into its variable.</summary>
     private string Escape(string text) => Template.Escape(text)
-        .Replace(_frameworkMarker, "{" + Template.Framework + "}")
-        .Replace(_agentMarker, "{" + Template.Agent + "}");
-
-    // Matches the end of a name, from its first number or hash on: "12" in "job-12".
-    [GeneratedRegex("([0-9a-fA-F]{8}|[0-9]).*")]
-    private static partial Regex NumberedEnd();
+        .Replace(_frameworkMarker, "{" + Template.Framework + "}");
 
     /// <summary>What was learned about the targets of one step.</summary>
     private sealed class Targets(WrittenStep step)

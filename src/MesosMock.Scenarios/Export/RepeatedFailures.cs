@@ -86,11 +86,12 @@ internal sealed class RepeatedFailures
     {
         var line = hit.Line ?? "";
         var time = hit.Time;
-        if (_start.JobsSkipped is not null && hit.Facts.Tasks is [{ RanAt: { } ranAt }]
+        if (_start.KeepsJobTimes && hit.Facts.Tasks is [{ RanAt: { } ranAt } job]
             && ActionLines.Parse(line)?.Action.Info.Name == "tasks force")
         {
             // The step comes when the job starts, so that it holds up no step of another job.
-            line += $" --after {ScenarioWriter.Seconds(time - ranAt)}";
+            var age = _start.Jobs.FindAge(job, time, isPlanned: true);
+            line += $" --after {ScenarioWriter.Seconds(age)}";
             time = ranAt;
         }
 

@@ -26,6 +26,9 @@ internal sealed class ScenarioSteps(
     private static readonly TimeSpan FaultMargin = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan FaultEffectTime = TimeSpan.FromSeconds(5);
 
+    // A framework that has not placed its tasks by then wants more agents than in the story.
+    private static readonly TimeSpan PlacementTime = TimeSpan.FromSeconds(30);
+
     private bool _hasAwaitedFault;
 
     /// <inheritdoc cref="PastRun.IsIdle"/>
@@ -40,6 +43,13 @@ internal sealed class ScenarioSteps(
     private string? SlowStartLimit => start.Time > Steadiness.RecoveryTimeout / 4
         ? Seconds(Durations.RoundUpToSeconds(start.Time + Steadiness.RecoveryTimeout))
         : null;
+
+    private string JobLimit =>
+        start.Time > Steadiness.RecoveryTimeout * 1.5 ? SlowStartLimit ?? JobWithin : JobWithin;
+
+    /// <summary>Whether the first failure waits for the very job of the story.</summary>
+    private bool IsTimedByJob =>
+        First is { AwaitsJob: true, Targets: not [] } && !start.TakesEarlyJob;
 
     private TimeSpan Timeout => start.Expectation.Timeout;
 
@@ -71,7 +81,7 @@ internal sealed class ScenarioSteps(
             }
         }
 
-        foreach (var line in WorkStepOf(view))
+        foreach (var line in WriteLaunch())
         {
             yield return line;
         }
@@ -81,11 +91,14 @@ internal sealed class ScenarioSteps(
             yield return Comment("The framework ran no task, so it cannot be steady.");
         }
 
-        if (start.JobsSkipped is null && First?.Story is { JobsBefore: > 0 and var jobs })
+        if (start.JobsBefore > 0 && !IsTimedByJob)
         {
-            var finished = $"event(UPDATE, state=FINISHED) >= {jobs}";
-            yield return Table(("wait", finished), ("within", JobWithin));
-            yield return Table(("after", "1s"), ("wait", Running), ("within", JobWithin));
+            var finished = $"event(UPDATE, state=FINISHED) >= {start.JobsBefore}";
+            yield return Table(("wait", finished), ("within", JobLimit));
+            if (start.Work is not { Running: 0 })
+            {
+                yield return Table(("wait", Running), ("within", JobWithin));
+            }
         }
 
         if (bugs.IsFoundAtStart)
@@ -103,14 +116,60 @@ internal sealed class ScenarioSteps(
         }
     }
 
+    /// <summary>Submits the work. While its tasks start, the framework may get fewer agents.
+    /// </summary>
+    private string[] WriteLaunch()
+    {
+        if (FindAgentsToShare() is not { } agents)
+        {
+            return WorkStepOf(view);
+        }
+
+        var release = Quote($"offers release agent({string.Join(',', agents)})");
+        return
+        [
+            Comment("Tasks shared an agent, so they start on as few agents as in the story."),
+            $"{{ do = [\"offers withhold all\", {release}] }},",
+            .. WorkStepOf(view),
+            Table(
+                ("when", $"count(task(*)) >= {start.Expectation.Services}"),
+                ("within", Seconds(Durations.RoundUpToSeconds(start.Time) + PlacementTime)),
+                ("do", "offers release all"),
+                (Optional, "true")),
+        ];
+    }
+
+    /// <summary>The agents that the services had, if two of them must share one again.</summary>
+    /// <returns>Null if they need not, or will do so anyway.</returns>
+    private List<string>? FindAgentsToShare()
+    {
+        var shared = steps.Steps.FirstOrDefault(step => step.Together is not null
+            && AgentsByTasks.HasProblem(step.Story ?? step.Action.Origin));
+        var services = start.Expectation.Services;
+        var agents = view.Options.Agents.Sum(group => group.Count);
+        var isStated = start.Expectation.ToDesign().Replicas is not null;
+        if (shared is null || steps.Framework is not { } framework || !isStated
+            || services > agents || FindStart() != Steady)
+        {
+            return null;
+        }
+
+        var tasks = shared.Action.Facts.Tasks;
+        var firstTasks = PastRun.AllTasksOf(framework).OrderBy(task => task.LaunchedAt);
+        var used = firstTasks.Take(services).Select(task => ShortId.Shorten(task.AgentId.Value));
+        var isOneAccept = tasks.DistinctBy(task => task.LaunchedAt).Count() == 1;
+        var hasSavedIds = view.Options.Agents.Any(group => group.Ids.Length > 0);
+        List<string> names = [.. used.Distinct().Order(StringComparer.Ordinal)];
+        return isOneAccept || hasSavedIds || names is [] || names.Count >= services ? null : names;
+    }
+
     /// <summary>The state before the first failure; null if its own step waits for that.</summary>
     private string? FindStart()
     {
         var first = First?.Action;
         var isAmidStart = first?.Hit is { } hit && (first.HitsStart || hit.Running < hit.Replicas);
         var isSteady = start.AwaitsSteady;
-        var isTimedByTask =
-            first is { IsRepeated: true } || start.JobsSkipped is not null || start.Work is null;
+        var isTimedByTask = first is { IsRepeated: true } || IsTimedByJob || start.Work is null;
         var hasOwnWait = First?.When is not null && (isSteady ? isAmidStart : isTimedByTask);
         if (repeated.OnlyAwaitsFault || hasOwnWait)
         {
@@ -122,6 +181,9 @@ internal sealed class ScenarioSteps(
             _ when isSteady => Healthy,
             null => first is null ? Healthy : Running,
             { Running: 0 } => Connected,
+
+            // As many jobs need not run side by side again.
+            _ when start.JobsBefore > 0 && First?.Targets is [] => null,
             var work => $"count(task(state=RUNNING)) >= {work.Running}",
         };
     }
@@ -284,16 +346,16 @@ internal sealed class ScenarioSteps(
         var within = step switch
         {
             { When: null } => null,
+            { AwaitsJob: true } => JobLimit,
             _ when step == First && SlowStartLimit is not null => SlowStartLimit,
-            { AwaitsJob: true } => JobWithin,
             _ => RelaunchWithin,
         };
 
         // Later failures keep their distance, so the first one must meet its job at the same age.
-        var ranAt = step.Targets.Max(task => task.RanAt);
-        var age = (step.Action.Entry.Time - ranAt) ?? TimeSpan.Zero;
-        var isFirstJob = start.JobsSkipped is not null && step == First && step.When is not null;
-        var awaitsAge = isFirstJob && PauseOf(age) is not null;
+        var age = step == First && IsTimedByJob && start.KeepsJobTimes
+            ? start.Jobs.FindAge(step.Targets[0], step.Action.Entry.Time, isPlanned: false)
+            : TimeSpan.Zero;
+        var awaitsAge = step.When is not null && PauseOf(age) is not null;
         if (awaitsAge)
         {
             yield return Table(("wait", step.When), ("within", within));
@@ -306,6 +368,7 @@ internal sealed class ScenarioSteps(
             ("when", awaitsAge ? null : step.When),
             ("within", awaitsAge ? null : within),
             ("do", line),
+            (StepReader.TogetherKey, step.Together is { } tasks ? $"{tasks}" : null),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id),
             (Optional, isOptional ? "true" : null));
@@ -329,7 +392,8 @@ internal sealed class ScenarioSteps(
     {
         var pairs = from key in keys
                     where key.Value is not null
-                    let value = key.Key == Optional ? key.Value : Quote(key.Value)
+                    let isText = key.Key is not (Optional or StepReader.TogetherKey)
+                    let value = isText ? Quote(key.Value) : key.Value
                     select $"{key.Key} = {value}";
         return $"{{ {string.Join(", ", pairs)} }},";
     }

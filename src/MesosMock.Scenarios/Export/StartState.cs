@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Export;
 /// The scenario waits for that state, and so need not learn it.</summary>
 internal sealed class StartState
 {
-    // A job that began later than this is not waited for, unless its place in the queue matters.
+    // In endless work, a job that began later than this is not waited for.
     private static readonly TimeSpan JobWaitMax = TimeSpan.FromMinutes(1);
 
     private readonly ClusterView _view;
@@ -12,15 +12,61 @@ internal sealed class StartState
     public StartState(ExportScope scope, ClusterView view)
     {
         _view = view;
-        var stories = view.Stories.Where(story => story.Work is not null
-            && scope.Includes(story.Sequence)
+        var stories = view.Stories.Where(story => scope.Includes(story.Sequence)
             && !(scope.IsWholeRun && story.Source == StorySource.Configuration)).ToList();
-        var main = stories.Find(story => scope.Stories.Contains(story)) ?? stories.FirstOrDefault();
-        if (main?.Work is not { } work)
+        var withWork = stories.FindAll(story => story.Work is not null);
+        if (FindMain(withWork) is { Work: { } work } first)
         {
-            return;
+            ReadWork(withWork, first, work);
         }
 
+        if (FindMain(stories) is { } main)
+        {
+            ReadJobs(stories, main);
+        }
+
+        ActionStory? FindMain(List<ActionStory> candidates) =>
+            candidates.Find(scope.Stories.Contains) ?? candidates.FirstOrDefault();
+    }
+
+    /// <summary>Null if the scenario must learn the work, or the user has stated it.</summary>
+    public SeenWork? Work { get; private set; }
+
+    /// <summary>Whether the framework had all its services, so that the scenario states their
+    /// number.</summary>
+    public bool IsExact { get; private set; }
+
+    /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
+    /// may all be done by then.</summary>
+    public bool AwaitsSteady => Work is null
+        ? Expectation is not { IsOfJobs: true, MayFinish: true, IsHealthStated: false }
+        : IsExact;
+
+    /// <summary>The real time that the framework needed to reach the state.</summary>
+    public TimeSpan Time { get; private set; }
+
+    /// <summary>Whether an early job stands for a late one. That needs work without stages: a
+    /// stated queue, or jobs beside services.</summary>
+    public bool TakesEarlyJob { get; private set; }
+
+    /// <summary>Whether the scenario hits each job at its age, and shortens no pause.</summary>
+    public bool KeepsJobTimes { get; private set; }
+
+    /// <summary>How many jobs must finish before a first failure that names no job.</summary>
+    public int JobsBefore { get; private set; }
+
+    public PastJobs Jobs => field ??= new(_view, this);
+
+    /// <summary>What the stories expected, by what is stated now.</summary>
+    public Expectation Expectation => field ??= Expectation.Of(
+        _view.Options.Design,
+        Work ?? SeenWork.Of(_view.Options) with
+        {
+            End = PastRun.IsFinishedJob(_view) ? WorkEnd.Reached : WorkEnd.Unknown,
+        });
+
+    private void ReadWork(List<ActionStory> stories, ActionStory main, SeenWork work)
+    {
         // An earlier action during the framework's start says nothing about its work.
         var place = stories.IndexOf(main);
         var works = stories.Select(story => story.Work).OfType<SeenWork>().ToList();
@@ -32,50 +78,40 @@ internal sealed class StartState
         var isComplete = running == work.Services || main.Hits is not [];
 
         // Real tasks may yet finish, so their number is stated only where a surplus is the bug.
-        var mayBeJobs = view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
+        var mayBeJobs = _view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
         IsExact = isSame && work.Services > 0 && isComplete && !mayBeJobs;
         Work = work with { Running = running, MayGrow = !IsExact };
         Time = work.StartTime;
+    }
 
-        var jobs = stories.SelectMany(story => story.Told).Where(told => !told.IsService).ToList();
+    private void ReadJobs(List<ActionStory> stories, ActionStory main)
+    {
+        var failedAt = main.Hits is [var hit, ..] ? hit.Time : main.Time;
+        var wait = (failedAt - _view.StartedAt) / _view.Options.Speed;
+        var failedJobs = stories.SelectMany(story => story.Told).Count(told => !told.IsService);
         var lacksJob = (main.Judgement?.Problem ?? main.Judgement?.Weakness)
             is { Kind: ProblemKind.WorkMissing or ProblemKind.JobGivenUp or ProblemKind.Left }
             or { IsExit: true, Found: 0 };
-        if (work.HasOnlyJobs && jobs is not [] && (lacksJob || jobs.Count > 1))
+        var hasOnlyJobs = Work?.HasOnlyJobs ?? Expectation.IsOfJobs;
+        var mayHaveStages = hasOnlyJobs || (_view.Options.RunsTasks && Work is not null);
+        var isEndless = !mayHaveStages || Expectation.Stated.Kind == FrameworkKind.Queue;
+        var needsOwnJobs = hasOnlyJobs && (failedJobs > 1 || (failedJobs > 0 && lacksJob));
+        TakesEarlyJob = isEndless && wait > JobWaitMax && !needsOwnJobs;
+        KeepsJobTimes = hasOnlyJobs && !TakesEarlyJob;
+
+        var finished = stories[0].JobsBefore;
+        var awaitsJobs = mayHaveStages && !TakesEarlyJob;
+        if (awaitsJobs && (hasOnlyJobs || finished > 0))
         {
-            var first = main.Hits is [var hit, ..] ? hit.Time : main.Time;
-            var wait = (first - view.StartedAt) / view.Options.Speed;
-            var skips = !lacksJob && wait > JobWaitMax;
-            JobsSkipped = skips ? jobs.Min(job => job.Replica) - 1 : 0;
-            Time = skips ? TimeSpan.Zero : wait;
+            JobsBefore = finished;
+
+            // Real jobs may take longer on another machine.
+            Time = _view.Options.RunsTasks ? 2 * wait : wait;
+        }
+        else if (main.HasRepeatedJobs)
+        {
+            // Two rounds of jobs show whether they run once.
+            JobsBefore = Math.Min(finished, 2 * Math.Max(2, (Work?.Running ?? 0) + 1));
         }
     }
-
-    /// <summary>Null if the scenario must learn the work, or the user has stated it.</summary>
-    public SeenWork? Work { get; }
-
-    /// <summary>Whether the framework had all its services, so that the scenario states their
-    /// number.</summary>
-    public bool IsExact { get; }
-
-    /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
-    /// may all be done by then.</summary>
-    public bool AwaitsSteady => Work is null
-        ? Expectation is not { IsOfJobs: true, MayFinish: true, IsHealthStated: false }
-        : IsExact;
-
-    /// <summary>The real time that the framework needed to reach the state.</summary>
-    public TimeSpan Time { get; }
-
-    /// <summary>How many early jobs the scenario subtracts from each job's number; null if it does
-    /// not select jobs by number.</summary>
-    public int? JobsSkipped { get; }
-
-    /// <summary>What the stories expected, by what is stated now.</summary>
-    public Expectation Expectation => field ??= Expectation.Of(
-        _view.Options.Design,
-        Work ?? SeenWork.Of(_view.Options) with
-        {
-            End = PastRun.IsFinishedJob(_view) ? WorkEnd.Reached : WorkEnd.Unknown,
-        });
 }

@@ -72,7 +72,7 @@ internal sealed class StepList
             .ToList();
         var firstAt = actions.Find(IsExported)?.Entry.Time ?? default;
         var agents = view.Options.Agents.Sum(group => group.Count);
-        _agents = new AgentsByTasks(actions.Where(IsExported), agents, scope.Replicas);
+        _agents = new AgentsByTasks(actions.Where(IsExported), agents, scope.Replicas, start);
         _names = new LastingNames(run, view, start, firstAt, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
@@ -375,7 +375,7 @@ internal sealed class StepList
     private TimeSpan? FindLongestPause(WrittenStep step)
     {
         var action = step.Action;
-        var keepsJobTimes = _start.JobsSkipped is not null;
+        var keepsJobTimes = _start.KeepsJobTimes;
         if (action.HitsStart || (keepsJobTimes && action.Entry.Time < action.Hit?.Time))
         {
             // The step waits for its task's start, which it must not miss.
@@ -386,7 +386,7 @@ internal sealed class StepList
         var mayShorten = (action.IsRepeated || _followsPreparation) && !keepsJobTimes;
 
         // A job may be over soon.
-        var isOfJob = action.IsRepeated && step.Targets is [{ IsService: false }];
+        var isOfJob = action.IsRepeated && step is { AwaitsJob: true, Targets: [_] };
         var settling = isOfJob ? TimeSpan.Zero : SettlingTime;
         return mayShorten ? ends.Max() + settling - End : null;
     }
@@ -422,6 +422,9 @@ internal sealed class WrittenStep(DoneAction action)
 
     /// <summary>The tasks that stand for the action's targets.</summary>
     public IReadOnlyList<TaskIdentity> Targets { get; set; } = [];
+
+    /// <inheritdoc cref="Step.Together"/>
+    public int? Together { get; set; }
 
     /// <summary>The condition that the exported step waits for before it runs; null for
     /// none.</summary>

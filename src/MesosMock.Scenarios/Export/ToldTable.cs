@@ -55,6 +55,7 @@ internal static class ToldTable
         var givenUp = story.Told.Where(told => open.Contains(told.Task))
             .Select(told => told.Replica)
             .ToHashSet();
+        var own = FindBroughtAbout(step);
         var goesOn = !action.IsRepeated
             && (action.Facts.RuleAdded is not null || action.Parsed.Action is SetRatios);
         return story.Told.Select((told, place) => (story.Sequence, place, told))
@@ -68,10 +69,26 @@ internal static class ToldTable
                 return (place == 0 && told.IsService) || givenUp.Contains(told.Replica);
             }
 
-            // Other jobs than the step's own may be over next time.
-            var isTarget = step.Targets.Any(task => task.Id == told.Task);
             var isHit = hit.Contains(told.Task) || (hit.Count == 0 && !action.IsRepeated);
-            return isHit && (told.IsService || isTarget || givenUp.Contains(told.Replica));
+            var isBroughtAbout = own?.Contains(told.Task)
+                ?? (told.IsService || step.Targets.Any(task => task.Id == told.Task));
+            return isHit && (isBroughtAbout || givenUp.Contains(told.Replica));
         }
+    }
+
+    /// <summary>The tasks of an agent whose failure a step brings about wherever they run. Of jobs
+    /// these are at most two, since others may be over next time.</summary>
+    /// <returns>Null if the step has no such control, so that it demands all services.</returns>
+    private static List<string>? FindBroughtAbout(WrittenStep step)
+    {
+        var facts = step.Action.Facts;
+        var targets = step.Targets.Select(task => task.Id).ToList();
+        if (step is { AwaitsJob: true, Together: not null })
+        {
+            return [.. targets.Union(facts.Tasks.Select(task => task.Id)).Take(2)];
+        }
+
+        var hasControl = step.Together is not null || step.AwaitsJob || targets.Count > 1;
+        return facts.Agents is not [] && hasControl ? targets : null;
     }
 }

@@ -127,6 +127,10 @@ internal sealed record Step(Verb Verb)
     /// <summary>How long the process stays down or paused.</summary>
     public TimeSpan Down { get; init; }
 
+    /// <summary>How many tasks the failure of an agent must hit at once; null for any number.
+    /// </summary>
+    public int? Together { get; init; }
+
     /// <summary>The expression that must hold before a <c>crash</c> step watches for its crash
     /// point; null for none.</summary>
     public string? Following { get; init; }

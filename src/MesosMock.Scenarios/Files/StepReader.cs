@@ -8,6 +8,8 @@ namespace MesosMock.Scenarios.Files;
 internal sealed class StepReader(
     ScenarioFile file, bool hasLinter, bool isLearned, FrameworkDesign design)
 {
+    public const string TogetherKey = "together";
+
     private const string StepKey = "step";
     private const string CountStart = "count(";
     private const double Median = 0.5;
@@ -21,7 +23,10 @@ internal sealed class StepReader(
     // The step verbs and their allowed keys, in the order of the enum Verb.
     private static readonly (string Verb, string[] Keys)[] Verbs =
     [
-        ("do", ["when", "every", "times", "within", "down", "optional", .. ForExpressions]),
+        ("do",
+        [
+            "when", "every", "times", "within", "down", "optional", TogetherKey, .. ForExpressions,
+        ]),
         ("wait", ["within", "hold", .. ForExpressions]),
         ("need", ["within", .. ForExpressions]),
         ("expect", ["within", "late", "hold", "otherwise", .. ForExpressions]),
@@ -42,6 +47,7 @@ internal sealed class StepReader(
 
     private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
     private static readonly OptionType<int> Rounds = OptionTypes.Integer(1, 1_000_000);
+    private static readonly OptionType<int> SeveralTasks = OptionTypes.Integer(2, 1_000_000);
 
     private static readonly OptionType<Verdict> Otherwise =
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
@@ -258,7 +264,27 @@ internal sealed class StepReader(
             table.Report("down", "down needs restart or pause in a step with do");
         }
 
-        return step;
+        return ReadTogether(table, step);
+    }
+
+    private static Step ReadTogether(ScenarioTable table, Step step)
+    {
+        if (!table.TryRead(TogetherKey, SeveralTasks, out var tasks) || step.Lines is [])
+        {
+            return step;
+        }
+
+        // Any value will do for a variable, and this one is valid as a name and as a time.
+        var action = step is { Lines: [var line], Every: null }
+            ? ActionLines.Parse(Template.Fill(line, _ => "1s"))?.Action
+            : null;
+        if (action?.Info.Role != ActionRole.AgentFailure)
+        {
+            table.Report(
+                TogetherKey, "together needs one failure of an agent, such as agents kill");
+        }
+
+        return step with { Together = tasks };
     }
 
     private Step ReadCrash(ScenarioTable table, Step step)

@@ -6,6 +6,9 @@ namespace MesosMock.Scenarios.Running;
 /// <c>yield</c> lasts until the next turn.</summary>
 internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 {
+    // The time in which a framework answers the offer of a new agent.
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(2);
+
     // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
@@ -18,7 +21,9 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         // each begins when the previous one has ended.
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
-        var lines = RunLines(step, step.Lines);
+        var lines = step.Together is { } tasks
+            ? FailTogether(step, tasks)
+            : RunLines(step, step.Lines);
         foreach (var turn in condition.Concat(variables).Concat(lines))
         {
             yield return turn;
@@ -108,6 +113,45 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             {
                 run.BackgroundSteps.Remove(background);
             }
+        }
+    }
+
+    /// <summary>Fails as many agents as it takes to hit a number of tasks. New agents first make up
+    /// for all but one, so that the framework keeps the room that it had in the story.</summary>
+    private IEnumerable<bool> FailTogether(Step step, int tasks)
+    {
+        var simulator = run.Cluster.Simulator;
+        var line = step.Lines[0];
+        var hit = ActionLines.Parse(run.Variables.Fill(line)) is { } action
+            ? HitAgents.Find(action, tasks, run.Subject.Name, simulator)
+            : null;
+        if (hit is { IsAnyShared: false })
+        {
+            run.Notes.Unverified.Add("that it survives an agent with several tasks (none had two)");
+        }
+
+        if (hit is { Extra: > 0 })
+        {
+            NoteSubstitutes(line);
+            line = Template.Escape(hit.Line);
+            run.Notes.Add($"the tasks were spread, so it hit {hit.Extra + 1} agents, "
+                + $"and added {hit.Extra}");
+            foreach (var turn in RunLines(step, [$"{Doubt.AddAgent} {hit.Extra}"]))
+            {
+                yield return turn;
+            }
+
+            // An offer that came after the failure would help a framework that sends no REVIVE.
+            var offeredAt = run.Cluster.Now + simulator.Options.AllocationInterval + AnswerTime;
+            while (!hit.HitsJob && !run.IsOver && run.Cluster.Now < offeredAt)
+            {
+                yield return true;
+            }
+        }
+
+        foreach (var turn in RunLines(step, [line]))
+        {
+            yield return turn;
         }
     }
 
@@ -220,9 +264,10 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             if (tasks is not [])
             {
                 var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";
-                var name = ShortId.Words(selector.Names[0].Text);
-                run.Notes.Unverified.Add(
-                    $"that it hit the same task (none is named {name}, so it took {taken})");
+                var why = selector.Names is [var name, ..]
+                    ? $"none is named {ShortId.Words(name.Text)}"
+                    : "that job was over";
+                run.Notes.Unverified.Add($"that it hit the same task ({why}, so it took {taken})");
             }
         }
     }

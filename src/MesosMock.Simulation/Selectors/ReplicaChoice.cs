@@ -87,7 +87,8 @@ internal sealed class ReplicaChoice(Framework framework)
         if (selector.Find(TargetField.ElseJob) is { } job && (named is [] || selector.Names is []))
         {
             var numbers = job.Globs.Select(glob => int.TryParse(glob.Text, out var n) ? n : 0);
-            return new(selector, IsByOrderAlone: true, [.. numbers], Last: int.MaxValue);
+            var jobs = numbers.Select(number => FindJob(number, like, selector));
+            return new(selector, IsByOrderAlone: true, [.. jobs], Last: int.MaxValue);
         }
 
         // A simulated competitor never has the name, and is not the framework that is meant.
@@ -105,6 +106,23 @@ internal sealed class ReplicaChoice(Framework framework)
         var chosen = counted.Where((_, index) => places.Contains($"{index + 1}")).ToList();
         var last = chosen.Count == places.Count ? chosen[^1].Replica : int.MaxValue;
         return new(selector, isByOrderAlone, [.. chosen.Select(task => task.Replica)], last);
+    }
+
+    /// <summary>The replica with a number. If that is over, the next one that is like it.</summary>
+    private int FindJob(int number, List<ClusterTask> replicas, Selector selector)
+    {
+        var later = replicas.FindAll(task => task.Replica >= number);
+        if (later is [] || later[0].Replica == number)
+        {
+            return number;
+        }
+
+        var original = framework.ListedTasks
+            .FirstOrDefault(task => task.Replica == number && HasFields(task, selector));
+        var pattern = original is null ? null : NamePattern.Of(original.Info.Name);
+        var next = later.Find(task => !task.State.IsTerminal()
+            && (pattern is null || NamePattern.Of(task.Info.Name) == pattern));
+        return next?.Replica ?? number;
     }
 
     /// <param name="Selector">The selector.</param>

@@ -59,12 +59,19 @@ internal sealed class TargetFinder(Simulator simulator, bool seesAwaitedTasks)
     public static bool RunsAny(Agent agent, Selector selector) => agent.Tasks.Any(
         task => !task.IsReplaced && !task.State.IsTerminal() && selector.Matches(task));
 
-    /// <summary>The tasks that a selector takes by their order alone, since no task has its name.
+    /// <summary>The tasks that a selector takes since none has its name, or its job's number.
     /// </summary>
-    public IEnumerable<ClusterTask> Substitutes(Selector selector) =>
-        selector is { HasOrder: true, Names: not [] }
-            ? Tasks(selector).Where(task => task.Framework.Replicas.IsByOrderAlone(selector))
+    public IEnumerable<ClusterTask> Substitutes(Selector selector)
+    {
+        if (selector is { HasOrder: true, Names: not [] })
+        {
+            return Tasks(selector).Where(task => task.Framework.Replicas.IsByOrderAlone(selector));
+        }
+
+        return selector.Find(TargetField.ElseJob) is { Globs: var numbers }
+            ? Tasks(selector).Where(task => numbers.All(number => number.Text != $"{task.Replica}"))
             : [];
+    }
 
     /// <summary>Counts the tasks of removed frameworks, if the selector asks for a state. No action
     /// can hit them, but they are the result of a job that has ended with TEARDOWN.</summary>

@@ -33,6 +33,7 @@ internal static class StoryCopies
         Summary = codec.Text(source?.Summary),
         LacksRunTime = codec.Flag(source?.LacksRunTime),
         JobsBefore = codec.Number(source?.JobsBefore),
+        HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
     };
 
     public static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(

@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
+using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Grading;
 
@@ -184,6 +185,20 @@ internal abstract class FlawedClient(
     {
         Disconnect();
         _subscribeAt = Never;
+    }
+
+    /// <summary>Declines all offers but a random one, if the framework places tasks so.</summary>
+    protected void KeepRandomOffer(List<WireOffer> offers, bool isNeeded)
+    {
+        while (isNeeded && offers.Count > 1 && traits.Placement is { } random)
+        {
+            var offer = offers[random.Next(offers.Count)];
+            offers.Remove(offer);
+            Send(CallType.Decline, call => call with
+            {
+                Decline = new() { OfferIds = [offer.Id], Filters = new() { RefuseSeconds = 0 } },
+            });
+        }
     }
 
     protected void ExitIf(bool isDue, int code = 1)

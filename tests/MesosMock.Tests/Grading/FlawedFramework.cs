@@ -384,7 +384,7 @@ internal sealed partial class FlawedFramework(
         RestartGang(slot);
         if ((Has(Bug.SkipsRelaunchDuringRecovery) && isRecovering)
             || slot.Name == Traits.ForgottenWork || slot.Failures >= Traits.FailuresMax
-            || _ends == Traits.ForgottenFailure)
+            || _ends == Traits.ForgottenFailure || Traits.Forgets(status))
         {
             Traits.Account?.Add($"it gave up {slot.Name}");
             slot.Due = Never;
@@ -407,7 +407,7 @@ internal sealed partial class FlawedFramework(
             _ when Traits.Design == Design.Gang => SlotsMax,
             Purpose.Service or Purpose.Periodic => SlotsMax,
             Purpose.Autoscaler or Purpose.Apps => 0,
-            Purpose.Queue => int.MaxValue,
+            Purpose.Queue => Habits.JobsMax,
             _ => _hasWork ? JobsOfBatch : 0,
         };
         while (_slots.Count < SlotsMax && _jobs < jobs)
@@ -453,6 +453,7 @@ internal sealed partial class FlawedFramework(
 
     private void UseOffers()
     {
+        KeepRandomOffer(_offers, isNeeded: _slots.Exists(IsWaiting));
         foreach (var offer in _offers.ToArray())
         {
             var slot = _slots.Find(slot => IsWaiting(slot) && _design.Fits(slot, offer));
@@ -524,7 +525,12 @@ internal sealed partial class FlawedFramework(
 
         var isAnswered = Send(CallType.Accept, call => call with
         {
-            Accept = new() { OfferIds = [offer.Id], Operations = [.. operations] },
+            Accept = new()
+            {
+                OfferIds = [offer.Id],
+                Operations = [.. operations],
+                Filters = Traits.Placement is null ? null : new() { RefuseSeconds = 0 },
+            },
         });
         Save();
         if (!isAnswered)

@@ -35,6 +35,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>At which of all its failures the framework forgets to retry.</summary>
     public int? ForgottenFailure { get; init; }
 
+    /// <summary>Says of each failure whether the framework forgets to retry.</summary>
+    public Func<TaskStatusInfo, bool> Forgets { get; init; } = _ => false;
+
     /// <summary>Where the framework writes what it has done wrong; null for nowhere.</summary>
     public List<string>? Account { get; init; }
 
@@ -51,6 +54,10 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
 
     /// <summary>Whether the framework launches its last work item first.</summary>
     public bool StartsBackwards { get; init; }
+
+    /// <summary>Draws the one offer of each event that the framework uses; null if it uses all.
+    /// </summary>
+    public Random? Placement { get; init; }
 
     /// <summary>The one message that the framework does not handle; null for none.</summary>
     public Gap? Gap { get; init; }

@@ -8,6 +8,9 @@ internal sealed record JobHabits
     /// <summary>The state at which it drops a job, and goes on; null for none.</summary>
     public TaskState? DropsAt { get; init; }
 
+    /// <summary>After how many jobs a queue launches nothing more.</summary>
+    public int JobsMax { get; init; } = int.MaxValue;
+
     /// <summary>How often it lets each job finish.</summary>
     public int Runs { get; init; } = 1;
 

@@ -18,6 +18,7 @@ public enum JobHabit
     DoublesNewJobsWhenBack,
     KeepsReturned,
     StopsAtFailure,
+    CrashesAtFailure,
 
     // The habits from here on are correct designs.
     Periodic,
@@ -54,6 +55,15 @@ internal sealed record JobDesign(JobHabit Habit = JobHabit.None)
     public int[] Stages { get; init; } = [int.MaxValue];
 
     public int Workers { get; init; } = 3;
+
+    /// <summary>The only stage in which the framework has its habit; null for all.</summary>
+    public int? OddStage { get; init; }
+
+    /// <summary>The only job at whose failure the framework crashes; null for any.</summary>
+    public int? OddJob { get; init; }
+
+    /// <summary>Whether it launches the newest waiting job first.</summary>
+    public bool GoesBackwards { get; init; }
 
     public int Copies { get; init; } = 1;
 
@@ -126,6 +136,7 @@ internal sealed class JobFramework(
     protected override void OnTick()
     {
         AddWork();
+        KeepRandomOffer(_offers, isNeeded: true);
         _offers.ToList().ForEach(Use);
         _offers.Clear();
         if (Now >= _reconcileAt)
@@ -162,7 +173,8 @@ internal sealed class JobFramework(
 
     protected override void OnDisconnected() => _offers.Clear();
 
-    private bool Does(JobHabit habit) => design.Habit == habit;
+    private bool Does(JobHabit habit) =>
+        design.Habit == habit && (design.OddStage ?? _stage) == _stage;
 
     private void Enqueue(params IEnumerable<OwnJob> more) =>
         _waiting.AddRange([.. more.Select(job => (job, Now))]);
@@ -172,6 +184,7 @@ internal sealed class JobFramework(
     private void OnSubscribed()
     {
         Subscriptions++;
+        ExitIf(Subscriptions > 1 && Does(JobHabit.CrashesAtFailure));
         _reconcileAt = Now;
         if (Does(JobHabit.BeginsAgainWhenBack))
         {
@@ -223,7 +236,9 @@ internal sealed class JobFramework(
     private void Use(WireOffer offer)
     {
         var filters = new Filters { RefuseSeconds = 1 };
-        var place = _waiting.FindIndex(one => one.Due <= Now);
+        var place = design.GoesBackwards
+            ? _waiting.FindLastIndex(one => one.Due <= Now)
+            : _waiting.FindIndex(one => one.Due <= Now);
         if (place < 0)
         {
             Send(CallType.Decline, call => call with
@@ -318,6 +333,7 @@ internal sealed class JobFramework(
     private void OnFailed(OwnJob job)
     {
         job.Failures++;
+        ExitIf(Does(JobHabit.CrashesAtFailure) && (design.OddJob ?? job.Number) == job.Number);
         _hasStopped |= Does(JobHabit.StopsAtFailure);
         if (!_hasStopped && !Does(JobHabit.DropsFailed) && job.Failures < design.TriesMax)
         {

@@ -78,10 +78,9 @@ public sealed class RealJobTests
     }
 
     [Theory]
-    [InlineData(false, "when = \"count(task(load-1,state=RUNNING)) > 0")]
-    [InlineData(true, "when = \"count(task(load-1,state=RUNNING,name=load-*")]
-    public void The_export_of_a_failure_in_a_later_stage_waits_for_that_stage(
-        bool hasOtherFinished, string expected)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_export_of_a_failure_in_a_later_stage_waits_for_that_stage(bool hasOtherFinished)
     {
         Launch("extract-1");
         End(process: 1, exitCode: 0);
@@ -95,7 +94,7 @@ public sealed class RealJobTests
         }
 
         var text = Export();
-        Assert.True(text.Contains(expected), text);
+        Assert.True(text.Contains("count(task(load-1,else_job=2,state=RUNNING)) > 0"), text);
     }
 
     [Fact]

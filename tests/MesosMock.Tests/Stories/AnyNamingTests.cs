@@ -120,13 +120,13 @@ public sealed class AnyNamingTests
     }
 
     [Fact]
-    public void An_agent_with_several_unreplaced_tasks_is_found_by_one_of_them()
+    public void An_agent_with_several_unreplaced_tasks_is_found_by_them()
     {
         var run = new HandRun(new FrameworkTraits(Bug.IgnoresGoneByOperator), agents: 1);
         run.Act("agents add 1", 1);
         run.Act("agents gone agent:S0", 20);
 
-        Assert.Contains("agents gone task(work-0,else_replica=1)\"", run.ExportFailed());
+        Assert.Matches("""agents gone( task\(work-\S+){3}", together = 3""", run.ExportFailed());
     }
 
     [Fact]

@@ -20,6 +20,7 @@ internal sealed class DrawnLoop
     private readonly double _delay;
     private readonly int _victim;
     private readonly double _lateness;
+    private readonly Random? _placement;
 
     public DrawnLoop(int seed)
     {
@@ -34,6 +35,7 @@ internal sealed class DrawnLoop
         _delay = Draw<double>(2, 7, 25);
         _victim = random.Next(3);
         _lateness = Draw<double>(35, 45, 70, 90, 110);
+        _placement = Draw(null, random);
 
         T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
     }
@@ -140,7 +142,8 @@ internal sealed class DrawnLoop
 
     public override string ToString() =>
         $"seed {_seed}: {(_isBatch ? "batch" : "service")}, ramp {_ramp} s, retry {_retry}, "
-        + $"{_flaw}, {_failure} after {_delay} s, {_form}";
+        + $"{_flaw}, {_failure} after {_delay} s, "
+        + $"{(_placement is null ? "first" : "random")} offer, {_form}";
 
     /// <summary>Fails one piece of work up to three times, each time after it has run again.
     /// </summary>
@@ -176,6 +179,7 @@ internal sealed class DrawnLoop
             Purpose = _isBatch ? Purpose.Batch : Purpose.Service,
             CommandOf = _isBatch ? work => $"run {work}" : null,
             Ramp = _ramp,
+            Placement = _placement,
             Account = Account,
             Backoff = _retry switch
             {

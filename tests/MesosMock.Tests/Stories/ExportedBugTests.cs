@@ -111,10 +111,7 @@ public sealed class ExportedBugTests
         run.Act(Cut, 80);
 
         // The copies have put all tasks on one agent, which mended code does not do.
-        var text = run.Export();
-        var mended = await HandRun.PlayAsync(text, Bug.None);
-        Assert.Contains("has not met the same failures", mended.AbortReason);
-        await AssertTellsApartAsync(WithoutTold(text), Bug.ReplacesWhatIsUnanswered);
+        await AssertTellsApartAsync(run.Export(), Bug.ReplacesWhatIsUnanswered);
     }
 
     [Fact]

@@ -62,7 +62,7 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
-    public async Task An_agent_with_too_many_tasks_to_name_is_exported_as_the_fullest_one()
+    public async Task An_agent_with_tasks_that_look_alike_is_exported_with_their_number()
     {
         var traits = new FrameworkTraits(Bug.KeepsReplacedTasks)
         {
@@ -76,7 +76,7 @@ public sealed class StoryComparisonTests
         var text = run.ExportFailed();
 
         Assert.Equal(Guess.None, story.Judgement?.Problem?.Guess);
-        Assert.Contains("agents partition agent({agent})", text);
+        Assert.Contains("together = 2", text);
         Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(text, traits)).Verdict);
         var mended = await HandRun.PlayAsync(text, traits with { Bug = Bug.None });
         Assert.Equal(Verdict.Pass, mended.Verdict);

@@ -115,9 +115,12 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public bool LacksRunTime { get; init; }
 
-    /// <summary>How many jobs a test lets finish before the failure. It is 0 unless jobs have run
-    /// twice, since the verdict then depends on what they did before.</summary>
+    /// <summary>How many jobs had finished when the story began.</summary>
     public int JobsBefore { get; init; }
+
+    /// <summary>Whether jobs have run twice. The verdict then depends on what they did before.
+    /// </summary>
+    public bool HasRepeatedJobs { get; init; }
 
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>

@@ -222,9 +222,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public void OnJobs(JobAccount account)
     {
-        // Two rounds of jobs show whether they run once.
-        var rounds = 2 * Math.Max(2, account.RunningTasks + 1);
-        _jobsBefore ??= (int)Math.Min(account.FinishedTasks, rounds);
+        _jobsBefore ??= (int)Math.Min(account.FinishedTasks, int.MaxValue);
         _hasRepeatedJobs |= account.Repeats.Any();
     }
 
@@ -329,7 +327,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
             HasMoreHits = Hits.IsPartial,
             LacksRunTime = delay is not null && cause.LacksRunTime,
-            JobsBefore = _hasRepeatedJobs ? _jobsBefore.GetValueOrDefault() : 0,
+            JobsBefore = _jobsBefore.GetValueOrDefault(),
+            HasRepeatedJobs = _hasRepeatedJobs,
         };
         _view = new CachedView(story, owed, delay, planned);
         return story;

@@ -1,0 +1,53 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Master;
+using MesosMock.Simulation.Selectors;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>The agents that a step with <c>together</c> hits. In the story one agent ran that many
+/// tasks, and the framework may have spread them this time.</summary>
+/// <param name="Line">The step's action for all these agents.</param>
+/// <param name="Extra">How many more agents than one it hits.</param>
+/// <param name="IsAnyShared">Whether one of them runs several of the framework's tasks.</param>
+/// <param name="HitsJob">Whether the action is about a job, which may be over soon.</param>
+internal sealed record HitAgents(string Line, int Extra, bool IsAnyShared, bool HitsJob)
+{
+    /// <summary>Takes the selected agents, and then the fullest ones until they run enough tasks.
+    /// </summary>
+    /// <returns>Null if the action selects no agent.</returns>
+    public static HitAgents? Find(
+        ParsedAction action, int tasksMin, string? framework, Simulator simulator)
+    {
+        var agents =
+            action.Selectors.SelectMany(simulator.ActionTargets.Agents).Distinct().ToList();
+        if (agents is [])
+        {
+            return null;
+        }
+
+        var others = simulator.AgentTable.All.Where(agent => agent.IsReachable).Except(agents);
+        foreach (var agent in others.OrderByDescending(CountTasks).ToList())
+        {
+            var lacksTasks = agents.Sum(CountTasks) < tasksMin && CountTasks(agent) > 0;
+            var lacksShared = IsShared(agent) && !agents.Exists(IsShared);
+            if (!lacksTasks && !lacksShared)
+            {
+                break;
+            }
+
+            agents.Add(agent);
+        }
+
+        var ids = agents.Select(agent => $"agent({SelectorMatcher.ShortIdOf(agent)})");
+        return new(
+            ActionFormatter.WithSelectors(action, ids),
+            Extra: agents.Count - 1,
+            IsAnyShared: agents.Exists(IsShared),
+            HitsJob: action.Selectors.Any(one => one.Find(TargetField.ElseJob) is not null));
+
+        int CountTasks(Agent agent) =>
+            TaskForecast.Living([agent]).Count(task => task.Framework.Info.Name == framework);
+
+        bool IsShared(Agent agent) => CountTasks(agent) > 1;
+    }
+}
