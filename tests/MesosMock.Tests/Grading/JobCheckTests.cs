@@ -42,6 +42,20 @@ public sealed class JobCheckTests
         Assert.DoesNotMatch(pattern, correct.Checks.Single().Sentence);
     }
 
+    [Theory]
+    [InlineData(Stated)]
+    [InlineData(Queue)]
+    public async Task A_queue_that_stops_after_its_first_jobs_is_told_so_before_any_check(
+        string statement)
+    {
+        var stopped = await GradeAsync(statement, "task-failed", "stops");
+        var periodic = await GradeAsync(statement, "task-failed", "cron");
+
+        Assert.Contains("no further job", stopped.Facts.AbortReason);
+        Assert.NotEqual(0, stopped.ExitCode);
+        Assert.Null(periodic.Facts.AbortReason);
+    }
+
     [SampledTheory(1)]
     [InlineData("refused-accept", "HasNoLaunchTimeout", "(?s)reconcile.*ACCEPT.*503", "backoff")]
     [InlineData("task-failed", "IgnoresFailed", "again after TASK_FAILED", "REVIVE")]

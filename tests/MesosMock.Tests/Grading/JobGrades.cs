@@ -62,6 +62,7 @@ internal static class JobGrades
             "one-name" => traits with { TaskName = "job", IdOf = (_, launch) => $"{launch}" },
             "one-command" => traits with { CommandOf = null },
             "limit" => With(new() { TriesMax = 3 }),
+            "stops" => With(new() { JobsMax = 3 }),
             "one-retry" => With(new() { TriesMax = 2 }),
             "speculates" => With(new() { SpeculatesAfter = 12 }),
             "drops-failed" => With(new() { DropsAt = TaskState.Failed }),

@@ -7,7 +7,13 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private const string Given = "you have stated its kind";
     private const string NoEnd = "its work was not over after 2 min";
     private const string ForService = "; if it is a service, give --kind service";
+    private const string NoFurtherJob = "the queue launched no further job after its first ones; "
+        + "if it needs work, give --work CMD, and if its work ends, --kind batch";
+
     private const int RoundsMax = 8;
+
+    // A queue in which nothing has happened for so many seconds may have no job left.
+    private const double IdleSecondsMin = 15;
 
     private static readonly CheckStep Steady = CheckStep.Wait(CheckStep.Steady, TimeLimit.Timeout);
 
@@ -110,6 +116,11 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
 
         facts = AddObservations(facts);
+        if (MayHaveStopped(facts) && !await HasJobForCheckAsync(facts))
+        {
+            return AddObservations(Aborted(NoFurtherJob));
+        }
+
         if (plan.Jobs > 1 && MayHaveCheckpoint(facts))
         {
             listener.OnObserving("testing whether its copies share their progress", _jobTime);
@@ -139,6 +150,31 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             ForbiddenRepeat = ForbiddenRepeat,
             BaselineRules = FrameworkFacts.WorstSeverityByRule(findings),
         };
+    }
+
+    private bool MayHaveStopped(FrameworkFacts facts)
+    {
+        var tasks = LastRun.Timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task);
+        var changedAt = tasks.Select(task => task.Stretches[^1].From).DefaultIfEmpty().Max();
+        return facts is { Kind: FrameworkKind.Queue, AbortReason: null, Seen.Jobs.RunningTasks: 0 }
+            && plan is { HasWork: false, IsByHand: false }
+            && ForbiddenRepeat is null
+            && LastRun.Duration.TotalSeconds - changedAt > IdleSecondsMin;
+    }
+
+    /// <summary>Tries the opening of a check once, since each check would wait in vain.</summary>
+    private async Task<bool> HasJobForCheckAsync(FrameworkFacts facts)
+    {
+        if (plan.Checks.FirstOrDefault(one => one is { BreaksSomething: true, IsFromStart: false })
+            is not { } check)
+        {
+            return true;
+        }
+
+        listener.OnObserving("testing whether the queue launches further jobs", TimeSpan.Zero);
+        await StartAsync(bed, facts);
+        var opening = new CheckFile(check, facts, plan).Opening;
+        return HasHeld(await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, opening));
     }
 
     private TimeSpan FindSubscribeTime() =>
