@@ -272,6 +272,10 @@ public sealed class MasterServer : IAsyncDisposable
         }
     }
 
+    /// <inheritdoc cref="ZooKeeperGroup.AwaitLeaderAsync"/>
+    internal Task AwaitZooKeeperAsync(bool isRequired, CancellationToken cancellationToken) =>
+        _zooKeeper?.AwaitLeaderAsync(isRequired, cancellationToken) ?? Task.CompletedTask;
+
     /// <inheritdoc cref="ClusterLoop.EndJumps"/>
     internal void EndJumps() => _services.Loop.EndJumps();
 

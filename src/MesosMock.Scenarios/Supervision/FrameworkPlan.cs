@@ -4,6 +4,8 @@ namespace MesosMock.Scenarios.Supervision;
 /// command line or test code, never from a file or a request.</summary>
 internal sealed record FrameworkPlan
 {
+    public const string ZooKeeperPlaceholder = "{zk}";
+
     /// <summary>The time limit for a shell command if no scenario's timeout sets one.</summary>
     public static readonly TimeSpan CommandTimeUsual = TimeSpan.FromSeconds(60);
 
@@ -55,6 +57,8 @@ internal sealed record FrameworkPlan
     public bool NamesStatePerMock => Flags.Reset is not null || MentionsStateFolder;
 
     public bool MentionsStateFolder => Mentions("{state_dir}");
+
+    public bool MentionsZooKeeper => Mentions(ZooKeeperPlaceholder);
 
     /// <summary>Whether the framework or one of the shell commands gets a placeholder.</summary>
     public bool Mentions(string placeholder) =>

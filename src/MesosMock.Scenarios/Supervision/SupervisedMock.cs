@@ -23,7 +23,8 @@ internal sealed class SupervisedMock : IAsyncDisposable
     public ClientSetup Setup { get; }
 
     /// <summary>Starts a mock that is ready for its framework.</summary>
-    /// <exception cref="IOException">The command of <c>--reset</c> has failed.</exception>
+    /// <exception cref="IOException">The command of <c>--reset</c> has failed, or ZooKeeper
+    /// does not name the leader.</exception>
     public static async Task<SupervisedMock> StartAsync(
         MasterServerOptions options,
         FrameworkPlan plan,
@@ -39,6 +40,15 @@ internal sealed class SupervisedMock : IAsyncDisposable
         {
             supervisor.Attach(mock.CreateSettings, server.Tick, server.FindMoment);
             await supervisor.BeginAsync(cancellationToken).ConfigureAwait(false);
+
+            // Without the placeholder, a framework may know ZooKeeper from a variable or a file.
+            // The wait follows --reset, which may start ZooKeeper or clear it.
+            if (plan.MentionsZooKeeper || plan.Command is not null || options.IsDrivenByTest)
+            {
+                await server.AwaitZooKeeperAsync(plan.MentionsZooKeeper, cancellationToken)
+                    .ConfigureAwait(false);
+            }
+
             return mock;
         }
         catch

@@ -30,6 +30,9 @@ internal sealed partial class MasterNodes(
     public IEnumerable<string> Foreign =>
         _nodes.Where(node => node.Value is null).Select(node => node.Key);
 
+    /// <summary>The node that clients follow, if another session owns it; else null.</summary>
+    public string? ForeignLeader => _nodes.Keys.Take(1).Intersect(Foreign).FirstOrDefault();
+
     /// <summary>
     /// The data of a master's node: JSON with sorted keys (src/master/contender/zookeeper.cpp,
     /// contend).

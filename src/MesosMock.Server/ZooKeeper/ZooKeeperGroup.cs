@@ -16,6 +16,9 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 {
     private const int NamesShownMax = 5;
 
+    // Longer than the usual session timeout, after which the nodes of a killed run are gone.
+    private static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CloseTimeMax = TimeSpan.FromSeconds(1);
@@ -38,6 +41,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private readonly CancellationTokenSource _givingUp = new();
     private readonly Task _running;
     private volatile IReadOnlyList<MasterInfo> _masters = [];
+    private volatile LeaderWait? _leaderWait;
 
     // Only the background task that talks to ZooKeeper uses these fields.
     private ZooKeeperSession _session;
@@ -85,6 +89,34 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     {
         _masters = _ip is null ? masters : [.. masters.Select(WithAddress)];
         _wakeUps.Writer.TryWrite(true);
+    }
+
+    /// <summary>Waits until a client of ZooKeeper would find the mock's leader. The nodes are read
+    /// anew, since another client may have deleted them.</summary>
+    /// <param name="isRequired">False ends the wait at the first obstacle, without an error.
+    /// </param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <exception cref="IOException">The leader is required, and was not there in time.</exception>
+    public async Task AwaitLeaderAsync(bool isRequired, CancellationToken cancellationToken)
+    {
+        var wait = new LeaderWait(isRequired);
+        _leaderWait = wait;
+        _wakeUps.Writer.TryWrite(true);
+        try
+        {
+            await wait.Ended.WaitAsync(LeaderTimeMax, _time, cancellationToken)
+                .ConfigureAwait(false);
+        }
+        catch (TimeoutException error)
+        {
+            if (isRequired)
+            {
+                throw new IOException(
+                    $"the framework was not started: after {LeaderTimeMax.TotalSeconds} s, "
+                        + $"ZooKeeper at {_url} {wait.Obstacle}",
+                    error);
+            }
+        }
     }
 
     /// <summary>Closes the ZooKeeper session, so that the masters' nodes vanish at once. Takes a
@@ -138,6 +170,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
                 {
                     _triesUntilWarning = hosts.Count;
                     LogFailure(error);
+                    _leaderWait?.OnFailure(error);
                     await WaitAsync(RetryInterval).ConfigureAwait(false);
                 }
             }
@@ -203,12 +236,16 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         var nodes = new MasterNodes(connection, _url.Path, _session.Id);
         while (!_stopping.IsCancellationRequested)
         {
+            // A wait that begins during this round needs the next one.
+            var wait = _leaderWait;
+
             // Reading the nodes keeps the ZooKeeper session alive as a ping would, and reveals
             // other clients' changes.
             await nodes.ReadAsync(cancellation).ConfigureAwait(false);
             string[] masters = [.. _masters.Select(MasterNodes.DataOf)];
             await nodes.WriteAsync(masters, cancellation).ConfigureAwait(false);
             OnRegistered(nodes);
+            wait?.OnRegistered(nodes);
             await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
         }
 

@@ -205,6 +205,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
 
         options = ScenarioReader.Confine(options) with
         {
+            // The first cluster still leads at its own path.
+            ZooKeeper = options.ZooKeeper is { } url ? $"{url.TrimEnd('/')}/2" : null,
             RecordFile = null,
             SpareControlPort = null,
             Checks = null,
