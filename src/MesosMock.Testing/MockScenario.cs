@@ -49,7 +49,11 @@ public static class MockScenario
         {
             var lines = TextReport.Begin(scenario).ToList();
             var mock = cluster.Mock!; // it was started in this process
-            var run = new RunPlan { OnStep = step => lines.AddRange(TextReport.Progress(step)) };
+            var run = new RunPlan
+            {
+                OnStep = step => lines.AddRange(TextReport.Progress(step)),
+                WorkAdvice = "set the option Work, and add the step { do = \"work\" }",
+            };
             var runner = new ScenarioRunner(mock.Server, mock.Supervisor, run, TimeProvider.System);
 
             // Runs on the thread pool, so that the runner does not depend on the test runner's

@@ -59,9 +59,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
         var ofUser = await watched.FindUserActionsAsync();
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
-        var lacksWork = result.Framework.Problem is { Kind: ProblemKind.NoTask }
-            && live.Supervisor?.Flags.Work is null
-            && !result.Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
+        var lacksWork = result.MayNeedWork && live.Supervisor is { HasWork: false };
         var advice = lacksWork ? "; if it needs work, give --work CMD" : "";
         return outcome with { Sentence = outcome.Sentence + advice };
     }

@@ -58,6 +58,11 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
+    /// <summary>Whether a lack of work may be why the scenario has not passed.</summary>
+    public bool MayNeedWork => Framework.LacksWork
+        && Verdict is Verdict.Fail or Verdict.Unclear
+        && !Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
+
     /// <summary>The exit code of the program after these scenarios.</summary>
     public static int ExitCodeOf(
         IReadOnlyList<ScenarioResult> results, Verdict failOn = Verdict.Fail)
@@ -107,6 +112,9 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
 
     /// <summary>Why the framework was not steady; null if it was.</summary>
     public Problem? Problem { get; init; }
+
+    /// <inheritdoc cref="TestedFramework.LacksWork"/>
+    public bool LacksWork { get; init; }
 
     /// <summary>How long the framework had been disconnected or unresponsive, although nothing was
     /// blocking it.</summary>

@@ -155,7 +155,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return result with
         {
             Output = output,
-            LikelyCause = _supervisor?.StartWatch?.Poll()?.LikelyCause,
+            LikelyCause = _supervisor?.StartWatch?.Poll()?.LikelyCause ?? FindLackOfWork(result),
             LogFile = output.Count == 0 ? null : _plan.Framework.LogFile,
         };
     }
@@ -249,6 +249,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     }
 
     public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
+
+    private string? FindLackOfWork(ScenarioResult result) =>
+        result.MayNeedWork && _supervisor is { HasWork: false }
+            ? $"it has launched no task; if it needs work, {_plan.WorkAdvice}"
+            : null;
 
     private async Task WaitForTickAsync(PeriodicTimer ticks, CancellationToken cancellationToken)
     {
@@ -371,6 +376,9 @@ internal sealed record RunPlan
 
     /// <summary>The token of the control API, unless the mock has one; null for none.</summary>
     public string? Token { get; init; }
+
+    /// <summary>Tells the user how to give work to a framework that has launched nothing.</summary>
+    public string WorkAdvice { get; init; } = "give --work CMD";
 
     /// <summary>Called with the mock's URLs when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };

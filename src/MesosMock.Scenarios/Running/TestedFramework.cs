@@ -348,6 +348,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         Expectation = _judge?.Expectation,
         Problem = Problem,
+        LacksWork = LacksWork,
         DeadFor = Now - _blamelessAt,
         IsByNumber = IsByNumber,
         ExitCode = ExitCode,

@@ -63,6 +63,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public FrameworkFlags Flags => _plan.Flags;
 
+    public bool HasWork => _plan.Work is not null || Flags.Work is not null;
+
     /// <summary>Null unless the framework is started by a command.</summary>
     public StartWatch? StartWatch { get; private set; }
 

@@ -160,6 +160,16 @@ public sealed class GraderTests
         Assert.Equal("noisy", grade.Checks[0].Word);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_idle_framework_gets_the_hint_on_work_only_if_it_had_none(bool hadWork)
+    {
+        var facts = new FrameworkFacts(FrameworkKind.Idle, How: "") { NeedsWork = hadWork };
+
+        Assert.Equal(!hadWork, facts.FindUnmetNeed(Needs.Tasks)?.Contains("--work"));
+    }
+
     [Fact]
     public async Task An_idle_framework_without_a_failover_timeout_passes_the_grade_checks()
     {

@@ -211,6 +211,8 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public string? FindUnmetNeed(Needs needs) => needs switch
     {
         Needs.Nothing => null,
+        _ when Kind == FrameworkKind.Idle && NeedsWork =>
+            "it ran no task, though it got work; --config can give it the agents that it needs",
         _ when Kind == FrameworkKind.Idle =>
             "it ran no task; --work can give it some, and --config the agents that it needs",
         _ when needs.HasFlag(Needs.Service) && Kind != FrameworkKind.Service =>
