@@ -38,9 +38,11 @@ internal static class ZooKeeperReader
             flags.Add(new(TimeoutKey, MasterFlags.Print(timeout)));
         }
 
+        var file = given is not null && IsFile(given) ? ReadFile(section, given) : null;
         return server with
         {
-            ZooKeeper = given is not null && IsFile(given) ? ReadFile(section, given) : given,
+            ZooKeeper = file?.Text.Trim() ?? given,
+            ZooKeeperFile = file is null ? null : NamedFile.Scheme + file.Path,
             ZooKeeperSessionTimeout = timeout,
             Cluster = server.Cluster with
             {
@@ -62,7 +64,7 @@ internal static class ZooKeeperReader
     private static string MaskPassword(string given) =>
         ZooKeeperUrl.TryParse(given, out var url, out _) ? url.ToString() : given;
 
-    private static string? ReadFile(SectionReader section, string name)
+    private static NamedFile? ReadFile(SectionReader section, string name)
     {
         var file = NamedFile.Read(section, UrlKey, name);
         if (file is not null && FindProblem(file.Text) is { } problem)
@@ -70,6 +72,6 @@ internal static class ZooKeeperReader
             section.Problem(UrlKey, $"the URL in {file.Path}: {problem}");
         }
 
-        return file?.Text.Trim();
+        return file;
     }
 }

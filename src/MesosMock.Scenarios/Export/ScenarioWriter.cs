@@ -140,29 +140,12 @@ internal static class ScenarioWriter
     private static ScenarioText AddHead(
         string body, string what, bool isAboutWeakness, ScenarioSource source)
     {
-        var flags = isAboutWeakness ? "--fail-on warning " : "";
-        if (source.View.Options.RunsTasks)
-        {
-            flags += "--run-tasks ";
-        }
-
-        if (source.View.Options.IgnoresImages)
-        {
-            flags += "--ignore-images ";
-        }
-
-        if (source.View.FrameworkFlags is { } given)
-        {
-            flags += $"{TerminalLines.Join(given.ToWords())} ";
-        }
-
-        var command = source.View.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
-        var program = TerminalLines.Join(OwnProgram.Printed);
-        var runLine = $"{program} scenario run {ShellWord(source.Path)} {flags}-- {command}";
+        var runLine = ExportCommand.LineOf(source, isAboutWeakness);
         string[] parts =
         [
             "# Exported from the console. To run it ({url} is the address of the mock):",
             Comment($"  {runLine}"),
+            .. ExportCommand.NotesOf(source.View).Select(Comment),
             body,
         ];
         return new ScenarioText(string.Join('\n', parts), what, runLine)
@@ -237,7 +220,4 @@ internal static class ScenarioWriter
             yield return $"timeout = \"{Math.Ceiling(needed.TotalMinutes):0}m\"";
         }
     }
-
-    private static string ShellWord(string path) =>
-        TerminalLines.Join([path.StartsWith('-') ? $"./{path}" : path]);
 }

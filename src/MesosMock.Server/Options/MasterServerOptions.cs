@@ -80,6 +80,10 @@ public sealed record MasterServerOptions
     /// <value>A URL such as <c>zk://host:2181/mesos</c>. Default null: nowhere.</value>
     public string? ZooKeeper { get; init; }
 
+    /// <summary>The <c>file://</c> URL from which <see cref="ZooKeeper"/> was read, relative to the
+    /// working directory; null for none.</summary>
+    internal string? ZooKeeperFile { get; init; }
+
     /// <summary>
     /// How long ZooKeeper keeps a silent session. Mesos flag <c>--zk_session_timeout</c>.
     /// </summary>

@@ -12,6 +12,7 @@ namespace MesosMock.Server.ZooKeeper;
 public sealed class ZooKeeperUrl
 {
     private const string Scheme = "zk://";
+    private const string Mask = "***";
     private const int PortDefault = 2181;
 
     private readonly string _servers;
@@ -26,6 +27,9 @@ public sealed class ZooKeeperUrl
 
     /// <summary>User and password with a colon between; null if the URL has none.</summary>
     internal string? Credentials { get; }
+
+    /// <summary>Whether the password is the mask that <see cref="ToString"/> prints.</summary>
+    internal bool IsMasked => Credentials?.Split(':', 2) is [_, Mask];
 
     internal IReadOnlyList<DnsEndPoint> Hosts { get; }
 
@@ -68,7 +72,7 @@ public sealed class ZooKeeperUrl
     /// <summary>The URL with <c>***</c> in place of its password.</summary>
     public override string ToString() => Credentials is null
         ? $"{Scheme}{_servers}{Path}"
-        : $"{Scheme}{Credentials.Split(':')[0]}:***@{_servers}{Path}";
+        : $"{Scheme}{Credentials.Split(':')[0]}:{Mask}@{_servers}{Path}";
 
     /// <summary>The URL with its password.</summary>
     internal string Reveal() => Credentials is null

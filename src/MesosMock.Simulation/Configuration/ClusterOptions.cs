@@ -31,6 +31,10 @@ public sealed record ClusterOptions
     /// </summary>
     internal IReadOnlyList<KeyValuePair<string, string>>? ChangedKeys { get; init; }
 
+    /// <summary>The options for the command of an export. Null from an older mock, or from one
+    /// without a command line.</summary>
+    internal RerunOptions? Rerun { get; init; }
+
     /// <summary>What healthy means for the framework under test.</summary>
     internal FrameworkDesign Design { get; init; } = new();
 

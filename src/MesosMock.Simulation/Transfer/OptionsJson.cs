@@ -25,6 +25,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
             ChangedKeys = changedKeys,
             Design = design ?? ExpectationCopies.DesignOf(changedKeys ?? []),
             Changes = changes ?? ExpectationChanges.None,
+            Rerun = codec.PartOrNull(source?.Rerun, CopyRerun),
         };
     }
 
@@ -33,6 +34,10 @@ internal sealed partial class OptionsJson : JsonSerializerContext
 
     public static AgentEmulationOptions Of(ViewCodec codec, AgentEmulationOptions? source) =>
         Copy(codec, source, ReleasedOptions.Of(codec, source), Default.AgentEmulationOptions);
+
+    private static RerunOptions CopyRerun(ViewCodec codec, RerunOptions? source) => new(
+        codec.List(source?.Words, (part, word) => part.Text(word, "word")),
+        codec.List(source?.Notes, (part, note) => part.Text(note, "note")));
 
     private static T Copy<T>(ViewCodec codec, T? source, T released, JsonTypeInfo<T> type)
     {

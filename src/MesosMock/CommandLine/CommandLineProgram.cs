@@ -224,14 +224,30 @@ internal static class CommandLineProgram
             var current = options.Load(result);
             if (current.Settings is not null)
             {
-                var withRows = current.Settings with { Rows = current.Rows };
-                var prepared = prepare(withRows);
-                var warnings = current.Warnings.Union(ExpectationText.WarningsOf(prepared.Cluster));
+                var server = current.Settings.Server;
+                var rerun = PrintedOptions.Of(result, server.ZooKeeperFile ?? server.ZooKeeper);
+                var prepared = prepare(current.Settings with
+                {
+                    Rows = current.Rows,
+                    Cluster = server.Cluster with { Rerun = rerun },
+                });
+                var warnings = current.Warnings.Union(WarningsOf(prepared));
                 return current with { Settings = prepared, Warnings = [.. warnings] };
             }
 
             return current;
         }
+    }
+
+    private static IEnumerable<string> WarningsOf(Settings settings)
+    {
+        var warnings = ExpectationText.WarningsOf(settings.Cluster);
+        var plan = HostedCluster.PlanOf(settings.Framework, settings.FrameworkFlags) with
+        {
+            Variables = settings.FrameworkVariables,
+        };
+        var lacksZooKeeper = plan.MentionsZooKeeper && settings.Server.ZooKeeper is null;
+        return lacksZooKeeper ? warnings.Append(ZooKeeperOption.Missing) : warnings;
     }
 }
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using MesosMock.Server.Processes;
-using MesosMock.Server.ZooKeeper;
 
 namespace MesosMock.CommandLine;
 
@@ -12,11 +11,7 @@ internal sealed class FrameworkOptions
         ["{port}", "{url}", "{address}", "{state_dir}", "{zk}", "{free_port}"];
 
     private readonly SupervisorOptions _supervisor = new();
-
-    private readonly Option<string?> _zk = TextOptions.Create(
-        "--zk", "URL", "A ZooKeeper, as in zk://localhost:2181/mesos, for a framework that is "
-            + "given {zk}.");
-
+    private readonly ZooKeeperOption _zk = new();
     private readonly RealTaskFlags _realTasks = new();
 
     /// <summary>The names and values of those options that were given.</summary>
@@ -35,13 +30,17 @@ internal sealed class FrameworkOptions
     public void AddTo(Command command)
     {
         _supervisor.AddTo(command);
-        command.Add(_zk);
+        _zk.AddTo(command);
         _realTasks.AddTo(command);
     }
 
     /// <summary>Applies to a mock the options that only the command line may set.</summary>
     public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) =>
-        _realTasks.Apply(line, server with { ZooKeeper = ZooKeeperOf(line) });
+        _realTasks.Apply(line, server with
+        {
+            ZooKeeper = _zk.Read(line, out _),
+            Cluster = server.Cluster with { Rerun = PrintedOptions.Of(line, _zk.GivenIn(line)) },
+        });
 
     /// <summary>The warning that tasks run as real processes; none if they do not.</summary>
     public IEnumerable<string> Warnings(ParseResult line) =>
@@ -52,8 +51,6 @@ internal sealed class FrameworkOptions
     public bool HasProbe(ParseResult line) => _supervisor.Read(line).Probe is not null;
 
     public bool IsSupervised(ParseResult line) => _supervisor.Read(line).IsSupervised;
-
-    public string? ZooKeeperOf(ParseResult line) => line.GetValue(_zk);
 
     /// <summary>Whether the command of <c>--reset</c> is the same for all mocks.</summary>
     public bool HasSharedReset(ParseResult line) =>
@@ -71,21 +68,8 @@ internal sealed class FrameworkOptions
     /// way.</summary>
     public IEnumerable<string> RerunArguments(ParseResult line, string[]? framework)
     {
-        List<string> words = [.. _supervisor.Read(line).ToWords()];
-        words.AddRange(_realTasks.RerunArguments(line));
-        if (ZooKeeperOf(line) is { } text && ZooKeeperUrl.TryParse(text, out var url, out _))
-        {
-            // The ZooKeeper password is masked, since users share reports that contain this
-            // command.
-            words.AddRange([_zk.Name, $"{url}"]);
-        }
-
-        if (framework is not null)
-        {
-            words.AddRange(["--", .. framework]);
-        }
-
-        return words;
+        var words = PrintedOptions.Of(line, _zk.GivenIn(line)).Words;
+        return framework is null ? words : [.. words, "--", .. framework];
     }
 
     /// <summary>The problems that keep a mock and its framework from starting.</summary>
@@ -96,14 +80,14 @@ internal sealed class FrameworkOptions
             .. _realTasks.FindProblems(line, server: null),
             .. _supervisor.FindProblems(line, framework),
         ];
-        if (ZooKeeperOf(line) is { } url && !ZooKeeperUrl.TryParse(url, out _, out var mistake))
+        var url = _zk.Read(line, out var mistake);
+        if (mistake is not null)
         {
-            problems.Add($"{_zk.Name}: {mistake}");
+            problems.Add(mistake);
         }
-
-        if (PlanOf(line, framework).Mentions("{zk}") && ZooKeeperOf(line) is null)
+        else if (url is null && PlanOf(line, framework).MentionsZooKeeper)
         {
-            problems.Add($"{{zk}} needs {_zk.Name} URL");
+            problems.Add(ZooKeeperOption.Missing);
         }
 
         problems.AddRange(FrameworkCommand.FindProblems(framework));

@@ -12,7 +12,9 @@ internal sealed partial record FrameworkVariable(string Name, string? Value)
 
     /// <summary>The argument for a printed command: only the name, if the value may be a
     /// secret.</summary>
-    public string Shown => Value is null || MayBeSecret(Value) ? Name : $"{Name}={Value}";
+    public string Shown => IsHidden ? Name : $"{Name}={Value}";
+
+    public bool IsHidden => Value is null || MayBeSecret(Value);
 
     public static FrameworkVariable Parse(string text)
     {

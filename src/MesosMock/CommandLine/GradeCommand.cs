@@ -217,7 +217,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             Baseline = plan.Known,
             FailOn = failOn,
             Duration = time.GetElapsedTime(start),
-            Again = check => [.. _options.RerunCommandOf(line, plan, check, framework)],
+            Again = check => [.. _options.RerunCommandOf(line, plan, check, _failOn, framework)],
         };
     }
 

@@ -180,7 +180,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
     }
 
     public IEnumerable<string> RerunCommandOf(
-        ParseResult line, GradePlan plan, Check check, string[]? framework)
+        ParseResult line, GradePlan plan, Check check, FailOnOption failOn, string[]? framework)
     {
         List<string> words = [.. OwnProgram.Printed, GradeCommand.Name, _only.Name, check.Id];
         if (plan.Profile == Profile.Full)
@@ -188,7 +188,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
             words.AddRange(FrameworkOptions.WordsOf(line, [_profile]));
         }
 
-        words.AddRange(FrameworkOptions.WordsOf(line, [.. Settings, _port]));
+        words.AddRange(FrameworkOptions.WordsOf(line, [.. Settings, _port, failOn.Option]));
         words.AddRange(_cluster.RerunArguments(line, _saved, OutputOf(line)));
         if (line.GetValue(_wait))
         {

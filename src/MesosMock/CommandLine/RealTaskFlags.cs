@@ -48,20 +48,6 @@ internal sealed class RealTaskFlags
         TaskEnvironment = [.. VariablesOf(line).Select(variable => variable.Resolve())],
     };
 
-    /// <summary>The real-task options for a rerun command. Values of environment variables are left
-    /// out, since users share reports.</summary>
-    public IEnumerable<string> RerunArguments(ParseResult line)
-    {
-        List<string> words = [.. SwitchesOf(line)];
-        foreach (var variable in VariablesOf(line))
-        {
-            words.AddRange([_environment.Name, variable.Name]);
-        }
-
-        words.AddRange(FrameworkOptions.WordsOf(line, [_sandboxes]));
-        return words;
-    }
-
     /// <summary>The real-task options for a generated script, which may be started in any
     /// folder.</summary>
     public List<string> ScriptArguments(ParseResult line)

@@ -126,7 +126,7 @@ public sealed class DefaultsTests
         var facts =
             from part in parts
             from property in part.GetType().GetProperties(Members)
-            where property.Name is not ("Seed" or "ChangedKeys")
+            where property.Name is not ("Seed" or "ChangedKeys" or "Rerun")
             let value = property.GetValue(part)
             select (property.Name, value is IEnumerable items and not string
                 ? string.Join(',', items.Cast<object>().Select(TextOf))

@@ -23,6 +23,8 @@ public sealed class GradeCommandTests
     [InlineData("--jobs 2 --reset wipe -- x", "would delete the state of the copies")]
     [InlineData("--jobs 2 --reset ${WIPE} -- x", "would delete the state of the copies")]
     [InlineData("--zk host -- x", "--zk: ")]
+    [InlineData("--zk zk://me:***@127.0.0.1:1/a -- x", "--zk: replace *** with the password")]
+    [InlineData("--zk file://no-such-url -- x", "no-such-url")]
     [InlineData("--seed x -- x", "--seed: ")]
     [InlineData("--fail-on hint -- x", "--fail-on: ")]
     [InlineData("--config no.toml -- x", "no.toml: ")]

@@ -1,0 +1,53 @@
+namespace MesosMock.Scenarios.Export;
+
+/// <summary>Writes the command that runs an exported scenario.</summary>
+internal static class ExportCommand
+{
+    public static string LineOf(ScenarioSource source, bool isAboutWeakness)
+    {
+        var view = source.View;
+        var path = source.Path.StartsWith('-') ? $"./{source.Path}" : source.Path;
+        List<string> words = [.. OwnProgram.Printed, "scenario", "run", path];
+        if (isAboutWeakness)
+        {
+            words.AddRange(["--fail-on", "warning"]);
+        }
+
+        words.AddRange(view.Options.Rerun?.Words ?? InferOptions(view));
+        var framework = view.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
+        return $"{TerminalLines.Join(words)} -- {framework}";
+    }
+
+    /// <summary>The sentences that say what the user must add to the command or the file.</summary>
+    public static List<string> NotesOf(ClusterView view)
+    {
+        List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
+        var keys = ChangedKeys.OfRunningCluster(view, view.Options)
+            .Where(key => key.Value is ChangedKeys.Withheld && ConcernsFramework(key.Key))
+            .Select(key => key.Key)
+            .ToList();
+        if (keys.Count > 0)
+        {
+            notes.Add($"If the framework needs these keys, add them to [{ClusterTables.Root}]:");
+            notes.Add($"  {string.Join(", ", keys)}");
+        }
+
+        return notes;
+    }
+
+    /// <summary>The options of a mock that does not send them.</summary>
+    private static List<string> InferOptions(ClusterView view)
+    {
+        List<string> words = view.Options.RunsTasks ? ["--run-tasks"] : [];
+        if (view.Options.IgnoresImages)
+        {
+            words.Add("--ignore-images");
+        }
+
+        return [.. words, .. view.FrameworkFlags?.ToWords() ?? []];
+    }
+
+    private static bool ConcernsFramework(string key) =>
+        !ScenarioReader.IgnoredKeys.Contains(key)
+        && !key.StartsWith("control.", StringComparison.Ordinal);
+}

@@ -1,0 +1,105 @@
+using System.CommandLine;
+using MesosMock.Server.ZooKeeper;
+
+namespace MesosMock.CommandLine;
+
+/// <summary>What becomes of an option when a run is repeated as a scenario.</summary>
+internal enum OptionUse
+{
+    /// <summary>The printed command has it as it was given.</summary>
+    Printed,
+
+    /// <summary>The printed command has its variables, without values that may be secrets.
+    /// </summary>
+    Variables,
+
+    /// <summary>The printed command has its URL, without the password.</summary>
+    ZooKeeper,
+
+    /// <summary>The exported file has its effect, or names the keys that it leaves out.</summary>
+    InFile,
+
+    /// <summary>A scenario has an address of its own, which placeholders name.</summary>
+    Address,
+
+    /// <summary>A scenario cannot have its effect, and the export says so.</summary>
+    Unsupported,
+
+    /// <summary>It changes nothing that the framework sees.</summary>
+    Unrelated,
+}
+
+/// <summary>Chooses the options for a printed command that runs the framework again.</summary>
+internal static class PrintedOptions
+{
+    /// <summary>Every option of the commands that start a cluster, in the order of printing.
+    /// </summary>
+    public static IReadOnlyList<(OptionUse Use, string[] Names)> Table { get; } =
+    [
+        (OptionUse.Printed, ["--cwd"]),
+        (OptionUse.Variables, ["--env"]),
+        (OptionUse.Printed, ["--work", "--reset", "--probe", "--supervise"]),
+        (OptionUse.Printed, ["--run-tasks", "--ignore-images", "--sandboxes"]),
+        (OptionUse.Variables, ["--task-env"]),
+        (OptionUse.ZooKeeper, ["--zk"]),
+        (OptionUse.InFile, ["--config", "--scenario", "--set", "--from-state", "--flags-from"]),
+        (OptionUse.InFile, ["--like-mesos", "--realistic", "--keep-tasks-running", "--run-for"]),
+        (OptionUse.InFile, ["--agents", "--seed", "--speed", "--production", "--bug"]),
+        (OptionUse.InFile, ["--kind", "--replicas", "--timeout", "--profile", "--only", "--skip"]),
+        (OptionUse.Address, ["--ip", "--hostname", "--port"]),
+        (OptionUse.Unsupported, ["--with-tasks", "--agent-port", "--framework"]),
+        (OptionUse.Unrelated, ["--help", "--version", "--list", "--show"]),
+        (OptionUse.Unrelated, ["--wait", "--jobs", "--for", "--exit-with"]),
+        (OptionUse.Unrelated, ["--fail-on", "--baseline", "--write-baseline"]),
+        (OptionUse.Unrelated, ["--json", "--json-file", "--junit", "--html", "--github"]),
+        (OptionUse.Unrelated, ["--output", "--port-file", "--record", "--log-level"]),
+        (OptionUse.Unrelated, ["--console", "--headless", "--read-only"]),
+        (OptionUse.Unrelated, ["--theme", "--color", "--ascii", "--no-guard"]),
+    ];
+
+    /// <param name="line">The command line of the run.</param>
+    /// <param name="zooKeeper">The run's <c>zk://</c> or <c>file://</c> URL, which may come from
+    /// its configuration; null for none.</param>
+    public static RerunOptions Of(ParseResult line, string? zooKeeper)
+    {
+        RerunOptions[] parts =
+            [.. Table.SelectMany(row => row.Names.Select(name => Print(row.Use, name)))];
+        return new(
+            [.. parts.SelectMany(part => part.Words)], [.. parts.SelectMany(part => part.Notes)]);
+
+        RerunOptions Print(OptionUse use, string name) => (use, FindGiven(line, name)) switch
+        {
+            (OptionUse.ZooKeeper, _) when zooKeeper is not null => OfZooKeeper(name, zooKeeper),
+            (OptionUse.Printed, Option<bool> flag) when line.GetValue(flag) => new([name], []),
+            (OptionUse.Printed, Option<string?> text) => new([name, $"{line.GetValue(text)}"], []),
+            (OptionUse.Variables, Option<string[]> list) =>
+                OfVariables(name, line.GetValue(list) ?? []),
+            (OptionUse.Unsupported, not null) =>
+                new([], [$"A scenario has no {name}, so the framework may behave differently."]),
+            _ => new([], []),
+        };
+    }
+
+    private static Option? FindGiven(ParseResult line, string name) =>
+        line.CommandResult.Command.Options.FirstOrDefault(
+            option => option.Name == name && line.GetResult(option) is { Implicit: false });
+
+    private static RerunOptions OfZooKeeper(string name, string given)
+    {
+        if (!ZooKeeperUrl.TryParse(given, out var url, out _) || url.Credentials is null)
+        {
+            return new([name, given], []);
+        }
+
+        return new([name, $"{url}"], [$"In {name}, {ZooKeeperOption.PasswordAdvice}."]);
+    }
+
+    private static RerunOptions OfVariables(string name, string[] arguments)
+    {
+        var variables = Array.ConvertAll(arguments, FrameworkVariable.Parse);
+        string[] words = [.. variables.SelectMany(variable => new[] { name, variable.Shown })];
+        string[] hidden = [.. variables.Where(one => one.IsHidden).Select(one => one.Name)];
+        var note = $"First export {string.Join(", ", hidden)}: a value of {name} may be a secret.";
+        return new(words, hidden is [] ? [] : [note]);
+    }
+}
