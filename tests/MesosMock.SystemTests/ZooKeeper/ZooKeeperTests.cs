@@ -4,8 +4,10 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using MesosMock.Protocol.V1;
+using MesosMock.Scenarios.Supervision;
 using MesosMock.Server.ZooKeeper;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.SystemTests.ZooKeeper;
 
@@ -13,6 +15,19 @@ namespace MesosMock.SystemTests.ZooKeeper;
 [Trait(Tier.Name, Tier.System)]
 public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKeeperServer>
 {
+    // Reads the leader once, fails if there is none, and else becomes the sample framework.
+    private const string Detector = """
+        import json, os, sys
+        from kazoo.client import KazooClient
+        servers, path = sys.argv[1][len("zk://"):].split("/", 1)
+        zk = KazooClient(servers, timeout=60)
+        zk.start(60)
+        nodes = [n for n in zk.get_children(path) if n.startswith("json.info_")]
+        leader = json.loads(zk.get(f"{path}/{min(nodes)}")[0])["address"]
+        url = f"http://{leader['ip']}:{leader['port']}"
+        os.execv(sys.executable, [sys.executable, "framework.py", url])
+        """;
+
     private readonly string _path = $"/tests/{Guid.NewGuid():N}/mesos";
     private readonly Lines _log = new();
 
@@ -281,19 +296,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     public async Task A_framework_that_finds_masters_via_ZooKeeper_is_graded_on_parallel_mocks()
     {
         using var folder = new TemporaryFolder("samples/python/framework.py");
-        await File.WriteAllTextAsync(folder.PathOf("detect.py"), """
-            import json, os, sys, time
-            from kazoo.client import KazooClient
-            servers, path = sys.argv[1][len("zk://"):].split("/", 1)
-            zk = KazooClient(servers)
-            zk.start(60)
-            zk.ensure_path(path)
-            while not (nodes := [n for n in zk.get_children(path) if n.startswith("json.info_")]):
-                time.sleep(0.1)
-            leader = json.loads(zk.get(f"{path}/{min(nodes)}")[0])["address"]
-            url = f"http://{leader['ip']}:{leader['port']}"
-            os.execv(sys.executable, [sys.executable, "framework.py", url])
-            """);
+        await File.WriteAllTextAsync(folder.PathOf("detect.py"), Detector);
         var start = new ProcessStartInfo(
             "sh",
             [
@@ -312,6 +315,89 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         Assert.True(exitCode == 0, output + errors);
         Assert.Contains("survived  2 of 2", output);
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_mock_is_ready_for_its_framework_only_after_a_late_answer_of_ZooKeeper()
+    {
+        await using var relay = new Relay(server.Port) { IsDown = true };
+        var start = SupervisedMock.StartAsync(
+            new()
+            {
+                Port = 0,
+                ZooKeeper = $"zk://127.0.0.1:{relay.Port}{_path}",
+                ZooKeeperSessionTimeout = TimeSpan.FromMinutes(1),
+            },
+            new() { Command = ["true", "{zk}"] },
+            NullLoggerFactory.Instance,
+            TimeProvider.System,
+            CancellationToken.None);
+        await Patience.UntilAsync(
+            () => Task.FromResult(relay.Connections > 3 ? null : "three tries without an answer"));
+        var wasEarly = start.IsCompleted;
+
+        relay.IsDown = false;
+
+        await using var mock = await start;
+        Assert.False(wasEarly);
+        Assert.NotEmpty(await MastersAsync());
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_framework_does_not_start_while_ZooKeeper_names_another_leader()
+    {
+        await using var other = Open($"127.0.0.1:{server.Port}");
+        Update(other, "a");
+        await UntilAsync("a");
+        await using var group = Open($"127.0.0.1:{server.Port}");
+        var wait = group.AwaitLeaderAsync(isRequired: true, CancellationToken.None);
+        Update(group, "b");
+        await UntilAsync("a b");
+        Update(group, "b c");
+        await UntilAsync("a b c");
+        Assert.False(wait.IsCompleted);
+
+        other.Update([]);
+        await UntilAsync("b c");
+        Update(group, "b");
+
+        await wait;
+    }
+
+    [FactWithZooKeeper]
+    public async Task The_command_of_an_export_with_ZooKeeper_fails_only_with_the_bug()
+    {
+        await using var screen = await Terminal.TmuxScreen.OpenAsync();
+        var correct = Recipe.TextOf("samples/python/framework.py");
+        const string OnEnd = "if slot and state in ENDED:";
+        await WriteAsync("framework.py", correct.ReplaceOnce(OnEnd, OnEnd + "\n            1 / 0"));
+        await WriteAsync("detect.py", Detector);
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync(
+            $"--like-mesos --zk zk://127.0.0.1:{server.Port}{_path} -- "
+                + "/usr/bin/python3 detect.py {zk}");
+        await screen.WaitForAsync("3 running");
+        await screen.WaitForAsync("▸● web");
+        await screen.PressAsync("f", "f");
+        await screen.WaitForAsync("ZeroDivisionError");
+        await screen.PressAsync("E", "Enter");
+        await screen.WaitForAsync("To run it");
+        await screen.CloseAsync();
+
+        await RunPrintedAsync(expectedCode: 1);
+        await WriteAsync("framework.py", correct);
+        await RunPrintedAsync(expectedCode: 0);
+
+        Task WriteAsync(string name, string text) =>
+            File.WriteAllTextAsync(Path.Combine(screen.Folder, name), text);
+
+        async Task RunPrintedAsync(int expectedCode)
+        {
+            var lines = await File.ReadAllLinesAsync(Path.Combine(screen.Folder, "scenario.toml"));
+            await using var run =
+                new BackgroundProgram(["sh", "-c", lines[1].TrimStart('#')], screen.Folder);
+            await run.ExitsWithAsync(expectedCode);
+        }
     }
 
     private static MasterInfo Master(string id) => new() { Id = id, Ip = 16777343, Port = 5050 };
