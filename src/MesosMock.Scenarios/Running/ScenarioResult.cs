@@ -60,7 +60,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     /// <summary>Whether a lack of work may be why the scenario has not passed.</summary>
     public bool MayNeedWork => Framework.LacksWork
-        && Verdict is Verdict.Fail or Verdict.Unclear
+        && Verdict is Verdict.Fail or Verdict.Unclear or Verdict.NotApplicable
         && !Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
 
     /// <summary>The exit code of the program after these scenarios.</summary>

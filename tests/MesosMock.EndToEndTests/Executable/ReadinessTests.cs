@@ -31,14 +31,15 @@ public sealed class ReadinessTests
     }
 
     [Theory]
-    [InlineData("", null)]
-    [InlineData("framework.replicas = 3", null)]
-    [InlineData("framework.kind = 'batch'", null)]
-    [InlineData("", "true")]
+    [InlineData("wait", "", null)]
+    [InlineData("need", "", null)]
+    [InlineData("expect", "framework.replicas = 3", null)]
+    [InlineData("wait", "framework.kind = 'batch'", null)]
+    [InlineData("wait", "", "true")]
     public async Task A_framework_that_launches_nothing_gets_the_hint_on_work_if_it_has_none(
-        string design, string? work)
+        string verb, string design, string? work)
     {
-        var text = design + "\nstep = [{ wait = 'count(task(*)) > 0', within = '200ms' }]";
+        var text = $"{design}\nstep = [{{ {verb} = 'count(task(*)) > 0', within = '200ms' }}]";
         var scenario = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario;
         Assert.NotNull(scenario);
         var plan = new RunPlan { Framework = new() { Flags = new(work) } };
