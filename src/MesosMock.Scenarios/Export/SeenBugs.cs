@@ -139,8 +139,8 @@ internal sealed class SeenBugs
         }
     }
 
-    /// <summary>Describes what the exported scenario should fail on, for its header
-    /// comment.</summary>
+    /// <summary>Describes the recorded mistakes for the scenario's header comment, in words that
+    /// stay true after a fix.</summary>
     public IEnumerable<string> Describe()
     {
         List<string> reasons =
@@ -164,7 +164,7 @@ internal sealed class SeenBugs
         if (reasons.Count > 0)
         {
             var list = string.Join("; ", reasons);
-            return [$"Until the framework is fixed, this scenario should fail: {list}."];
+            return [$"What went wrong when this was recorded: {list}."];
         }
 
         var hasHitNothing = _written.Length > 0

@@ -121,7 +121,7 @@ public sealed class ExportedBugTests
 
         var text = run.Export();
 
-        Assert.Contains("this scenario should fail: lint error ACK-MISSING", text);
+        Assert.Contains("when this was recorded: lint error ACK-MISSING", text);
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
