@@ -348,7 +348,21 @@ internal sealed class ConsoleApp
             return true;
         }
 
-        return dialog.Press(key, Context);
+        return dialog.Press(key, Context) || (dialog is Page && TryLeaveForPane(key));
+    }
+
+    private bool TryLeaveForPane(string key)
+    {
+        var name = Context.Keys.Find(key, Context.Everywhere)?.Name;
+        var pane = Deck.Panes.FirstOrDefault(one => GlobalKeys.NameOf(one.Number) == name);
+        if (pane is null || Context.Keys.FindLine(key) is not null)
+        {
+            return false;
+        }
+
+        Context.Close(Context.Dialogs[0]);
+        Show(pane);
+        return true;
     }
 
     private bool PressInFilter(string key)

@@ -91,7 +91,9 @@ internal static class DemoKeys
 
         var remove = $"{context.KeyOf(SchedulerKeys.Process, context.Everywhere)} {Remove}";
         var look = SchedulerKeys.Hint(
-            context, (SchedulerKeys.Output, "shows its output"), ("pane-8", "shows what ran when"));
+            context,
+            (SchedulerKeys.Output, "shows its output"),
+            (GlobalKeys.NameOf('8'), "shows what ran when"));
         return new TextLine().Add(look).Add(Tone.Key, remove).Add(Tone.Dim, " removes the bug")
             .Finish();
     }

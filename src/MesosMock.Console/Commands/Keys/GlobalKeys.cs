@@ -21,6 +21,9 @@ internal static class GlobalKeys
         .. TerminalKeys(app),
     ];
 
+    /// <summary>The name of the binding that opens a pane.</summary>
+    public static string NameOf(char pane) => $"pane-{pane}";
+
     private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
         new(Undo, "u", "undo", "undoes the last action, or heals its damage",
@@ -65,7 +68,7 @@ internal static class GlobalKeys
     ];
 
     private static KeyBinding NumberKey(Pane pane, ConsoleApp app) => KeyBinding.Rare(
-        $"pane-{pane.Number}", $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane));
+        NameOf(pane.Number), $"{pane.Number}", $"opens {pane.Title}", _ => app.Show(pane));
 
     private static KeyBinding[] TerminalKeys(ConsoleApp app) =>
     [
