@@ -160,15 +160,16 @@ internal sealed class TableFilter<TRow>
             return false;
         }
 
-        var whole = _line.ToString();
-        _line.Clear().Add(ShortNames.Of(whole));
-        if (LineMatches(word))
+        foreach (var form in ShortNames.FormsOf(_line.ToString()))
         {
-            return true;
+            _line.Clear().Add(form);
+            if (LineMatches(word))
+            {
+                return true;
+            }
         }
 
-        _line.Clear().Add(ShortNames.Released(whole));
-        return LineMatches(word);
+        return false;
     }
 
     private bool LineMatches(Word word) => word is { Column: not AllColumns, Text: ['=', ..] }

@@ -10,6 +10,7 @@ const MARATHON_ID = new RegExp(
   `${ID_START}([a-z0-9.-]+_)*(?<app>[a-z0-9.-]+)\\.(instance|marathon)-${UUID}(\\._app)?`, "g");
 const AURORA_PREFIX = new RegExp(
   `${ID_START}[\\w.-]{1,64}?-(prod|devel|test|staging\\d*)-(?=[\\w.-]{1,255}-\\d+-${UUID})`, "g");
+const SWAN_ID = /(?<![\w.-])([0-9a-f]{12}\.\d+\.[A-Za-z0-9-]+)(\.[A-Za-z][A-Za-z0-9-]*){3}(?!\.?[\w-])/g;
 const ANY_UUID = new RegExp(UUID, "g");
 const CHRONOS_ID = /ct:\d{4}(\d{9}):(\d+):([\w.-]+):[\w-]*/g;
 const LONG_ID = /(?<![\w./-])[\w.-]{31,}[A-Za-z0-9]/g;
@@ -18,6 +19,7 @@ const LONG_NUMBER = /(?=[a-fA-F]{0,15}\d)[0-9a-fA-F]{8,}([-_.]\d{1,4}(?![0-9A-Za
 /** Shortens an id, or all ids in a text. */
 function shorten(text) {
   return text
+    .replace(SWAN_ID, "$1")
     .replace(AGENT_PREFIX, "")
     .replace(OFFER_PREFIX, uuid => uuid.slice(0, 4))
     .replace(MARATHON_ID, "$<app>.$<uuid>")

@@ -31,12 +31,9 @@ public sealed record Glob(string Text)
         }
 
         var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        return IsText(text) || (_mayBeShortName && IsShortNameOf(text));
-
-        bool IsText(string other) => string.Equals(Text, other, comparison);
-
-        bool IsShortNameOf(string id) =>
-            IsText(ShortNames.Of(id)) || IsText(ShortNames.Released(id));
+        var comparer = StringComparer.FromComparison(comparison);
+        return string.Equals(Text, text, comparison)
+            || (_mayBeShortName && ShortNames.FormsOf(text).Contains(Text, comparer));
     }
 
     /// <inheritdoc/>

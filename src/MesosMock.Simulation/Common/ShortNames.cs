@@ -26,16 +26,19 @@ internal static partial class ShortNames
     private const string IdStart = "(?<![A-Za-z0-9_.-])";
 
     /// <summary>Shortens an id, or all ids in a text.</summary>
-    public static string Of(string text)
-    {
-        if (text.Length < LengthMin)
-        {
-            return text;
-        }
+    public static string Of(string text) =>
+        text.Length < LengthMin ? text : ShortenOtherIds(SwanId().Replace(text, "${task}"));
 
-        text = ShortenUuids(text, DigitsOf);
-        text = ChronosId().Replace(text, "${job}.${due}.${attempt}");
-        return LongId().Replace(text, id => CutAroundNumber(id.Value));
+    /// <summary>The short forms that select an id: today's, and those of released versions.
+    /// </summary>
+    public static IEnumerable<string> FormsOf(string text)
+    {
+        yield return Of(text);
+        yield return Released(text);
+        if (SwanId().IsMatch(text))
+        {
+            yield return ShortenOtherIds(text);
+        }
     }
 
     /// <summary>Shortens ids as versions before 0.6.0 did, which ended some names with a hash.
@@ -72,8 +75,7 @@ internal static partial class ShortNames
     public static Func<string, bool> CreateSearch(string word)
     {
         var mayBeShort = MayBeShort(word);
-        return text => HasWord(text)
-            || (mayBeShort && (HasWord(Of(text)) || HasWord(Released(text))));
+        return text => HasWord(text) || (mayBeShort && FormsOf(text).Any(HasWord));
 
         bool HasWord(string text) => text.Contains(word, StringComparison.OrdinalIgnoreCase);
     }
@@ -82,6 +84,13 @@ internal static partial class ShortNames
     /// or is cut already.</summary>
     public static int? FindUncutNumber(string id) =>
         id.Contains('…') ? null : LongNumber().Matches(id).MaxBy(match => match.Length)?.Index;
+
+    private static string ShortenOtherIds(string text)
+    {
+        text = ShortenUuids(text, DigitsOf);
+        text = ChronosId().Replace(text, "${job}.${due}.${attempt}");
+        return LongId().Replace(text, id => CutAroundNumber(id.Value));
+    }
 
     private static string ShortenUuids(string text, Func<string, string> shorten)
     {
@@ -195,6 +204,12 @@ internal static partial class ShortNames
     [GeneratedRegex(
         "ct:[0-9]{4}(?<due>[0-9]{9}):(?<attempt>[0-9]+):(?<job>[A-Za-z0-9_.-]+):[A-Za-z0-9_-]*")]
     private static partial Regex ChronosId();
+
+    /// <summary>Matches a swan task id, in which three words that its tasks share follow
+    /// <c>random.slot.app</c>.</summary>
+    [GeneratedRegex(IdStart + @"(?<task>[0-9a-f]{12}\.[0-9]+\.[A-Za-z0-9-]+)"
+        + @"(\.[A-Za-z][A-Za-z0-9-]*){3}(?!\.?[A-Za-z0-9_-])")]
+    private static partial Regex SwanId();
 
     /// <summary>Matches a word of at least 32 characters that is not part of a path.</summary>
     [GeneratedRegex("(?<![A-Za-z0-9_./-])[A-Za-z0-9_.-]{31,}[A-Za-z0-9]")]

@@ -32,11 +32,12 @@ public sealed class ShortNameTests
     [Theory]
     [InlineData("dcdc6652", "018f3c5e-7b4d-7cc3-98c4-dc0c0c073981")]
     [InlineData("cf703da2", "00000000-0000-4000-8000-000000000001")]
+    [InlineData("7568ded53ac8.1…nnamed", "7568ded53ac8.1.web.default.test.unnamed")]
     [InlineData("backup.8c17f519", "ct:1420843781398:1:backup:")]
     [InlineData(
         "shop-checkou…EFAULT.ed6eed2a",
         "shop-checkout-deploy7-1420843781398-1-mesos_agent-DEFAULT")]
-    public void A_released_short_name_with_a_hash_still_selects_and_finds_its_task(
+    public void A_released_short_name_still_selects_and_finds_its_task(
         string name, string id)
     {
         Assert.True(new Glob(name).Matches(id));
