@@ -64,8 +64,20 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         return outcome with { Sentence = outcome.Sentence + advice };
     }
 
-    public static PlayOutcome Conclude(ScenarioResult result) =>
-        new(result.Scenario.Name, result.Judgement, Explain(result));
+    public static PlayOutcome Conclude(ScenarioResult result)
+    {
+        var outcome = new PlayOutcome(result.Scenario.Name, result.Judgement, Explain(result));
+        return result.Steps.FirstOrDefault(step => step.Verdict == result.Verdict) switch
+        {
+            // The sentence is short, and may get advice that must stay in sight.
+            { Problem.Kind: ProblemKind.NoTask } => outcome,
+            { Verdict: Verdict.Unclear, Doubt: { } doubt } =>
+                outcome with { Summary = JudgementText.ReasonOf(doubt) },
+            { Verdict: Verdict.Fail, Problem: { } problem } =>
+                outcome with { Summary = JudgementText.Still(problem) },
+            _ => outcome,
+        };
+    }
 
     /// <summary>Whether the cluster injects failures, and no step causes or awaits one.</summary>
     private static bool LeavesFailuresToChance(Scenario scenario) =>

@@ -67,7 +67,10 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         }
 
         var unclear = weighed.Judgement with { Unverified = [] };
-        return new(outcome.Title, unclear, $"{doubt.Text}: {outcome.Sentence}");
+        return new(outcome.Title, unclear, $"{doubt.Text}: {outcome.Sentence}")
+        {
+            Summary = JudgementText.ReasonOf(doubt),
+        };
     }
 
     /// <summary>Whether a scenario has run the action of a journal entry, and that breaks

@@ -25,6 +25,13 @@ internal sealed record PlayOutcome(string Title, Judgement Judgement, string Sen
 
     public Verdict Verdict => Judgement.Verdict;
 
+    /// <summary>The sentence's one reason, without times and evidence.</summary>
+    public string Summary
+    {
+        get => field ?? Sentence;
+        init;
+    }
+
     public IReadOnlyList<string> Details { get; init; } = [];
 
     public IReadOnlyList<string> Unverified => Judgement.Unverified;

@@ -10,6 +10,7 @@ internal sealed class CheckSentences(
     public const string NoFinding = "no error and no warning";
 
     private const string Policy = "that may be its policy";
+    private const string GaveUp = "the job gave up or crashed";
 
     // A recovery faster than this is reported as immediate.
     private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);
@@ -53,6 +54,26 @@ internal sealed class CheckSentences(
             null => NoFinding + JudgementText.RanAgain(facts.Seen.Jobs),
             _ => throw new UnreachableException(),
         };
+
+    /// <inheritdoc cref="CheckResult.Summary"/>
+    public static string Summarize(CheckResult judged) => judged.Reason switch
+    {
+        CheckReason.Linted linted => linted.Worst.Message,
+        CheckReason.GaveUp => GaveUp,
+        CheckReason.UnmetClaim(var step, var source) => ClaimOf(step, source),
+        CheckReason.LongJobs when judged.Problem is { } problem => JudgementText.Still(problem),
+        CheckReason.Slow => JudgementText.Slow,
+        CheckReason.Unmended(var problem) => JudgementText.Still(problem),
+        CheckReason.NotRelaunched(var problem) => JudgementText.Still(problem),
+        CheckReason.MayBePolicy(var problem) => JudgementText.Still(problem),
+        CheckReason.FailedLiveness(var problem, IsAfterRestart: true) =>
+            $"after a restart, {JudgementText.Still(problem)}",
+        CheckReason.FailedLiveness(var problem, _) =>
+            $"after one more failure, {JudgementText.Still(problem)}",
+        _ when judged is { Verdict: Verdict.Unclear, Doubt: { } doubt } =>
+            JudgementText.ReasonOf(doubt),
+        _ => judged.Outcome,
+    };
 
     /// <summary>The sentence of a verdict, without what it has not verified.</summary>
     public string Describe(CheckResult judged) => judged.Reason switch
@@ -104,7 +125,7 @@ internal sealed class CheckSentences(
     private string DescribeGivingUp(IReadOnlyList<string> output)
     {
         var lastLine = output is [.., var line] ? $"; it wrote last: {line}" : "";
-        return $"the job gave up or crashed, with exit code {Framework.ExitCode}{lastLine}";
+        return $"{GaveUp}, with exit code {Framework.ExitCode}{lastLine}";
     }
 
     private string DescribeSlowness(StepResult step) =>
@@ -114,15 +135,16 @@ internal sealed class CheckSentences(
         ? $"--profile full waits for {DurationText.Format(check.TimeoutOfFull)}"
         : Policy;
 
+    private static string ClaimOf(StepResult step, CheckStep source)
+    {
+        var counted = source.BecauseWithCount?.Replace(
+            CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
+        return counted ?? step.Because ?? "";
+    }
+
     private static string Explain(StepResult step, CheckStep source)
     {
-        var reason = step.Because ?? "";
-        if (source.BecauseWithCount is { } template)
-        {
-            reason = template.Replace(
-                CheckStep.CountPlaceholder, $"{step.EntryCount}", StringComparison.Ordinal);
-        }
-
+        var reason = ClaimOf(step, source);
         if (step.Step.Verb == Verb.Never || step.Step.Within == TimeSpan.Zero
             || step.Duration == TimeSpan.Zero)
         {

@@ -134,6 +134,9 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
+    /// <summary>The sentence's one reason, without times and evidence.</summary>
+    public string Summary => CheckSentences.Summarize(this);
+
     /// <summary>The verdict's sentence, without the note on what was not verified.</summary>
     public string Outcome
     {

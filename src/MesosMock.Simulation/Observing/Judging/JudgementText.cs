@@ -13,6 +13,7 @@ internal static class JudgementText
     public const string CanLaunch = "that it can still launch";
     public const string Noticed = "that the failure has reached it";
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
+    public const string Slow = "recovered, but slowly";
     public const string AllowedExit = "its process has exited, as it may after this failure";
 
     private const int NamesMax = 5;
@@ -158,6 +159,8 @@ internal static class JudgementText
         var state = EnumNames<TaskState>.ShortName(problem.State);
         return problem.Kind switch
         {
+            ProblemKind.ProcessEnded when problem.Tasks is not [] =>
+                $"the process has exited with code {problem.Found}; undone{which}",
             ProblemKind.NotSubscribed => $"{name} still not subscribed{time}",
             ProblemKind.StreamSilent => $"the stream of {name} is still silent{time}",
             ProblemKind.OtherTasks => $"still the wrong tasks{time}: {problem.Detail}",

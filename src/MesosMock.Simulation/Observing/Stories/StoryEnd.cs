@@ -267,7 +267,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var limit = Seconds(Limits.Of(design).Prompt - design.CalmTime);
         return new($"{line.Text}; a recovery that takes over {limit} is weak")
         {
-            Summary = "recovered, but slowly",
+            Summary = JudgementText.Slow,
         };
     }
 
