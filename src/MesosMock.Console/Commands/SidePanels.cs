@@ -10,6 +10,9 @@ internal sealed class SidePanels(
 {
     private const int HeadLines = 1;
 
+    // Each frame replaces it, since the width and the names change.
+    private PanelLines _fitter = new(Width: 0, StoriesKey: "", wrap);
+
     private ConsoleContext Context => app.Context;
 
     public IReadOnlyList<ToneText> WriteStories(Size size)
@@ -19,13 +22,15 @@ internal sealed class SidePanels(
             return [];
         }
 
+        _fitter = new PanelLines(size.Width, app.KeyOf(GlobalKeys.Stories), wrap).WithNamesOf(view);
+
         // A story explains an exit that followed an action.
-        if (!IsExitInStory(view) && StartPanel.Write(Context, size, wrap) is { } ofTrouble)
+        if (!IsExitInStory(view) && StartPanel.Write(Context, size, _fitter) is { } ofTrouble)
         {
             return ofTrouble;
         }
 
-        if (new TestPanel(Context, size, wrap).Write(view) is { } ofTest)
+        if (new TestPanel(Context, size, _fitter).Write(view) is { } ofTest)
         {
             return ofTest;
         }
@@ -43,8 +48,7 @@ internal sealed class SidePanels(
 
         if (size.Height <= 2 && view.StoriesByLastAction is [.., var newest])
         {
-            ToneText?[] both = [ShowSuggestion() ?? Summarize(newest), Context.Checks.Suggest()];
-            return [.. both.OfType<ToneText>().Take(size.Height)];
+            return WriteInLowPanel(newest, size.Height);
         }
 
         var hasStories = view.Stories.Count > 0;
@@ -98,6 +102,12 @@ internal sealed class SidePanels(
             .Finish());
         var more = shown < all.Count ? $"and {all.Count - shown} more" : "";
         return [.. lines, ToneText.Of(Tone.Dim, more)];
+    }
+
+    private List<ToneText> WriteInLowPanel(ActionStory story, int height)
+    {
+        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, height);
+        return [.. lines.Append(Context.Checks.Suggest()).OfType<ToneText>().Take(height)];
     }
 
     /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
@@ -188,7 +198,7 @@ internal sealed class SidePanels(
             }
             else
             {
-                lines.Add(Summarize(story));
+                lines.AddRange(Summarize(story, height: 1));
             }
         }
     }
@@ -198,8 +208,8 @@ internal sealed class SidePanels(
     {
         var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
-        ToneText[] state = [.. StateOf(run, view).Wrap(size.Width, wrap).Take(height)];
-        var room = height - state.Length;
+        var state = _fitter.Fit(StateOf(run, view), height);
+        var room = height - state.Count;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
         var warnings = FitWarnings(view, size with { Height = room - lines.Length });
@@ -214,23 +224,23 @@ internal sealed class SidePanels(
 
     /// <summary>A verdict may take minutes, so a running check shows what it is waiting
     /// for.</summary>
-    private static ToneText StateOf(CheckRun run, ClusterView view)
+    private static VerdictLine StateOf(CheckRun run, ClusterView view)
     {
         var failure = CheckStory.FindFailure(run, view.Stories);
         if (run.IsOver || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
         {
-            return run.IsOver ? CheckText.VerdictOf(run) : CheckText.LineOf(run);
+            return CheckText.VerdictOf(run);
         }
 
         var text = $"{CheckText.NameOf(run.Entry)}, playing: {failure.Summary}";
         var left = StoryText.CountdownOf(run.TimeLeft);
-        return CheckText.FitLine(CheckState.Playing, text, hasMore: false, tail: left);
+        return new(CheckState.Playing, text, HasMore: false, left);
     }
 
-    private static IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
+    private IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
     {
-        var steps = StoryText.Choose(story, height - HeadLines).Select(StoryText.LineOf);
-        var head = StoryText.HeadOf(story, now);
+        var steps = StoryText.Choose(story, height - HeadLines).Select(_fitter.Fit);
+        var head = _fitter.Fit(StoryText.HeadOf(story, now));
         return steps.Prepend(head).Take(height);
     }
 
@@ -247,26 +257,32 @@ internal sealed class SidePanels(
         return failure?.Sequence ?? story.Sequence;
     }
 
-    private ToneText Summarize(ActionStory story)
+    private List<ToneText> Summarize(ActionStory story, int height)
     {
+        const string Separator = " · ";
         var run = Context.Checks.FindByStory(story.Sequence);
-        var line = new TextLine().Add(Tone.Dim, $"#{NumberOf(story)}");
-        return run is null
-            ? line.Add(StoryText.VerdictOf(story)).Add(Tone.Dim, $" · {story.Title}").Finish()
-            : line.Add(CheckText.VerdictOf(run)).Finish();
+        var verdict = run is null ? StoryText.VerdictOf(story) : CheckText.VerdictOf(run);
+        var number = $"#{NumberOf(story)}";
+        var rows = _fitter.Fit(verdict with { Prefix = number }, height);
+        if (run is null && rows[^1].Text.Length + Separator.Length < _fitter.Width)
+        {
+            rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + story.Title).Finish();
+        }
+
+        return rows;
     }
 
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
-        List<ToneText> footer = [StoryText.VerdictOf(story)];
+        var footer = _fitter.Fit(StoryText.VerdictOf(story), room.Height - HeadLines);
         if (isNewest && ShowSuggestion() is { } suggestion)
         {
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
         }
 
         var steps = StoryText.Choose(story, room.Height - HeadLines - footer.Count);
-        return [StoryText.HeadOf(story, now), .. steps.Select(StoryText.LineOf), .. footer];
+        return [_fitter.Fit(StoryText.HeadOf(story, now)), .. steps.Select(_fitter.Fit), .. footer];
     }
 
     /// <summary>Writes the newest story's suggestion, and records that it was shown.</summary>
@@ -307,7 +323,7 @@ internal sealed class SidePanels(
             var finding = new TextLine()
                 .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")
                 .Add(Tone.Text, FindingText.MessageOf(worst));
-            foreach (var line in finding.Finish().Wrap(width, wrap))
+            foreach (var line in _fitter.Fit(finding.Finish()).Wrap(width, wrap))
             {
                 yield return line;
             }
@@ -315,7 +331,8 @@ internal sealed class SidePanels(
 
         foreach (var wait in waits)
         {
-            yield return ToneText.Of(Tone.Changing, ShortNames.Of(WaitWords.Tell(wait, view.Now)));
+            var overdue = ShortNames.Of(WaitWords.Tell(wait, view.Now));
+            yield return _fitter.Fit(ToneText.Of(Tone.Changing, overdue));
 
             // Show the advice for the longest overdue call, which usually helps most.
             if (wait == waits[0])

@@ -7,8 +7,7 @@ namespace MesosMock.Console.Commands;
 internal static class StartPanel
 {
     /// <returns>Null unless the mock has found a likely cause.</returns>
-    public static List<ToneText>? Write(
-        ConsoleContext context, Size size, Func<string, int, IReadOnlyList<string>> wrap)
+    public static List<ToneText>? Write(ConsoleContext context, Size size, PanelLines fitter)
     {
         if (context.View?.Scheduler is not { LikelyCause: { } cause } scheduler)
         {
@@ -16,11 +15,10 @@ internal static class StartPanel
         }
 
         var head = context.Checks.Current is { IsOver: true } run
-            ? CheckText.LineOf(run)
-            : DescribeProcess(scheduler, context);
+            ? fitter.Fit(CheckText.VerdictOf(run), rowsMax: 1)
+            : [DescribeProcess(scheduler, context)];
         var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
-        List<ToneText> lines =
-            [.. StepLines.Cut(head.Wrap(size.Width, wrap), 1), .. advice.Wrap(size.Width, wrap)];
+        List<ToneText> lines = [.. head, .. advice.Wrap(size.Width, fitter.Wrap)];
         if (scheduler.ExitCode is not null && context.Checks.Suggest() is { } hint)
         {
             lines.Add(hint);

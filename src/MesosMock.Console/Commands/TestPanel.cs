@@ -4,8 +4,7 @@ namespace MesosMock.Console.Commands;
 
 /// <summary>The panel below the board while the user debugs: the steps of the test that
 /// <c>--console</c> runs, or the prompt of the framework's debugger.</summary>
-internal sealed class TestPanel(
-    ConsoleContext context, Size size, Func<string, int, IReadOnlyList<string>> wrap)
+internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fitter)
 {
     /// <returns>Null if there is neither a test nor a debugger prompt.</returns>
     public IReadOnlyList<ToneText>? Write(ClusterView view)
@@ -51,9 +50,9 @@ internal sealed class TestPanel(
         return [.. steps, .. rest, .. footer];
     }
 
-    private static IEnumerable<ToneText> WriteStory(CheckRun run, ClusterView view, int height) =>
+    private IEnumerable<ToneText> WriteStory(CheckRun run, ClusterView view, int height) =>
         height > 0 && CheckStory.Of(run, view.Stories) is { } story
-            ? StoryText.Choose(story, height).Select(StoryText.LineOf).Take(height)
+            ? StoryText.Choose(story, height).Select(fitter.Fit).Take(height)
             : [];
 
     /// <summary>The test panel's footer: the test's state and the key hints. They share one line
@@ -70,7 +69,7 @@ internal sealed class TestPanel(
         }
 
         var height = Math.Max(1, run.Steps.Count == 0 ? size.Height : size.Height / 2);
-        List<ToneText> lines = [.. StepLines.Cut(Wrap(CheckText.LineOf(run)), height)];
+        List<ToneText> lines = [.. StepLines.Cut(Wrap(fitter.Fit(CheckText.LineOf(run))), height)];
         if (lines.Count + 1 < size.Height && hint is not null)
         {
             lines.Add(hint);
@@ -79,5 +78,5 @@ internal sealed class TestPanel(
         return lines;
     }
 
-    private IEnumerable<ToneText> Wrap(ToneText line) => line.Wrap(size.Width, wrap);
+    private IEnumerable<ToneText> Wrap(ToneText line) => line.Wrap(size.Width, fitter.Wrap);
 }

@@ -6,12 +6,6 @@ internal static class CheckText
 {
     public const string Survived = "the framework has survived it";
 
-    // The inside of a panel in a terminal of 80 columns.
-    private const int LineWidth = 76;
-
-    private const string More = " (more in W)";
-    private const string ShortMore = " (see W)";
-
     public static Tone ToneOf(CheckState state) => state switch
     {
         CheckState.Pass => Tone.Running,
@@ -56,31 +50,15 @@ internal static class CheckText
         ToneText.Of(ToneOf(run.State), $"  {TextOf(run)}");
 
     /// <summary>The check's verdict in one line. A pass needs no reason.</summary>
-    public static ToneText VerdictOf(CheckRun run)
+    public static VerdictLine VerdictOf(CheckRun run)
     {
-        var isPass = run.State == CheckState.Pass;
-        var reason = isPass ? Survived : SentenceOf(run);
-        return FitLine(run.State, $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}", isPass);
-    }
-
-    /// <summary>The line of a verdict, with its sign, cut to fit a panel.</summary>
-    /// <param name="state">Gives the sign and the colour.</param>
-    /// <param name="text">The verdict's word and its reason.</param>
-    /// <param name="hasMore">Whether the page of stories has more to say.</param>
-    /// <param name="tail">Follows the text, and is never cut.</param>
-    public static ToneText FitLine(CheckState state, string text, bool hasMore, string tail = "")
-    {
-        var line = $"  {SignOf(state)} {ShortNames.Of(text)}";
-        var room = LineWidth - tail.Length;
-        var more = line.Length + More.Length <= room ? More : ShortMore;
-        if (line.Length + (hasMore ? more.Length : 0) > room)
+        var reason = run.IsOver ? run.Summary : SentenceOf(run);
+        if (run.State == CheckState.Pass)
         {
-            var kept = string.Concat(line.EnumerateRunes().Take(room - ShortMore.Length - 1));
-            line = $"{kept.TrimEnd()}…";
-            hasMore = true;
+            reason = Survived;
         }
 
-        return new TextLine().Add(ToneOf(state), line + tail).Add(Tone.Dim, hasMore ? more : "")
-            .Finish();
+        var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
+        return new(run.State, text, HasMore: reason != SentenceOf(run));
     }
 }

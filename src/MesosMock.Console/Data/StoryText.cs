@@ -39,9 +39,7 @@ internal static class StoryText
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
     /// <summary>The story's verdict in one line.</summary>
-    /// <param name="story">The story.</param>
-    /// <param name="hasDetails">Whether <see cref="DetailsOf"/> follows the line.</param>
-    public static ToneText VerdictOf(ActionStory story, bool hasDetails = false)
+    public static VerdictLine VerdictOf(ActionStory story)
     {
         var state = story.Verdict switch
         {
@@ -58,7 +56,7 @@ internal static class StoryText
             || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
         var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
-        return CheckText.FitLine(state, text, hasMore && !hasDetails, tail: left);
+        return new(state, text, hasMore, left);
     }
 
     /// <returns>Empty if no time limit runs.</returns>

@@ -41,13 +41,14 @@ internal sealed record ToneText(string Text, TextRun[] Runs)
         }
     }
 
-    public ToneText WithShortNames()
+    /// <summary>Changes the text of each part, and keeps its tone.</summary>
+    public ToneText Change(Func<string, string> change)
     {
         var line = new TextLine();
         foreach (var (place, run) in Runs.Index())
         {
             var end = place == Runs.Length - 1 ? Text.Length : Runs[place + 1].Start;
-            line.Add(run.Tone, ShortNames.Of(Text[run.Start..end]));
+            line.Add(run.Tone, change(Text[run.Start..end]));
         }
 
         return line.Finish();

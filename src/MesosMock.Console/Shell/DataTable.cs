@@ -287,7 +287,7 @@ internal sealed class DataTable : View
             var cell = _line.Finish();
             if (_columns[column].HasShortNames)
             {
-                cell = cell.WithShortNames();
+                cell = cell.Change(ShortNames.Of);
             }
 
             var isId = _columns[column] is { IsId: true } or { HasShortNames: true, IsWide: false };

@@ -93,5 +93,5 @@ public sealed class StoryToneTests
         Assert.Matches("resources +resources lost(.*\n){3}.*competitors.*\n.*CPUs", last);
     }
 
-    private static Tone ToneOf(ActionStory story) => StoryText.VerdictOf(story).Runs[0].Tone;
+    private static Tone ToneOf(ActionStory story) => StoryText.VerdictOf(story).Tone;
 }

@@ -8,6 +8,18 @@ namespace MesosMock.Tests.Console;
 public sealed class VerdictLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
+    private const string Countdown = "; fails in 1:00";
+    private const string Framework = "python3 jobs/word_count.py --master mesos --parallel 4 a.txt";
+
+    private static readonly string[] Tasks =
+    [
+        "production-europe-west-web-0-checkout-service-main",
+        "production-europe-west-web-1-checkout-service-main",
+    ];
+
+    // The inside of a panel in a terminal of 80 columns.
+    private static readonly PanelLines Narrow =
+        new(Width: 76, "W", ToneDrawing.Wrap) { Frameworks = [Framework], Tasks = Tasks };
 
     [SampledTheory(2)]
     [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
@@ -43,16 +55,60 @@ public sealed class VerdictLineTests
         Assert.Matches("(?s)recovered after .* not verified:", page);
     }
 
-    [Fact]
-    public void A_line_of_any_length_fits_and_keeps_its_countdown_and_its_pointer_to_the_rest()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_verdict_of_any_length_fits_and_keeps_its_countdown(int rowsMax)
     {
-        var reason = string.Concat(Enumerable.Repeat("reason ", 20));
+        var reason = string.Concat(Enumerable.Repeat("reason ", 30));
 
-        var lines = Enumerable.Range(1, reason.Length).Select(length =>
-            CheckText.FitLine(CheckState.Playing, reason[..length], true, "; fails in 1:00").Text);
+        var verdicts = Enumerable.Range(1, reason.Length).Select(length => Narrow.Fit(
+            new VerdictLine(CheckState.Playing, reason[..length], true, Countdown), rowsMax));
 
-        Assert.All(lines, line => Assert.InRange(line.Length, 1, 76));
-        Assert.All(lines, line => Assert.Matches(@"; fails in 1:00 \((more in|see) W\)$", line));
+        Assert.All(verdicts, rows =>
+        {
+            Assert.InRange(rows.Count, 1, rowsMax);
+            Assert.All(rows, row => Assert.InRange(row.Text.Length, 1, Narrow.Width));
+            Assert.Matches($@"[^…]{Countdown}$|{Countdown} \((more in|see) W\)$", rows[^1].Text);
+        });
+    }
+
+    [Fact]
+    public void Every_problem_and_doubt_keeps_its_words_beside_long_names()
+    {
+        var longest = CheckCatalogue.All.MaxBy(check => check.Id.Length)!;
+        var problems = Enum.GetValues<ProblemKind>()
+            .Select(kind => new Problem(kind, Framework) { Tasks = Tasks, Detail = "detail" })
+            .Select(problem => new CheckReason.FailedLiveness(problem, IsAfterRestart: false))
+            .Select(reason => new CheckResult(longest, Verdicts.Broken, "") { Reason = reason });
+        var doubts = Enum.GetValues<DoubtKind>()
+            .Select(kind => new Judgement(Verdict.Unclear, Doubt: new(kind, Framework)))
+            .Select(judgement => new CheckResult(longest, judgement, ""));
+
+        Assert.All(problems.Concat(doubts), result => AssertWhole(result.Check, result.Summary));
+    }
+
+    [Fact]
+    public void Every_claim_of_every_check_keeps_its_words()
+    {
+        var claims =
+            from check in CheckCatalogue.All
+            from step in check.Steps
+            let claim = step.BecauseWithCount ?? step.Step.Because
+            where claim is not null
+            select (Check: check, Text: claim);
+
+        Assert.NotEmpty(claims);
+        Assert.All(claims, claim => AssertWhole(claim.Check, claim.Text));
+    }
+
+    [Fact]
+    public void An_exit_with_undone_work_names_the_job_in_one_row()
+    {
+        var exit = new Problem(ProblemKind.ProcessEnded, Framework) { Tasks = ["daily-report"] };
+        var verdict = new VerdictLine(CheckState.Fail, $"fail: {JudgementText.Still(exit)}", true);
+
+        Assert.EndsWith("undone: daily-report (see W)", Narrow.Fit(verdict, rowsMax: 1)[0].Text);
     }
 
     [Fact]
@@ -68,5 +124,23 @@ public sealed class VerdictLineTests
 
         Assert.Equal(Verdict.Pass, story.Verdict);
         Assert.Empty(story.Judgement!.Unverified);
+    }
+
+    private static void AssertWhole(Check check, string summary)
+    {
+        var run = new CheckRun(new(check.Id, check.Description), Framework)
+        {
+            State = CheckState.Unclear,
+            Summary = summary,
+        };
+
+        var rows = Narrow.Fit(CheckText.VerdictOf(run), PanelLines.RowsMax);
+
+        var shown = string.Join(' ', rows.Select(row => row.Text.Trim()));
+        string[] dispensable = [Framework, "production-europe-west-", "-checkout-service-main"];
+        var parts = summary.Split(dispensable, StringSplitOptions.TrimEntries);
+        Assert.NotEmpty(summary);
+        Assert.All(parts, part => Assert.Contains(part, shown));
+        Assert.All(rows, row => Assert.InRange(row.Text.Length, 1, Narrow.Width));
     }
 }

@@ -21,7 +21,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
             var verb = IsSelectedPlaying ? "cancels" : "plays";
             var tabHint = checks.Candidates.Count > 1 ? " · Tab next framework" : "";
-            return $"checks for {framework.Info.Name} · Enter {verb}{tabHint}";
+            return $"checks for {IdText.Of(framework, checks.Candidates)} · Enter {verb}{tabHint}";
         }
     }
 

@@ -36,7 +36,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
             if (checks.FindByStory(story.Sequence) is null)
             {
                 var lines = LinesOf(story, view.Now)
-                    .Append(StoryText.VerdictOf(story, hasDetails: true))
+                    .Append(StoryText.VerdictOf(story).Whole)
                     .Append(StoryText.DetailsOf(story));
                 sections.Add((story.LastAction, story, lines));
             }

@@ -8,7 +8,6 @@ internal sealed class BoardHead(ConsoleSources sources)
 {
     private const int GraphWidth = 30;
     private const int GraphRoomMin = 116;
-    private const int NameMax = 24;
 
     // Width reserved for the count of frameworks that do not fit.
     private const int OverflowWidth = 5;
@@ -55,7 +54,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         var disconnectedFirst = view.Frameworks.OrderBy(framework => framework.IsConnected);
         foreach (var (place, framework) in disconnectedFirst.Index())
         {
-            var line = Describe(framework);
+            var line = Describe(framework, view);
             var width = Math.Min(line.Span.Length + 2, end);
             if (place > 0 && x + width + OverflowWidth > end)
             {
@@ -112,7 +111,7 @@ internal sealed class BoardHead(ConsoleSources sources)
             return 0;
         }
 
-        var whose = isAlone ? "" : $"{NameOf(tested)}: ";
+        var whose = isAlone ? "" : $"{IdText.Of(tested, view.Frameworks)}: ";
         picture.Put(1, 1, picture.Size.Width - 1, ToneText.Of(Tone.Text, whose + text));
         return 1;
     }
@@ -171,15 +170,9 @@ internal sealed class BoardHead(ConsoleSources sources)
         picture.Put(0, y, picture.Size.Width, line.Finish());
     }
 
-    private static string NameOf(FrameworkView framework)
+    private static TextLine Describe(FrameworkView framework, ClusterView view)
     {
-        var whole = SafeText.Of(framework.Info.Name);
-        return whole.Length <= NameMax ? whole : $"{whole[..NameMax]}…";
-    }
-
-    private static TextLine Describe(FrameworkView framework)
-    {
-        var name = NameOf(framework);
+        var name = IdText.Of(framework, view.Frameworks);
         return framework.IsConnected
             ? new TextLine().Add(Tone.Running, "● ").Add(Tone.Title, name)
                 .Add(Tone.Dim, $" {framework.RunningTasks:N0} running")

@@ -303,8 +303,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             Steps = [.. steps, .. NotesOf(decision.Recovery, lastTime)],
             Outcome = decision.Outcome,
-            End = StorySteps.Clip(line.Text),
-            Summary = StorySteps.Clip(line.Summary),
+            End = StorySteps.Keep(line.Text),
+            Summary = StorySteps.Keep(line.Summary),
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
             Overlaps = [.. _overlaps],
             Suggestion = hasNoEffect ? _suggestion : null,

@@ -14,9 +14,8 @@ internal sealed class StorySteps(Instant start)
     private const int NamesMax = 3;
     private const int CharactersMax = 200;
 
-    // The most characters of a text that are read for a story's line: more than are shown, since
-    // shortening ids may shrink the text.
-    private const int ReadCharactersMax = 8 * CharactersMax;
+    // Bounds the memory of a story, since frameworks choose names of any length.
+    private const int KeptCharactersMax = 8 * CharactersMax;
 
     private static readonly TimeSpan SameLineGapMax = TimeSpan.FromSeconds(3);
 
@@ -29,11 +28,13 @@ internal sealed class StorySteps(Instant start)
     public int Count => _lines.Count;
 
     /// <summary>Truncates text from a user or a framework to fit one line of a story.</summary>
-    public static string Clip(string text)
-    {
-        var shortened = ShortId.Words(text[..Math.Min(text.Length, ReadCharactersMax)]);
-        return ClipOutput(text.Length > ReadCharactersMax ? $"{shortened}…" : shortened);
-    }
+    public static string Clip(string text) =>
+        ClipOutput(ShortId.Words(TextLengths.Clip(text, KeptCharactersMax)));
+
+    /// <summary>A title, a step or a verdict with whole names, which each screen fits to its
+    /// width.</summary>
+    public static string Keep(string text) =>
+        ShortNames.Of(TextLengths.Clip(text, KeptCharactersMax));
 
     /// <summary>Truncates a program's output, whose long words are no ids.</summary>
     public static string ClipOutput(string text) => text.Length <= CharactersMax
@@ -97,7 +98,7 @@ internal sealed class StorySteps(Instant start)
             _count++;
             if (name.Length > 0 && _names.Count < NamesMax)
             {
-                _names.Add(ShortId.Words(name));
+                _names.Add(Keep(name));
             }
         }
 
@@ -107,18 +108,18 @@ internal sealed class StorySteps(Instant start)
             if (_names.Count == 0)
             {
                 var times = _count > 1 ? $"({_count:N0} times)" : "";
-                return Clip(Join(text.Before, text.After, times, length));
+                return Keep(Join(text.Before, text.After, times, length));
             }
 
             if (_count == 1 && !text.NamesTaskState)
             {
-                return Clip(Join(text.Before, _names[0], text.After));
+                return Keep(Join(text.Before, _names[0], text.After));
             }
 
             // Ids come last, since they may be longer than the screen is wide.
             var news = Join(text.Before, Counts.Of(_count, text.Noun), text.PluralAfter, length);
             var more = _count > _names.Count ? ", …" : "";
-            return Clip($"{news}: {string.Join(", ", _names)}{more}");
+            return Keep($"{news}: {string.Join(", ", _names)}{more}");
         }
 
         private static string Join(params string[] parts) =>

@@ -19,7 +19,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             .ToLookup(parameter => parameter.IsPositional, Describe);
         string[] words = [DescribeAction(), .. given[true], .. pairs];
         string[] parts = [string.Join(' ', words), .. given[false]];
-        return StorySteps.Clip(string.Join(", ", parts));
+        return StorySteps.Keep(string.Join(", ", parts));
     }
 
     /// <summary>A story's title omits some parameters: it already names a state, JSON is too long,

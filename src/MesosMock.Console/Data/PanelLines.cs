@@ -1,0 +1,156 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Console.Data;
+
+/// <summary>A verdict before it is fitted to a screen.</summary>
+/// <param name="State">Gives the sign and the colour.</param>
+/// <param name="Text">The verdict's word and its reason.</param>
+/// <param name="HasMore">Whether the page of stories has more to say.</param>
+/// <param name="Countdown">Follows the text, and is never cut; may be empty.</param>
+internal sealed record VerdictLine(
+    CheckState State, string Text, bool HasMore, string Countdown = "")
+{
+    /// <summary>Stands before the sign, such as the story's number.</summary>
+    public string Prefix { get; init; } = "";
+
+    public Tone Tone => CheckText.ToneOf(State);
+
+    public ToneText Body => new TextLine().Add(Tone.Dim, Prefix)
+        .Add(Tone, $"  {CheckText.SignOf(State)} {ShortNames.Of(Text)}").Finish();
+
+    public ToneText Whole => new TextLine().Add(Body).Add(Countdown).Finish();
+}
+
+/// <summary>Fits the lines of stories to a panel. The names of frameworks give way first, then
+/// those of tasks, and the message last.</summary>
+/// <param name="Width">The panel's columns.</param>
+/// <param name="StoriesKey">The key that shows the whole lines.</param>
+/// <param name="Wrap">Wraps a text to a width on the screen.</param>
+internal sealed partial record PanelLines(
+    int Width, string StoriesKey, Func<string, int, IReadOnlyList<string>> Wrap)
+{
+    /// <summary>The most rows that a verdict takes.</summary>
+    public const int RowsMax = 3;
+
+    private const int FrameworkWidthMin = 16;
+    private const int TaskWidthMin = 20;
+
+    // Bounds the work of a frame in a large cluster.
+    private const int NamesMax = 200;
+
+    /// <summary>The names of frameworks, which are read only if a line is too long.</summary>
+    public IEnumerable<string> Frameworks { get; init; } = [];
+
+    /// <summary>The same for the names and ids of tasks.</summary>
+    public IEnumerable<string> Tasks { get; init; } = [];
+
+    private string[] LongFrameworks => field ??= FindLong(Frameworks, FrameworkWidthMin);
+
+    private string[] LongTasks => field ??= FindLong(Tasks, TaskWidthMin);
+
+    public PanelLines WithNamesOf(ClusterView view)
+    {
+        var frameworks =
+            view.Frameworks.Concat(view.UnrecoveredFrameworks).Concat(view.CompletedFrameworks);
+        var problems = view.Stories.Reverse()
+            .Select(story => story.Judgement?.Problem ?? story.Judgement?.Weakness)
+            .OfType<Simulation.Judging.Problem>();
+        var tasks = frameworks.SelectMany(one => one.Tasks.Concat(one.CompletedTasks));
+        return this with
+        {
+            Frameworks = frameworks.Select(framework => framework.Info.Name)
+                .Concat(view.UnknownFrameworks)
+                .Concat(problems.Select(problem => problem.Framework)),
+            Tasks = problems.SelectMany(problem => problem.Tasks)
+                .Concat(tasks.SelectMany(task => new[] { task.Id.Value, task.Info.Name })),
+        };
+    }
+
+    /// <summary>Shortens the names in a line as far as it needs, and as they stay readable.
+    /// </summary>
+    public ToneText Fit(ToneText line) => Fit(line, Width);
+
+    public ToneText Fit(StoryStep step) =>
+        step.Kind == StoryStepKind.Output ? StoryText.LineOf(step) : Fit(StoryText.LineOf(step));
+
+    /// <summary>A verdict in as few rows as it needs. It is cut only if the rows run out.</summary>
+    public List<ToneText> Fit(VerdictLine verdict, int rowsMax)
+    {
+        rowsMax = Math.Clamp(rowsMax, 1, RowsMax);
+        var see = $" (see {StoriesKey})";
+        var room = Width - verdict.Countdown.Length;
+        var body = Fit(verdict.Body, verdict.HasMore ? room - see.Length : room);
+        List<ToneText> rows = [.. body.Wrap(Width, Wrap)];
+        if (rows[^1].Text.Length > room)
+        {
+            rows = [.. rows[..^1], .. rows[^1].Wrap(room, Wrap)];
+        }
+
+        var isCut = rows.Count > rowsMax;
+        if (isCut)
+        {
+            var words = Wrap(rows[rowsMax - 1].Text, room - see.Length - 1)[0];
+            rows = [.. rows[..(rowsMax - 1)], ToneText.Of(verdict.Tone, $"{words}…")];
+        }
+
+        string[] pointers = isCut || verdict.HasMore ? [$" (more in {StoriesKey})", see] : [];
+        var pointer = Array.Find(pointers, text => rows[^1].Text.Length + text.Length <= room);
+        rows[^1] = new TextLine().Add(rows[^1]).Add(verdict.Countdown).Add(Tone.Dim, pointer)
+            .Finish();
+        return rows;
+    }
+
+    private static string[] FindLong(IEnumerable<string> names, int widthMin) =>
+    [
+        .. names.Take(NamesMax).Where(name => name.Length > widthMin).Distinct()
+            .Select(name => SafeText.Of(StorySteps.Keep(name))),
+    ];
+
+    private ToneText Fit(ToneText line, int room)
+    {
+        if (line.Text.Length > room)
+        {
+            line = Shorten(line, room, LongFrameworks, FrameworkWidthMin);
+        }
+
+        if (line.Text.Length <= room)
+        {
+            return line;
+        }
+
+        // The cluster may have forgotten a task that a story names.
+        var ids = LongId().Matches(line.Text).Select(id => id.Value);
+        return Shorten(line, room, [.. LongTasks.Union(ids)], TaskWidthMin);
+    }
+
+    private static ToneText Shorten(ToneText line, int room, string[] names, int widthMin)
+    {
+        // The longest name goes first, since it may contain another.
+        List<string> shown = [];
+        var message = line.Text;
+        foreach (var name in names.OrderByDescending(name => name.Length))
+        {
+            shown.AddRange(Enumerable.Repeat(name, message.AsSpan().Count(name)));
+            message = message.Replace(name, "", StringComparison.Ordinal);
+        }
+
+        var width = Math.Max(widthMin, room - message.Length);
+        while (width > widthMin
+            && message.Length + shown.Sum(name => Math.Min(name.Length, width)) > room)
+        {
+            width--;
+        }
+
+        foreach (var name in shown.Distinct())
+        {
+            var fitted = IdText.FitAmong(name, width, names);
+            line = line.Change(text => text.Replace(name, fitted, StringComparison.Ordinal));
+        }
+
+        return line;
+    }
+
+    /// <summary>Matches a word of at least 32 characters, but no constant of Mesos.</summary>
+    [GeneratedRegex(@"(?<![\w.-])(?![A-Z_]+\b)[\w.-]{32,}")]
+    private static partial Regex LongId();
+}
