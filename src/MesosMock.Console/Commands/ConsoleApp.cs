@@ -25,6 +25,11 @@ internal sealed class ConsoleApp
         Context.GotoStory = GoToStory;
         Context.HiddenMarks = () => Pane.HiddenMarks;
         Context.Everywhere = GlobalKeys.Of(this);
+        Context.PaneBindings = () => Bindings;
+        foreach (var pane in Deck.Panes)
+        {
+            pane.FindKey = name => Context.KeyOf(name, BindingsOf(pane));
+        }
     }
 
     public ConsoleContext Context { get; }

@@ -51,6 +51,9 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];
 
+    /// <summary>All key bindings that work in the focused pane.</summary>
+    public Func<IReadOnlyList<KeyBinding>> PaneBindings { get; set; } = () => [];
+
     public bool IsReadOnly { get; set; }
 
     /// <summary>Number of marked rows in the focused list that the filter hides.</summary>
@@ -173,9 +176,13 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The first keyboard key of a binding; for an unbound one, a text with the binding's
     /// name.</summary>
     public string KeyOf(string name, IReadOnlyList<KeyBinding> bindings) =>
+        FindKey(name, bindings) ?? $"({name}, which has no key)";
+
+    /// <returns>Null if the binding has no key.</returns>
+    public string? FindKey(string name, IReadOnlyList<KeyBinding> bindings) =>
         bindings.Where(bound => bound.Name == name)
             .SelectMany(bound => Keys.KeysOf(bound, bindings))
-            .FirstOrDefault($"({name}, which has no key)");
+            .FirstOrDefault();
 
     /// <summary>Reports that the action of a pressed key had no target, and suggests another
     /// action.</summary>

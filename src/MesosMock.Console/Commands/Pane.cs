@@ -19,6 +19,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>This pane's key bindings, the most important first.</summary>
     public IReadOnlyList<KeyBinding> Bindings => field ??= [.. CreateBindings()];
 
+    /// <summary>Finds the key of a binding in this pane by its name, for a hint.</summary>
+    public Func<string, string> FindKey { get; set; } = name => name;
+
     /// <summary>Kind of target under the cursor; null if there are no actions on it.</summary>
     public abstract TargetKind? Targets { get; }
 

@@ -146,7 +146,8 @@ internal sealed class RatioValues(TimeProvider time)
                 SetValue(row, amount with { Value = Math.Max(0, next) }, context);
                 break;
             default:
-                context.Notify("press Enter to type a random delay", Tone.Lost);
+                var key = context.KeyOf("open", context.PaneBindings());
+                context.Notify($"press {key} to type a random delay", Tone.Lost);
                 break;
         }
     }
@@ -175,7 +176,8 @@ internal sealed class RatioValues(TimeProvider time)
     public void Set(RatioRow row, int value, ConsoleContext context)
     {
         var takenByOthers = row.CompetingRatios.Sum(WholeOf);
-        var hint = row.IsShare ? "+ takes from the others" : "lower another one first";
+        var raise = context.KeyOf("raise", context.PaneBindings());
+        var hint = row.IsShare ? $"{raise} takes from the others" : "lower another one first";
         var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);
         var isAtLimit = WholeOf(row) == room;

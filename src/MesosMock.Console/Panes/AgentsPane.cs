@@ -165,7 +165,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "tasks", "lists the row's tasks; Esc returns",
+        new("open", "Enter", "tasks", "lists the row's tasks",
             OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
         KeyBinding.InMenu("map", "M", 'm',
             "switches between the list and a map of tasks and history",

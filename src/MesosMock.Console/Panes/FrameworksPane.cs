@@ -120,7 +120,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         View?.FindFramework(row.Id) ?? row;
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
-        [new("open", "Enter", "tasks", "lists the row's tasks; Esc returns", OnRow(Open))];
+        [new("open", "Enter", "tasks", "lists the row's tasks", OnRow(Open))];
 
     private static void Open(FrameworkView row, ConsoleContext context)
     {
@@ -131,7 +131,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }
 
-    private static bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
+    private bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
     {
         var findings = FindingText.About(framework, view).ToArray();
         if (findings.Length == 0)
@@ -142,7 +142,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         var lint = view.Lint with { Findings = findings };
         line.Add(Tone.Dim, "lint  ")
             .Add(FindingText.ToneOf(findings[0]), lint.Summarize())
-            .Add(Tone.Dim, "; d describes");
+            .Add(Tone.Dim, $"; {FindKey(RowKeys.Describe)} describes");
         return true;
     }
 

@@ -18,7 +18,7 @@ internal static class KeyTable
             ("everywhere", app.Context.Everywhere),
             .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
             ("a page", new DescriptionPage("").Bindings),
-            ("a message", new MessagePage(row, conversation: [], url: "").Bindings),
+            ("a message", new MessagePage(row, conversation: [], app.Context).Bindings),
             ("held messages", new HeldMessagePage(app.Context).Bindings),
         ];
         foreach (var (place, bindings) in places)

@@ -117,9 +117,9 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
         new("open", "Enter", "", "shows message, remedy, source and evidence", OnRow(Describe)),
-        new("all", "a", "all of this rule", "lists all findings of this rule; Esc returns",
+        new("all", "a", "all of this rule", "lists all findings of this rule",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
-        KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline; Esc returns",
+        KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline",
             OnRow(ShowEvidence)),
     ];
 

@@ -3,7 +3,7 @@ namespace MesosMock.Console.Panes;
 /// <summary>A dialog that shows a call or event in detail, with a page each for JSON, headers,
 /// bytes and so on.</summary>
 internal sealed class MessagePage(
-    TrafficRow row, IReadOnlyList<TrafficRow> conversation, string url) : Page
+    TrafficRow row, IReadOnlyList<TrafficRow> conversation, ConsoleContext console) : Page
 {
     /// <summary>Maximum size in bytes that is formatted at once; Enter shows the rest.</summary>
     public const int BytesMax = 256 * 1024;
@@ -112,10 +112,11 @@ internal sealed class MessagePage(
     {
         "headers" => HeaderLines(),
         "conversation" => [.. conversation.Select(TrafficTexts.LineOf)],
-        _ when !_isWhole => [$"{row.Record.Size:N0} bytes: Enter shows all of them"],
+        _ when !_isWhole =>
+            [$"{row.Record.Size:N0} bytes: {console.KeyOf("fold", Bindings)} shows all of them"],
         "JSON" => LoadJson(),
         "raw" => RawLines(),
-        _ => TrafficTexts.Curl(row.Record, url).Split('\n'),
+        _ => TrafficTexts.Curl(row.Record, console.Sources.Url).Split('\n'),
     };
 
     /// <summary>Builds the tree. Returns the lines to show if the text is not JSON.</summary>

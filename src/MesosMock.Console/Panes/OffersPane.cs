@@ -41,7 +41,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
     protected override IReadOnlyList<TableColumn<OfferRow>> Columns { get; }
 
     protected override Placeholder EmptyText => View is { Frameworks.Count: > 0 }
-        ? new("no offers", "d on an agent or a framework says why")
+        ? new("no offers", $"{FindKey(RowKeys.Describe)} on an agent or a framework says why")
         : new("no offers", "a framework has to subscribe");
 
     private Instant Now => View?.Now ?? default;

@@ -72,7 +72,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             var awaited = View?.AwaitedAgents.Count ?? 0;
             if (awaited == 0)
             {
-                return new("no tasks", "a framework has to launch some. a shows ended ones");
+                return new("no tasks", $"a framework has to launch some. {EndedHint}");
             }
 
             return new(
@@ -96,6 +96,8 @@ internal sealed class TasksPane : TablePane<TaskView>
             return _unmatched.Text;
         }
     }
+
+    private string EndedHint => $"{FindKey("all")} shows ended ones";
 
     public override TaskView? SelectedTask => Model.TrySelected(out var row) ? row : null;
 
@@ -189,8 +191,8 @@ internal sealed class TasksPane : TablePane<TaskView>
         return count switch
         {
             0 => base.NoMatchText,
-            1 => new("1 ended task matches", "a shows ended ones"),
-            _ => new($"{count:N0} ended tasks match", "a shows ended ones"),
+            1 => new("1 ended task matches", EndedHint),
+            _ => new($"{count:N0} ended tasks match", EndedHint),
         };
     }
 
@@ -265,9 +267,10 @@ internal sealed class TasksPane : TablePane<TaskView>
         var others = view.FindFramework(row.FrameworkId) is { } framework
             ? FindingText.About(framework, view).Count()
             : 0;
+        var key = context.KeyOf(GlobalKeys.NameOf('9'), context.Everywhere);
         context.Notify(others == 0
             ? "the linter has found nothing about this task"
-            : $"no finding about this task; 9 shows {others:N0} about its framework");
+            : $"no finding about this task; {key} shows {others:N0} about its framework");
     }
 
     protected override bool WriteDetail(TaskView row, int index, TextLine line)

@@ -81,7 +81,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
         : [];
 
     protected override Placeholder EmptyText =>
-        new("nothing has happened yet", "a shows every entry of the journal");
+        new("nothing has happened yet", $"{FindKey("all")} shows every entry of the journal");
 
     public override bool Follows => true;
 
@@ -397,7 +397,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
         context.Notify(row.Entry.Cause == 0
             ? "this entry has no cause"
-            : "the cause is hidden; a shows all entries");
+            : $"the cause is hidden; {FindKey("all")} shows all entries");
     }
 
     private static IEnumerable<TimelineRow> CausesOf(TimelineRow row, IClusterJournal journal) =>

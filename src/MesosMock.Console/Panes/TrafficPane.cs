@@ -68,7 +68,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         {
             if (_heldCount > 0)
             {
-                return $"{_heldCount:N0} held (b)";
+                return $"{_heldCount:N0} held ({FindKey(BreakKeys.Name)})";
             }
 
             if (_shown.Count == 0 || sources.Traffic is not { } traffic)
@@ -281,7 +281,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
     }
 
     private void Open(TrafficRow row, ConsoleContext context) =>
-        context.Open(new MessagePage(row, Conversation(row), context.Sources.Url));
+        context.Open(new MessagePage(row, Conversation(row), context));
 
     private void Break(Pane focused, ConsoleContext context)
     {

@@ -447,7 +447,8 @@ internal sealed class PageView : DialogView
             line.Add(" · /").Add(_page.Wanted);
             if (_page.IsFound)
             {
-                line.Add(Tone.Key, "  n N");
+                var next = _context.KeyOf("next-match", all);
+                line.Add(Tone.Key, $"  {next} {_context.KeyOf("previous-match", all)}");
             }
             else
             {

@@ -15,7 +15,7 @@ public sealed class PageDigitTests
             new DescriptionPage("description"),
             new HeldMessagePage(app.Context),
             new OutputPage(app.Context.View!.Frameworks[0].Tasks[0], app.Context),
-            new MessagePage(new(new TrafficRecord()), [], ""),
+            new MessagePage(new(new TrafficRecord()), [], app.Context),
         ];
 
         var kinds = typeof(Page).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Page)));

@@ -50,7 +50,9 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
     public override int Count => ShowsOverview ? overview.Count + 1 : _found.Count;
 
     public override string NoMatchText =>
-        $"nothing matches \"{Text.Trim()}\"; Esc and then : searches all failures";
+        $"nothing matches \"{Text.Trim()}\"; Esc and then {CommandKey} searches all failures";
+
+    private string CommandKey { get; init; } = "";
 
     private bool ShowsOverview => !_showsMore && Text.Length == 0;
 
@@ -78,6 +80,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             // With the classic keymap, open the help's full list, since only that can show the
             // several meanings of a key.
             _showsMore = context.Facts.HasClassicKeys,
+            CommandKey = app.KeyOf("command"),
         };
         help.Select(help.ShowsOverview ? KeyBinding.EndOfList : 0);
         return help;
@@ -147,7 +150,8 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             return;
         }
 
-        line.Add(Tone.Text, "more: Enter lists all keys, typing searches them; : finds failures");
+        line.Add(Tone.Text, "more: Enter lists all keys, typing searches them; ")
+            .Add($"{CommandKey} finds failures");
     }
 
     private bool Matches(HelpLine line) =>

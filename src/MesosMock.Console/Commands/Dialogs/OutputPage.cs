@@ -24,7 +24,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     {
         get
         {
-            var state = _isFollowing ? "following ▼" : "End follows";
+            var state = DescribeFollowing(_isFollowing, context);
             return $"output of {ShortNames.Of(task.Id.Value)} · {state}";
         }
     }

@@ -53,6 +53,10 @@ internal abstract class Page : ListDialog
     /// <summary>This dialog's own key bindings, besides scrolling and searching.</summary>
     protected virtual IEnumerable<KeyBinding> CreateOwnBindings() => [];
 
+    /// <summary>The part of the title of a page that can follow new lines.</summary>
+    protected string DescribeFollowing(bool isFollowing, ConsoleContext context) =>
+        isFollowing ? "following ▼" : $"{context.KeyOf("last", Bindings)} follows";
+
     private void Find(int from, int step)
     {
         IsFound = false;
@@ -108,7 +112,7 @@ internal sealed class LogPage(ConsoleContext context) : Page
     // The number of log entries that have been wrapped into rows, including dropped entries.
     private long _wrappedEntryCount;
 
-    public override string Title => _isFollowing ? "log · following ▼" : "log · End follows";
+    public override string Title => $"log · {DescribeFollowing(_isFollowing, context)}";
 
     public override int Count => _rows.Count;
 

@@ -18,7 +18,7 @@ internal static class DemoKeys
         var plant = demo.Bugs.Select((bug, place) =>
             new MenuEntry((char)(Remove + 1 + place), $"plant a bug: {bug.Text}", () => Plant(bug))
             {
-                Note = $"shows after {bug.Keys}",
+                Note = $"shows after {KeysOf(bug, context)}",
                 Help = $"Restarts the demo framework with --bug {bug.Name}.",
             });
         var remove = new MenuEntry(Remove, "remove the bug", () => Plant(bug: null))
@@ -71,7 +71,7 @@ internal static class DemoKeys
 
         // A failure before the restarted framework has subscribed would miss the bug.
         return context.Checks.Framework?.ReregisteredAt >= demo.PlantedAt
-            ? Hint("Press ", bug.Keys, $" to trigger the bug: the demo {bug.Text}.")
+            ? Hint("Press ", KeysOf(bug, context), $" to trigger the bug: the demo {bug.Text}.")
             : ToneText.Of(Tone.Dim, "the demo framework starts with the bug");
     }
 
@@ -102,6 +102,19 @@ internal static class DemoKeys
         "Press ",
         context.KeyOf(SchedulerKeys.Process, context.Everywhere),
         " to plant a bug in the demo framework, and watch the mock find it.");
+
+    /// <summary>The user's keys for a bug's default ones: a menu's key, and a letter.</summary>
+    private static string KeysOf(BugChoice bug, ConsoleContext context)
+    {
+        var usual = bug.Keys[..1];
+        var name = MainKeys.Break.Keys.First(key => key.Key == usual).Names[0];
+        var bindings = context.PaneBindings();
+
+        // The classic keys reach the task states only through the menu of actions.
+        return name == "force" && context.FindKey(name, bindings) is null
+            ? $"{context.KeyOf("chaos", bindings)} {bug.Keys}"
+            : context.KeyOf(name, bindings) + bug.Keys[1..];
+    }
 
     private static ToneText Hint(string before, string keys, string after) =>
         new TextLine().Add(Tone.Text, before).Add(Tone.Key, keys).Add(Tone.Text, after).Finish();

@@ -56,7 +56,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected abstract Placeholder EmptyText { get; }
 
     /// <summary>The placeholder shown if no row of the list matches the search text.</summary>
-    protected virtual Placeholder NoMatchText => new("nothing matches the filter", "Esc clears it");
+    protected virtual Placeholder NoMatchText =>
+        new("nothing matches the filter", $"{FindKey("back")} clears it");
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 

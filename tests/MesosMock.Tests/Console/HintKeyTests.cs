@@ -1,0 +1,52 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>A hint names the key that <c>[keys]</c> has chosen.</summary>
+public sealed class HintKeyTests
+{
+    [Theory]
+    [InlineData("stories", "1", "(more in F5)")]
+    [InlineData("back", "3 / z z z Enter", "F5 clears it")]
+    [InlineData("all", "4 / F A I L Enter", "F5 shows ended ones")]
+    [InlineData("command", "?", "F5 finds failures")]
+    [InlineData("command", "? z z z", "then F5 searches all failures")]
+    [InlineData("next-match", "W / f a i l Enter", "F5 N")]
+    [InlineData("previous-match", "W / f a i l Enter", "n F5")]
+    public void A_hint_names_the_configured_key(string name, string keys, string hint)
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        console.Run.Act("tasks force task({task}) FAILED", 130);
+        console.Terminal.App.Context.Facts = WithF5(name);
+
+        Assert.Contains(hint, console.Press(keys).Screen);
+    }
+
+    [Theory]
+    [InlineData("all", "4", "F5 shows ended ones")]
+    [InlineData("all", "8", "F5 shows every entry")]
+    public void An_empty_list_names_the_configured_key(string name, string pane, string hint)
+    {
+        var console = new HeadlessConsole();
+        console.App.Context.Facts = WithF5(name);
+
+        Assert.Contains(hint, console.Press(pane).Screen());
+    }
+
+    [Fact]
+    public void No_text_of_a_pane_or_a_page_spells_a_key_that_can_be_changed()
+    {
+        const string SpelledKey = @"(?<![\w{}])(a shows|[b-zB-Z0-9+] (shows|describes|takes|on an)"
+            + @"|(Esc|End|Enter) (clears|returns|follows|shows)|(see|in) W\b)|\([a-z]\)""";
+        var folder = Path.Combine(Checkout.Root, "src/MesosMock.Console");
+
+        var lines = Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
+            .SelectMany(File.ReadLines)
+            .Where(line => line.Contains('"') && !line.TrimStart().StartsWith('/'));
+
+        Assert.All(lines, line => Assert.DoesNotMatch(SpelledKey, line));
+    }
+
+    private static ConsoleFacts WithF5(string name) =>
+        new() { Keys = new Dictionary<string, string> { ["F5"] = $"key {name}" } };
+}
