@@ -441,10 +441,11 @@ internal sealed class PageView : DialogView
         var all = _page.Bindings;
         var hints = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
             .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.Word}");
-        line.Add(Tone.Dim, string.Join(" · ", hints));
+
+        // The result of a search comes first, since the keys may fill the row.
         if (_page.Wanted.Length > 0)
         {
-            line.Add(" · /").Add(_page.Wanted);
+            line.Add(Tone.Dim, "/").Add(_page.Wanted);
             if (_page.IsFound)
             {
                 var next = _context.KeyOf("next-match", all);
@@ -454,8 +455,11 @@ internal sealed class PageView : DialogView
             {
                 line.Add(Tone.Lost, " not found");
             }
+
+            line.Add(Tone.Dim, " · ");
         }
 
+        line.Add(Tone.Dim, string.Join(" · ", hints));
         return index == 0;
     }
 }

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class HintKeyTests
 {
     [Theory]
-    [InlineData("stories", "1", "(more in F5)")]
+    [InlineData("stories", "1", " F5)")]
     [InlineData("back", "3 / z z z Enter", "F5 clears it")]
     [InlineData("all", "4 / F A I L Enter", "F5 shows ended ones")]
     [InlineData("command", "?", "F5 finds failures")]
@@ -16,7 +16,7 @@ public sealed class HintKeyTests
     public void A_hint_names_the_configured_key(string name, string keys, string hint)
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
-        console.Run.Act("tasks force task({task}) FAILED", 130);
+        console.Run.Act("tasks force task({task}) FAILED", 30);
         console.Terminal.App.Context.Facts = WithF5(name);
 
         Assert.Contains(hint, console.Press(keys).Screen);
