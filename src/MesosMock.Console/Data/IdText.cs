@@ -2,8 +2,14 @@ namespace MesosMock.Console.Data;
 
 internal static class IdText
 {
+    /// <summary>How many names of a list show where its names differ.</summary>
+    public const int OthersMax = 8;
+
     private const int WidthMin = 5;
     private const int FrameworkWidth = 25;
+
+    // A narrower name has no room for a piece of its middle.
+    private const int WindowWidthMin = 12;
 
     // Ids often differ only at one end, so each end keeps this many characters.
     private const int EndLength = 4;
@@ -31,14 +37,20 @@ internal static class IdText
     /// the others.</summary>
     public static string FitAmong(string name, int width, IEnumerable<string> others)
     {
-        if (name.Length <= width)
+        if (name.Length <= width || width < WidthMin)
         {
             return name;
         }
 
-        if (name.Any(char.IsSurrogate) || Fit(name, width).Length > width)
+        var usual = Fit(name, width);
+        if (name.Any(char.IsSurrogate) || usual.Length > width)
         {
             return TextLengths.Clip(name, width - 1);
+        }
+
+        if (width < WindowWidthMin || ShortNames.FindUncutNumber(name) is not null)
+        {
+            return usual;
         }
 
         // A task's id often begins with its name, and is then no other name.
@@ -48,9 +60,10 @@ internal static class IdText
             .Select(other => other.Shared)
             .DefaultIfEmpty()
             .Max();
-        if (difference < EndLength)
+        var tailLength = usual.Length - usual.LastIndexOf('…') - 1;
+        if (difference < usual.IndexOf('…') || difference >= name.Length - tailLength)
         {
-            return Fit(name, width);
+            return usual;
         }
 
         var end = difference + EndLength;

@@ -31,6 +31,7 @@ internal sealed class LanePicture(
     private const char EndSign = '◌';
     private const int CopiesMax = 9;
 
+    private string[] _labels = [];
     private int _labelWidth;
     private int _cells;
 
@@ -44,7 +45,8 @@ internal sealed class LanePicture(
             return [];
         }
 
-        var longest = rows.Max(row => ShortNames.Of(row.Label).Length);
+        _labels = [.. rows.Select(row => ShortNames.Of(row.Label))];
+        var longest = _labels.Max(label => label.Length);
         var widest = Math.Clamp(room.Width / LabelShare, LabelWidthMin, LabelWidthMax);
         _labelWidth = Math.Clamp(longest, LabelWidthMin, widest);
         var noteWidth = room.Width >= NotesWidthMin ? NoteWidth : 0;
@@ -94,8 +96,8 @@ internal sealed class LanePicture(
 
     private int CellOf(double at) => Math.Min(_cells - 1, (int)(window.ShareOf(at) * _cells));
 
-    private TextLine BeginLine(string label) =>
-        new TextLine().Add(Tone.Title, pad(IdText.Fit(label, _labelWidth), _labelWidth)).Add(' ');
+    private TextLine BeginLine(string label) => new TextLine()
+        .Add(Tone.Title, pad(IdText.FitAmong(label, _labelWidth, _labels), _labelWidth)).Add(' ');
 
     /// <summary>Each mark has as much of its text as fits before the next mark. The text of an
     /// action covers the marks of ratios and faults.</summary>

@@ -32,8 +32,10 @@ internal sealed partial record PanelLines(
     /// <summary>The most rows that a verdict takes.</summary>
     public const int RowsMax = 3;
 
-    private const int FrameworkWidthMin = 16;
-    private const int TaskWidthMin = 20;
+    // A name of up to this length stays whole; a longer one shrinks down to the widths below.
+    private const int WholeLengthMax = 20;
+    private const int FrameworkWidthMin = 12;
+    private const int TaskWidthMin = 14;
 
     // Bounds the work of a frame in a large cluster.
     private const int NamesMax = 200;
@@ -44,9 +46,9 @@ internal sealed partial record PanelLines(
     /// <summary>The same for the names and ids of tasks.</summary>
     public IEnumerable<string> Tasks { get; init; } = [];
 
-    private string[] LongFrameworks => field ??= FindLong(Frameworks, FrameworkWidthMin);
+    private string[] LongFrameworks => field ??= FindLong(Frameworks);
 
-    private string[] LongTasks => field ??= FindLong(Tasks, TaskWidthMin);
+    private string[] LongTasks => field ??= FindLong(Tasks);
 
     public PanelLines WithNamesOf(ClusterView view)
     {
@@ -100,10 +102,11 @@ internal sealed partial record PanelLines(
         return rows;
     }
 
-    private static string[] FindLong(IEnumerable<string> names, int widthMin) =>
+    private static string[] FindLong(IEnumerable<string> names) =>
     [
-        .. names.Take(NamesMax).Where(name => name.Length > widthMin).Distinct()
-            .Select(name => SafeText.Of(StorySteps.Keep(name))),
+        .. names.Take(NamesMax).Distinct()
+            .Select(name => SafeText.Of(StorySteps.Keep(name)))
+            .Where(name => name.Length > WholeLengthMax),
     ];
 
     private ToneText Fit(ToneText line, int room)

@@ -251,6 +251,9 @@ internal sealed class DataTable : View
         hash.Add(LookOf(place));
         hash.Add(_model.ProblemToneOf(place));
         hash.Add(_model.IsMarked(place));
+
+        // An id is cut differently once there is another to tell it from.
+        hash.Add(_model.Count > 1);
         for (var column = 0; column < _widths.Length; column++)
         {
             if (_widths[column] > 0)
@@ -292,7 +295,8 @@ internal sealed class DataTable : View
 
             var isId = _columns[column] is { IsId: true } or { HasShortNames: true, IsWide: false };
             var room = _columns[column].IsWide ? width + emptyAfter : width;
-            var text = ToneDrawing.Fit(isId ? IdText.Fit(cell.Text, room) : cell.Text, room);
+            var fitted = isId ? IdText.FitAmong(cell.Text, room, FirstCellsOf(column)) : cell.Text;
+            var text = ToneDrawing.Fit(fitted, room);
             if (width > 0)
             {
                 emptyAfter = text is "" ? emptyAfter + width + 1 : 0;
@@ -303,6 +307,15 @@ internal sealed class DataTable : View
         }
 
         return new(look, cells);
+    }
+
+    private IEnumerable<string> FirstCellsOf(int column)
+    {
+        for (var place = 0; place < Math.Min(_model.Count, IdText.OthersMax); place++)
+        {
+            _model.Write(place, column, _line.Clear());
+            yield return _line.ToString();
+        }
     }
 
     /// <summary>Colours a whole row with a problem, except for its bars.</summary>

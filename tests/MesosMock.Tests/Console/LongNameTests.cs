@@ -17,8 +17,17 @@ public sealed class LongNameTests
         Assert.Matches(@"still missing: .*work-0.* W\)", Fail(width: 80).Screen);
 
     [Fact]
+    public void The_board_and_the_list_of_tasks_keep_the_part_of_an_id_that_differs()
+    {
+        var console = Fail(width: 80);
+
+        Assert.Matches("(?s)k-1-c.*k-2-c", console.Screen);
+        Assert.Matches("(?s)k-1-c[^\n]*RUNNING.*k-2-c[^\n]*RUNNING", console.Press("4").Screen);
+    }
+
+    [Fact]
     public void A_wide_verdict_has_the_whole_name() =>
-        Assert.Contains($"still missing: {Work} (more in W)", Fail(width: 118).Screen);
+        Assert.Contains($"still missing: {Work} (more in W)", Fail(width: 108).Screen);
 
     [Fact]
     public void The_page_of_stories_cuts_nothing()

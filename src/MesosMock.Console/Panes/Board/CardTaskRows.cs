@@ -36,7 +36,9 @@ internal sealed class CardTaskRows
     {
         // A long task name may extend into the card's margin.
         var nameRoom = _width + 1 - SignWidth - MarkOf(task).Length;
-        var name = IdText.Fit(ShortNames.Of(task.Id.Value), nameRoom);
+        var others = _view.FindFramework(task.FrameworkId)?.Tasks.Take(IdText.OthersMax) ?? [];
+        var name = IdText.FitAmong(
+            ShortNames.Of(task.Id.Value), nameRoom, others.Select(other => other.Id.Value));
         if (agent.UnknownTasks.Contains(task))
         {
             _picture.Put(spot, new TextLine().Add(Tone.Dim, $"● {name}"));
