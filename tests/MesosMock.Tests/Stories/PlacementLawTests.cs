@@ -46,6 +46,17 @@ public sealed class PlacementLawTests
     }
 
     [Fact]
+    public void A_failed_story_names_only_the_task_of_its_agent_that_is_still_missing()
+    {
+        var run = StartWithSharedAgent(Flaw.ForgetsOneWork, agents: 2);
+
+        var story = run.Act("agents kill task(work-1) --detect 1s", 80);
+
+        Assert.Equal(Verdict.Fail, story.Verdict);
+        Assert.Matches("^1 task still missing .*: work-1$", story.End);
+    }
+
+    [Fact]
     public async Task A_step_hits_more_agents_for_spread_tasks_and_says_so()
     {
         const string Text = """

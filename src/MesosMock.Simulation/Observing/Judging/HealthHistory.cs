@@ -40,6 +40,8 @@ internal sealed class HealthHistory
         poll = poll with { Calm = FindCalm(poll), HasChanged = hasChanged };
         if (_polls is [.., var first, var last] && last.Repeats(first) && poll.Repeats(last))
         {
+            // A limit runs out while the first poll holds, and some work may be back by then.
+            _polls[^2] = last.Problem is null ? first : first with { Problem = last.Problem };
             _polls[^1] = poll;
             return;
         }
