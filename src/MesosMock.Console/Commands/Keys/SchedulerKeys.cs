@@ -21,7 +21,7 @@ internal static class SchedulerKeys
     /// <summary>A hint on what to do after a failure.</summary>
     public static ToneText HintAfterFailure(ConsoleContext context) =>
         DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
-            .Add(Tone.Key, context.KeyOf(Output, context.Everywhere))
+            .Add(Tone.Key, context.KeyOf(ChooseOutputKey(context), context.Everywhere))
             .Add(Tone.Dim, " shows its output; fix your code, and ")
             .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
             .Add(Tone.Dim, " plays this again")
@@ -29,7 +29,7 @@ internal static class SchedulerKeys
 
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
     public static ToneText HintBeforeVerdict(ConsoleContext context) =>
-        Hint(context, (Output, "shows its output"), (Replay, "plays this again"));
+        Hint(context, (ChooseOutputKey(context), "shows its output"), (Replay, "plays this again"));
 
     /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
     /// runs.</summary>
@@ -62,6 +62,10 @@ internal static class SchedulerKeys
 
     private static Action<string>? FindDebugger(ConsoleContext context) =>
         context.IsReadOnly ? null : context.Sources.TypeToDebugger;
+
+    /// <summary>On a real task, the usual key shows that task's output.</summary>
+    private static string ChooseOutputKey(ConsoleContext context) =>
+        context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
 
     private static void ShowOutput(ConsoleContext context)
     {
