@@ -20,7 +20,7 @@ internal static class ChangedKeys
 
     // Configuration keys whose values are not exported: they name files or addresses, or control
     // who may act on the mock.
-    private static readonly string[] Local = ["control.", "master.whitelist", "master.zk"];
+    private static readonly string[] Local = ["control.", "master.whitelist"];
 
     private static readonly string[] TlsFiles =
         ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];

@@ -52,6 +52,7 @@ public sealed class PrintedOptionsTests
     [InlineData("--run-tasks --task-env MODE=fast --task-env KEY=hush", "", "MODE=fast")]
     [InlineData("--agent-port 0", "", "# A scenario has no --agent-port")]
     [InlineData("", "master.credentials = 'users'", "to [cluster]:\n#   master.credentials\n")]
+    [InlineData("", "master.zk_relay_port = 0", "[cluster.master]\nzk_relay_port = 0")]
     [InlineData("", "master.count = 3", "[cluster.master]\ncount = 3")]
     [InlineData("", "tls.enabled = true", "[cluster.tls]\nenabled = true")]
     public async Task An_export_has_a_setting_or_says_what_to_add_and_has_no_secret(
