@@ -106,8 +106,10 @@ internal sealed class SidePanels(
 
     private List<ToneText> WriteInLowPanel(ActionStory story, int height)
     {
-        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, height);
-        return [.. lines.Append(Context.Checks.Suggest()).OfType<ToneText>().Take(height)];
+        var hint = Context.Checks.Suggest();
+        var rows = hint is null ? height : height - 1;
+        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, rows);
+        return [.. lines.Append(hint).OfType<ToneText>().Take(height)];
     }
 
     /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
