@@ -376,7 +376,7 @@ internal sealed class LastingNames
     private string RenameFramework(string name, WrittenStep step)
     {
         bool IsCalled(string id) =>
-            RefersTo(name, id) || ShortNames.Of(id) == name || ShortNames.Released(id) == name;
+            RefersTo(name, id) || ShortNames.FormsOf(id).Contains(name);
 
         var framework = Array.Find(
             _frameworks, known => IsCalled(known.Id.Value) || known.StreamId == name);

@@ -63,7 +63,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             var known = CheckCatalogue.Find(check.Id);
             var play = new LivePlay(live, known, framework.Id, ShowProgress);
             var result = await play.RunAsync(token);
-            End(StateOf(result.Verdict), ShortId.Words(result.Sentence));
+            End(new(check.Id, result.Judgement, result.Sentence) { Summary = result.Summary });
         });
     }
 
@@ -81,8 +81,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             var playing = play(token);
             try
             {
-                var outcome = await playing;
-                End(StateOf(outcome.Verdict), outcome.Sentence);
+                End(await playing);
             }
             finally
             {
@@ -134,8 +133,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         }
     }
 
-    public void EndFirst(PlayOutcome outcome) =>
-        ChangeFirst(run => WithEnd(run, StateOf(outcome.Verdict), ShortId.Words(outcome.Sentence)));
+    public void EndFirst(PlayOutcome outcome) => ChangeFirst(run => WithEnd(run, outcome));
 
     public void Cancel(long number)
     {
@@ -242,20 +240,20 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         catch (Exception error)
         {
             // An error in a check must not stop the mock; the console shows it.
-            End(CheckState.Unclear, $"stopped by an internal error: {error.Message}");
+            End(new(Title: "", Verdicts.Broken, $"stopped by an internal error: {error.Message}"));
         }
     }
 
     public void ShowProgress(long? story) =>
         ChangeLast(run => run with { State = CheckState.Playing, Story = story ?? run.Story });
 
-    private void End(CheckState state, string sentence) =>
-        ChangeLast(run => WithEnd(run, state, sentence));
+    private void End(PlayOutcome outcome) => ChangeLast(run => WithEnd(run, outcome));
 
-    private CheckRun WithEnd(CheckRun run, CheckState state, string sentence) => run with
+    private CheckRun WithEnd(CheckRun run, PlayOutcome outcome) => run with
     {
-        State = state,
-        Sentence = sentence,
+        State = StateOf(outcome.Verdict),
+        Sentence = StorySteps.Keep(outcome.Sentence),
+        Summary = StorySteps.Keep(outcome.Summary),
         Note = null,
         LastEntry = Math.Min(run.LastEntry, live.Server.Journal.Last),
     };
