@@ -1,5 +1,6 @@
 using MesosMock.Simulation.Emulation;
 using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -36,6 +37,9 @@ internal sealed class RepeatedFailures
         var hasHitTask = hits.Exists(pair => pair.hit.Facts.Tasks is not []);
         hits.RemoveAll(pair => hasHitTask && pair.hit.Facts is { Agents: not [], Tasks: [] }
             && pair.story.Judgement?.Problem?.Damage != Damage.Dead);
+
+        // What followed belongs to the last step, so that no assertion comes between two failures.
+        hits = [.. hits.OrderBy(pair => FindPlannedJob(pair.hit)?.RanAt ?? pair.hit.Time)];
         foreach (var (story, hit) in hits)
         {
             Add(story, hit, isLast: hits.FindLast(pair => pair.story == story).hit == hit);
@@ -82,14 +86,20 @@ internal sealed class RepeatedFailures
         };
     }
 
+    /// <summary>The job whose failure a step plans when the job starts, so that the step holds up
+    /// no step of another job; null for other failures.</summary>
+    private TaskIdentity? FindPlannedJob(StoryHit hit)
+    {
+        var isForced = ActionLines.Parse(hit.Line ?? "")?.Action.Info.Name == "tasks force";
+        return _start.KeepsJobTimes && isForced && hit.Facts.Tasks is [var job] ? job : null;
+    }
+
     private void Add(ActionStory story, StoryHit hit, bool isLast)
     {
         var line = hit.Line ?? "";
         var time = hit.Time;
-        if (_start.KeepsJobTimes && hit.Facts.Tasks is [{ RanAt: { } ranAt } job]
-            && ActionLines.Parse(line)?.Action.Info.Name == "tasks force")
+        if (FindPlannedJob(hit) is { RanAt: { } ranAt } job)
         {
-            // The step comes when the job starts, so that it holds up no step of another job.
             var age = _start.Jobs.FindAge(job, time, isPlanned: true);
             line += $" --after {ScenarioWriter.Seconds(age)}";
             time = ranAt;

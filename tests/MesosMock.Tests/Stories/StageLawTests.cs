@@ -56,6 +56,20 @@ public sealed class StageLawTests
             design with { Naming = (_, job, _, n) => ($"job-{process}-{job}", $"{n}", "work") };
     }
 
+    [Fact]
+    public async Task An_export_expects_no_recovery_between_failures_that_came_in_another_order()
+    {
+        var design = new JobDesign(JobHabit.DropsFailed) { Stages = [1, 5], Workers = 5 };
+        var run = StartUntilStage(design, 1, "20s +- 8s", new Random(1), "retries_jobs = true");
+        run.Act("ratio set task_failed=1 --for 40s", 200);
+
+        var text = run.ExportFailed();
+        var mended = TraitsOf(design with { Habit = JobHabit.None }, new Random(2));
+
+        Assert.DoesNotMatch("(?s)expect = .*tasks force", text);
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, mended)).Verdict);
+    }
+
     private static async Task AssertLawsAsync(int first, int count)
     {
         List<string> broken = [];
