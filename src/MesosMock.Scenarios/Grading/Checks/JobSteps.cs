@@ -83,9 +83,12 @@ internal sealed class JobSteps(Check check, FrameworkFacts facts, GradePlan plan
             return [.. adapted, runs with { Damage = Damage.Lost }, steady, Sleep(Moment)];
         }
 
+        // An agent resends an unacknowledged update when it returns, and so would tell of a job
+        // that the framework must find by itself.
+        CheckStep[] settling = check.HitsAgents ? [Sleep(Moment)] : [];
         return Kept == KeptJobs.Never
             ? adapted
-            : [SetRunTime(KeptTime).Named(KeptId), .. adapted, .. AwaitEnd(), Release];
+            : [SetRunTime(KeptTime).Named(KeptId), .. settling, .. adapted, .. AwaitEnd(), Release];
     }
 
     private static CheckStep SetRunTime(DurationDistribution time)
