@@ -17,7 +17,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private const int NamesShownMax = 5;
 
     // Longer than the usual session timeout, after which the nodes of a killed run are gone.
-    private static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);

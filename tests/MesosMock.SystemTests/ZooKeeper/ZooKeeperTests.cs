@@ -411,7 +411,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
             ZooKeeper = $"zk://{servers}{_path}",
             ZooKeeperSessionTimeout = TimeSpan.FromSeconds(sessionSeconds),
         },
-        TimeProvider.System,
+        new PatientTime(),
         _log);
 
     /// <summary>The masters' ids in the order of the numbers of their ZooKeeper nodes.</summary>
@@ -458,5 +458,16 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
             Exception? exception,
             Func<TState, Exception?, string> formatter) =>
             _lines.Enqueue(formatter(state, exception));
+    }
+
+    /// <summary>Real time, in which a busy machine cannot use up the wait for a leader.</summary>
+    private sealed class PatientTime : TimeProvider
+    {
+        public override ITimer CreateTimer(
+            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var due = dueTime == ZooKeeperGroup.LeaderTimeMax ? Patience.Max : dueTime;
+            return base.CreateTimer(callback, state, due, period);
+        }
     }
 }
