@@ -47,6 +47,7 @@ internal static class TestConfiguration
             Address = settings.Server.Address,
             Port = settings.Server.Port,
             ZooKeeper = settings.Server.ZooKeeper,
+            ZooKeeperFile = settings.Server.ZooKeeperFile,
             IsControlEnabled = true,
             IsControlReadOnly = false,
             ControlToken = null,
