@@ -9,7 +9,7 @@ internal sealed class AgentsByTasks
     // The most tasks that stand for one agent. The framework may spread them next time.
     private const int TasksMax = 8;
 
-    private readonly int _agents;
+    private readonly int _agentCount;
     private readonly StartState _start;
     private readonly IReadOnlySet<int> _replicas;
 
@@ -25,7 +25,7 @@ internal sealed class AgentsByTasks
         IEnumerable<DoneAction> actions, int agents, IReadOnlySet<int> replicas, StartState start)
     {
         _replicas = replicas;
-        _agents = agents;
+        _agentCount = agents;
         _start = start;
         Dictionary<string, DoneAction> lastFailures = [];
         foreach (var action in actions.Where(action => action.Facts.Agents is not []))
@@ -103,17 +103,20 @@ internal sealed class AgentsByTasks
         var named = FindProblem(story)?.Tasks ?? [];
         var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
         var blamed = tasks.Find(task => open.Contains(task.Id))
-            ?? tasks.Find(task => named.Contains(task.Id) || named.Contains(task.Name))
+            ?? tasks.Find(IsNamed)
             ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
         var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];
 
         // Any job of the agent may have made the framework exit.
         var isExit = FindProblem(story) is { Damage: Damage.Dead };
-        var jobs = isExit && FailsOneAgent(action) && !_start.TakesEarlyJob ? tasks : [];
+        var mayNameJobs = FailsOneAgent(action) && !_start.TakesEarlyJob;
+        var jobs = tasks.FindAll(task => mayNameJobs && (isExit || IsNamed(task)));
         var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
 
         // Only a step with "together" makes up for the agents that it hits.
-        var countMax = FailsOneAgent(action) ? TasksMax : Math.Min(_agents - 1, TasksMax);
+        var countMax = FailsOneAgent(action) ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
         return all.Count <= countMax ? all : [main];
+
+        bool IsNamed(TaskIdentity task) => named.Contains(task.Id) || named.Contains(task.Name);
     }
 }

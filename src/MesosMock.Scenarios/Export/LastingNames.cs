@@ -51,6 +51,9 @@ internal sealed class LastingNames
 
     private string? Framework => Tested?.Info.Name;
 
+    public static FieldCondition Field(TargetField field, params string[] values) =>
+        new(field, Key: null, [.. values.Select(value => new Glob(value))]);
+
     /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
     /// <param name="step">The step.</param>
     /// <param name="story">The action's story; null if it is not known.</param>
@@ -103,9 +106,6 @@ internal sealed class LastingNames
 
     private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
         framework.UnregisteredAt < time || framework.DisconnectedAt < time;
-
-    private static FieldCondition Field(TargetField field, params string[] values) =>
-        new(field, Key: null, [.. values.Select(value => new Glob(value))]);
 
     private static Selector With(Selector selector, FieldCondition field) =>
         selector.Find(field.Field) is null
@@ -252,7 +252,7 @@ internal sealed class LastingNames
             ? Field(TargetField.State, "STAGING", "STARTING")
             : Field(TargetField.State, "RUNNING");
         selector = AwaitJob(With(selector, state), found);
-        if (own.Names is not [] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
+        if (own.Names is [{ IsOpen: false }] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
         {
             // No job stands in for this one while the run has names of the story.
             found.Conditions.Add($"({CountOf(task.Name)} > 0 or {CountOf(others)} == 0)");

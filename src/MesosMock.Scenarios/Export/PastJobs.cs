@@ -1,6 +1,7 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
+using static MesosMock.Scenarios.Export.LastingNames;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -44,7 +45,7 @@ internal sealed class PastJobs
             return HasFinished || _start.KeepsJobTimes;
         }
 
-        if (!_areReal)
+        if (!_areReal || _start.Expectation is { IsKindStated: true, IsOfJobs: false })
         {
             return false;
         }
@@ -59,7 +60,7 @@ internal sealed class PastJobs
     {
         var own = Selector.Of(task.Selector);
         var owner = own.Fields.Where(field => field.Field == TargetField.Framework);
-        var mayLast = own.Names is not [] && task.Name is not "";
+        var mayLast = own.Names is not [] && IsPlain(task.Name);
         var isShared = TasksLike(task)
             .Any(other => other.Info.Name == task.Name && other.Replica != task.Replica);
         Glob[] name = mayLast ? [new(task.Name)] : [];
@@ -78,6 +79,12 @@ internal sealed class PastJobs
             return new(TargetKind.Task, [.. name], [number, .. owner]);
         }
 
+        if (own.Names is [var stem] && stem.Text != task.Name)
+        {
+            // The beginning of its id tells the job from the others of its name.
+            return new(TargetKind.Task, own.Names, [number, .. owner]);
+        }
+
         // A shared name without a number is that of a stage, or of a periodic job.
         var tellsApart = mayLast && pattern == task.Name && _byPattern.Count > 1;
         FieldCondition[] stage = tellsApart ? [Field(TargetField.Name, task.Name)] : [];
@@ -89,9 +96,7 @@ internal sealed class PastJobs
     public IReadOnlyList<string> FindOtherNames(TaskIdentity task)
     {
         var pattern = NamePattern.Of(task.Name);
-        var followsFailure =
-            _tasks.Exists(other => other.LaunchedAt < task.LaunchedAt && other.State.IsFailure());
-        var mayCountLaunches = followsFailure && pattern.Count('*') > 1;
+        var mayCountLaunches = pattern.Count('*') > 1 && TasksLike(task).Any(MayBeRenamed);
         if (_start.TakesEarlyJob || task.IsReplacement || mayCountLaunches)
         {
             return [];
@@ -105,8 +110,13 @@ internal sealed class PastJobs
         var count = Math.Clamp(OtherNamesLengthMax / (task.Name.Length + 1), 1, OtherNamesMax);
         var names = comparable.OrderBy(other => Math.Abs(other.Replica - task.Replica))
             .Select(other => other.Info.Name)
-            .Where(name => name is not "" && name != task.Name && Glob.FindProblem(name) is null);
+            .Where(name => name != task.Name && IsPlain(name));
         return [.. names.Distinct().Take(count).Order(StringComparer.Ordinal)];
+
+        // An export may leave out an earlier failure, whose retry has moved a counter on.
+        bool MayBeRenamed(TaskView other) => other.State.IsFailure()
+            && FindFirst(other, other.State) < task.LaunchedAt
+            && TasksLike(task).Count(retry => retry.Info.Name == other.Info.Name) == 1;
     }
 
     /// <summary>The age at which another run hits a job: that of the story, unless the job might be
@@ -133,8 +143,9 @@ internal sealed class PastJobs
         return isPlanned ? age : Durations.Min(age, shortest - Margin);
     }
 
-    private static FieldCondition Field(TargetField field, string value) =>
-        new(field, Key: null, [new Glob(value)]);
+    /// <summary>Whether a name selects only itself.</summary>
+    private static bool IsPlain(string name) =>
+        name is not "" && Glob.FindProblem(name) is null && !new Glob(name).IsOpen;
 
     private static bool IsFinished(TaskView task) => task.State == TaskState.Finished;
 

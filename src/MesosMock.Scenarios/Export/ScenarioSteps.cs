@@ -9,7 +9,6 @@ internal sealed class ScenarioSteps(
     StepList steps, SeenBugs bugs, RepeatedFailures repeated, StartState start, ClusterView view)
 {
     private const string StartWithin = "60s";
-    private const string JobWithin = "5m";
     private const string RelaunchWithin = "2m";
     private const string Optional = "optional";
     private const int SeenMax = 8;
@@ -17,6 +16,8 @@ internal sealed class ScenarioSteps(
     private const string Running = "count(task(state=RUNNING)) > 0";
     private const string Steady = "steady";
     private const string Duel = "framework.duel";
+
+    private static readonly TimeSpan JobTimeUsual = TimeSpan.FromMinutes(5);
 
     // A shorter pause would be rounded to 0s.
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
@@ -44,8 +45,9 @@ internal sealed class ScenarioSteps(
         ? Seconds(Durations.RoundUpToSeconds(start.Time + Steadiness.RecoveryTimeout))
         : null;
 
-    private string JobLimit =>
-        start.Time > Steadiness.RecoveryTimeout * 1.5 ? SlowStartLimit ?? JobWithin : JobWithin;
+    private string JobLimit => start.Time + Steadiness.RecoveryTimeout > JobTimeUsual
+        ? Seconds(Durations.RoundUpToSeconds(start.Time + Steadiness.RecoveryTimeout))
+        : DurationText.Format(JobTimeUsual);
 
     /// <summary>Whether the first failure waits for the very job of the story.</summary>
     private bool IsTimedByJob =>
@@ -97,7 +99,7 @@ internal sealed class ScenarioSteps(
             yield return Table(("wait", finished), ("within", JobLimit));
             if (start.Work is not { Running: 0 })
             {
-                yield return Table(("wait", Running), ("within", JobWithin));
+                yield return Table(("wait", Running), ("within", JobLimit));
             }
         }
 

@@ -267,16 +267,15 @@ internal sealed class StepReader(
         return ReadTogether(table, step);
     }
 
-    private static Step ReadTogether(ScenarioTable table, Step step)
+    private Step ReadTogether(ScenarioTable table, Step step)
     {
         if (!table.TryRead(TogetherKey, SeveralTasks, out var tasks) || step.Lines is [])
         {
             return step;
         }
 
-        // Any value will do for a variable, and this one is valid as a name and as a time.
         var action = step is { Lines: [var line], Every: null }
-            ? ActionLines.Parse(Template.Fill(line, _ => "1s"))?.Action
+            ? ActionLines.Parse(Template.Fill(line, ValueOf))?.Action
             : null;
         if (action?.Info.Role != ActionRole.AgentFailure)
         {
@@ -285,6 +284,8 @@ internal sealed class StepReader(
         }
 
         return step with { Together = tasks };
+
+        string ValueOf(string name) => file.Variables.GetValueOrDefault(name, Template.SampleValue);
     }
 
     private Step ReadCrash(ScenarioTable table, Step step)

@@ -125,18 +125,26 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         var hit = ActionLines.Parse(run.Variables.Fill(line)) is { } action
             ? HitAgents.Find(action, tasks, run.Subject.Name, simulator)
             : null;
-        if (hit is { IsAnyShared: false })
+        if (hit?.Tasks < tasks)
+        {
+            run.Notes.Unverified.Add($"that it survives {tasks} lost tasks (only {hit.Tasks} ran)");
+        }
+        else if (hit is { IsAnyShared: false })
         {
             run.Notes.Unverified.Add("that it survives an agent with several tasks (none had two)");
         }
 
-        if (hit is { Extra: > 0 })
+        if (hit is { Count: > 1 })
         {
             NoteSubstitutes(line);
             line = Template.Escape(hit.Line);
-            run.Notes.Add($"the tasks were spread, so it hit {hit.Extra + 1} agents, "
-                + $"and added {hit.Extra}");
-            foreach (var turn in RunLines(step, [$"{Doubt.AddAgent} {hit.Extra}"]))
+            run.Notes.Add(
+                $"the tasks were spread, so it hit {hit.Count} agents, and added {hit.Spares}");
+        }
+
+        if (hit is { Spares: > 0 })
+        {
+            foreach (var turn in RunLines(step, [$"{Doubt.AddAgent} {hit.Spares}"]))
             {
                 yield return turn;
             }
@@ -264,9 +272,10 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             if (tasks is not [])
             {
                 var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";
-                var why = selector.Names is [var name, ..]
+                var isOver = tasks[0].Framework.ListedTasks.Any(selector.IsNamed);
+                var why = selector.Names is [var name, ..] && !isOver
                     ? $"none is named {ShortId.Words(name.Text)}"
-                    : "that job was over";
+                    : "that one was over";
                 run.Notes.Unverified.Add($"that it hit the same task ({why}, so it took {taken})");
             }
         }

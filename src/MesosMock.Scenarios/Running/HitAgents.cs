@@ -7,11 +7,18 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>The agents that a step with <c>together</c> hits. In the story one agent ran that many
 /// tasks, and the framework may have spread them this time.</summary>
 /// <param name="Line">The step's action for all these agents.</param>
-/// <param name="Extra">How many more agents than one it hits.</param>
-/// <param name="IsAnyShared">Whether one of them runs several of the framework's tasks.</param>
+/// <param name="Count">The number of agents.</param>
+/// <param name="Tasks">How many of the framework's tasks they run.</param>
+/// <param name="IsAnyShared">Whether one of them runs several of those.</param>
 /// <param name="HitsJob">Whether the action is about a job, which may be over soon.</param>
-internal sealed record HitAgents(string Line, int Extra, bool IsAnyShared, bool HitsJob)
+internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnyShared, bool HitsJob)
 {
+    /// <summary>How many new agents make up for the further ones. Jobs can take turns on any agent
+    /// that is left, and a new agent's offer might hide their bug.</summary>
+    public int Spares => HitsJob && LeavesAgent ? 0 : Count - 1;
+
+    private bool LeavesAgent { get; init; }
+
     /// <summary>Takes the selected agents, and then the fullest ones until they run enough tasks.
     /// </summary>
     /// <returns>Null if the action selects no agent.</returns>
@@ -25,7 +32,9 @@ internal sealed record HitAgents(string Line, int Extra, bool IsAnyShared, bool 
             return null;
         }
 
-        var others = simulator.AgentTable.All.Where(agent => agent.IsReachable).Except(agents);
+        // No new agent makes up for a lost volume.
+        var others = simulator.AgentTable.All.Except(agents)
+            .Where(agent => agent.IsReachable && !agent.Tasks.Any(TaskTraits.HasVolume));
         foreach (var agent in others.OrderByDescending(CountTasks).ToList())
         {
             var lacksTasks = agents.Sum(CountTasks) < tasksMin && CountTasks(agent) > 0;
@@ -41,9 +50,13 @@ internal sealed record HitAgents(string Line, int Extra, bool IsAnyShared, bool 
         var ids = agents.Select(agent => $"agent({SelectorMatcher.ShortIdOf(agent)})");
         return new(
             ActionFormatter.WithSelectors(action, ids),
-            Extra: agents.Count - 1,
+            agents.Count,
+            agents.Sum(CountTasks),
             IsAnyShared: agents.Exists(IsShared),
-            HitsJob: action.Selectors.Any(one => one.Find(TargetField.ElseJob) is not null));
+            HitsJob: action.Selectors.Any(one => one.Find(TargetField.ElseJob) is not null))
+        {
+            LeavesAgent = simulator.AgentTable.All.Except(agents).Any(agent => agent.IsOfferable),
+        };
 
         int CountTasks(Agent agent) =>
             TaskForecast.Living([agent]).Count(task => task.Framework.Info.Name == framework);
