@@ -18,6 +18,7 @@ internal abstract class FlawedClient(
     private bool _hasStream;
     private bool _isSubscribed;
     private bool _hasGivenUp;
+    private double _failsAt = Never;
     private int _acceptedCalls;
     private int _refusals;
     private int _leader = 1;
@@ -47,6 +48,7 @@ internal abstract class FlawedClient(
         }
 
         _unhandled = 0;
+        ExitIf(Now >= _failsAt);
         ExitIf(traits.HasFixedPort && master.HasNeighbours);
         ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
         ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
@@ -199,6 +201,13 @@ internal abstract class FlawedClient(
                 Decline = new() { OfferIds = [offer.Id], Filters = new() { RefuseSeconds = 0 } },
             });
         }
+    }
+
+    /// <summary>Subscribes no more, and exits with an error later.</summary>
+    protected void FailAfter(double seconds)
+    {
+        _hasGivenUp = true;
+        _failsAt = Now + seconds;
     }
 
     protected void ExitIf(bool isDue, int code = 1)

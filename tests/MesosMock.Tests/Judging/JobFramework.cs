@@ -19,6 +19,8 @@ public enum JobHabit
     KeepsReturned,
     StopsAtFailure,
     CrashesAtFailure,
+    KillsJobsWhenBack,
+    FailsAfterTeardown,
 
     // The habits from here on are correct designs.
     Periodic,
@@ -190,6 +192,10 @@ internal sealed class JobFramework(
         {
             Enqueue(jobs.Where(job => job.Finished.Count > 0));
         }
+        else if (Does(JobHabit.KillsJobsWhenBack))
+        {
+            _live.Keys.ToList().ForEach(Kill);
+        }
         else if (Does(JobHabit.CopiesWhenBack))
         {
             Enqueue(_live.Keys.SelectMany(id => Enumerable.Repeat(_launched[id], design.Copies)));
@@ -220,6 +226,12 @@ internal sealed class JobFramework(
         if (_stage + 1 < design.Stages.Length)
         {
             _stage++;
+        }
+        else if (Does(JobHabit.FailsAfterTeardown))
+        {
+            _hasStopped = true;
+            Send(CallType.Teardown);
+            FailAfter(seconds: 2);
         }
         else if (!Does(JobHabit.Periodic))
         {

@@ -43,6 +43,11 @@ public sealed class JobVerdictTests
             {
                 RunTime = 40,
             },
+        ["its jobs are killed as strays"] =
+            new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Weak WorkMissing", Retries)
+            {
+                RunTime = 40,
+            },
         ["many copies"] =
             new(new(JobHabit.CopiesWhenBack) { Copies = 3 }, Disconnect, "Fail"),
         ["each new job twice"] =
@@ -138,6 +143,22 @@ public sealed class JobVerdictTests
         Assert.True(
             $"{story.Verdict} {replay.Verdict}" == $"{expected} {expected}",
             $"{story.Verdict} {replay.Verdict} {story.End}\n{export}");
+    }
+
+    [Theory]
+    [InlineData(JobHabit.None, "Pass")]
+    [InlineData(JobHabit.FailsAfterTeardown, "Fail")]
+    public async Task An_export_waits_for_the_exit_code_that_follows_the_last_retry(
+        JobHabit habit, string expected)
+    {
+        var row = new Case(new() { Stages = [3] }, Fail, expected, Retries) { RunTime = 40 };
+        var run = row.Start();
+        run.Act(Fail, 60);
+
+        var changed = row with { Design = row.Design with { Habit = habit } };
+        var result = await HandRun.PlayAsync(run.Export(), changed.Design.ToTraits());
+
+        Assert.Equal(expected, $"{result.Verdict}");
     }
 
     [Fact]

@@ -27,6 +27,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private readonly Queue<Job> _twice = new();
     private readonly Queue<JobRepeat> _repeats = new();
     private readonly Dictionary<RepeatKind, JobRepeat> _firstUnprovoked = [];
+    private readonly List<JobLaunch> _killedWhenBack = [];
     private long _finishedJobs;
     private long _retriedJobs;
     private long _lostJobs;
@@ -58,6 +59,10 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     /// <summary>The lost jobs, the oldest loss first.</summary>
     public IEnumerable<Job> Lost => _lost;
+
+    /// <summary>The earlier launches that the framework has killed right after its last
+    /// subscription.</summary>
+    public IEnumerable<JobLaunch> KilledWhenBack => _killedWhenBack;
 
     /// <summary>The newest second runs, the oldest first.</summary>
     public IEnumerable<JobRepeat> Repeats => _repeats.Where(repeat => !IsAlike(repeat.First.Job));
@@ -124,6 +129,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     public void OnSubscribed(Instant now)
     {
         _stream++;
+        _killedWhenBack.Clear();
         _isJustBack = true;
         SubscribedAt = now;
         foreach (var launch in _live.Values.OrderBy(live => live.At).Take(JobIndex.DoubtedMax / 2))
@@ -384,7 +390,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         }
         else
         {
-            _killedTasks++;
+            OnKilled(launch, now);
         }
 
         launch.Task = null;
@@ -426,6 +432,16 @@ internal sealed class JobAccount(JobAccounts accounts)
             {
                 _twice.Dequeue();
             }
+        }
+    }
+
+    private void OnKilled(JobLaunch launch, Instant now)
+    {
+        _killedTasks++;
+        if (launch.Stream < _stream && IsRecent(SubscribedAt, now)
+            && _killedWhenBack.Count < JobsView.ListedMax)
+        {
+            _killedWhenBack.Add(launch);
         }
     }
 

@@ -27,6 +27,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private TimeSpan _watchLimit;
     private Instant _watchedUntil;
     private bool _awaitsRepeat;
+    private TimeSpan? _awaitsExitUntil;
 
     public JobAccount Account => simulator.Observers.Jobs.Of(presence.Framework);
 
@@ -51,7 +52,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
     /// does at its end belongs to the failure.</summary>
-    public bool IsWatching => _awaited is not null && Now < _watchesUntil;
+    public bool IsWatching =>
+        (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
     /// <summary>Whether the framework has left after a job reached what may be its retry limit.
     /// </summary>
@@ -154,9 +156,15 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <param name="expectation">What is expected of the framework.</param>
     /// <param name="tasks">Its present tasks.</param>
-    /// <param name="hasLeft">Whether it has left or exited.</param>
+    /// <param name="absence">Why it is not subscribed; null if it is.</param>
+    /// <param name="host">What is known of its process.</param>
     /// <param name="unhindered">The time since the last call in which it could retry.</param>
-    public void Update(Expectation expectation, TaskSurvey tasks, bool hasLeft, TimeSpan unhindered)
+    public void Update(
+        Expectation expectation,
+        TaskSurvey tasks,
+        Problem? absence,
+        HostFacts host,
+        TimeSpan unhindered)
     {
         if (expectation.AreAllTasksJobs)
         {
@@ -165,9 +173,14 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         _waited += unhindered;
         _design = expectation.Stated;
+        var hasLeft = absence is { IsExit: true };
         var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
+
+        // A batch job sends TEARDOWN before its exit code says whether its result is right.
+        var awaitsExit = hasLeft && host is { HasProcess: true, ExitCode: null };
+        _awaitsExitUntil = awaitsExit ? _awaitsExitUntil ?? (Now + _design.CalmTime) : null;
         Watch(hasLeft);
-        Weakness = null;
+        Weakness = FindAbandoned(rules);
         var ofLost = ExamineLost(rules);
         Problem = ExamineRepeats(rules) ?? ofLost ?? FindStartingRetry(tasks);
     }
@@ -227,6 +240,15 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         {
             _watchedUntil = simulator.Now;
         }
+    }
+
+    private Problem? FindAbandoned(JobRules rules)
+    {
+        var killed = Account.KilledWhenBack.FirstOrDefault(
+            launch => launch.EndedAt >= _since && rules.OfKilledWhenBack(launch) == Verdict.Weak);
+        return killed is null
+            ? null
+            : new(ProblemKind.WorkMissing, Name) { Tasks = [Account.NameOf(killed.Job)] };
     }
 
     private Problem? ExamineLost(JobRules rules)

@@ -54,6 +54,15 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
         return Design.RetriesJobs is true || hasStopped ? Verdict.Fail : Verdict.Weak;
     }
 
+    /// <summary>A framework that has forgotten its jobs kills them as strays, and goes on with
+    /// others. A time limit or a user's cancellation looks the same.</summary>
+    public Verdict OfKilledWhenBack(JobLaunch launch)
+    {
+        var hasGoneOn = Account.LaunchedAt >= Account.SubscribedAt;
+        var isLeftOut = launch.Job.Fate == JobFate.Killed && hasGoneOn;
+        return isLeftOut && Design.RetriesJobs is true ? Verdict.Weak : Verdict.Pass;
+    }
+
     /// <returns><see cref="Verdict.Open"/> while two runs go on, and one may yet be killed.
     /// </returns>
     public Verdict OfRepeat(JobRepeat repeat)

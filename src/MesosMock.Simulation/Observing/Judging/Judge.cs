@@ -194,7 +194,7 @@ internal sealed class Judge
             _kinds.FollowStatement();
         }
 
-        UpdateJobs(Refresh(HostFacts.Unknown));
+        UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
         _answers.Learn();
         _healthy.Poll(_presence, _tasks, copies: []);
         var before = Steady;
@@ -247,7 +247,7 @@ internal sealed class Judge
             absence = new(ProblemKind.ProcessEnded, Name) { Found = code, IsFinal = true };
         }
 
-        UpdateJobs(absence);
+        UpdateJobs(absence, host);
         HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
         Problem = HasAllowedExit ? Jobs.Harm : Examine(absence, host);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)
@@ -361,7 +361,7 @@ internal sealed class Judge
         return absence;
     }
 
-    private void UpdateJobs(Problem? absence)
+    private void UpdateJobs(Problem? absence, HostFacts host)
     {
         if (ExpectsWholeJob)
         {
@@ -373,7 +373,7 @@ internal sealed class Judge
         }
         else
         {
-            Jobs.Update(Expectation, _tasks, absence is { IsExit: true }, _recorder.Unhindered);
+            Jobs.Update(Expectation, _tasks, absence, host, _recorder.Unhindered);
         }
     }
 
