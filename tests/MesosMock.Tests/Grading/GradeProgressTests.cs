@@ -33,7 +33,7 @@ public sealed class GradeProgressTests : IDisposable
 
         progress.OnStart();
 
-        Assert.StartsWith("1 check will take about 3 min, or 2 min with", $"{_output}");
+        Assert.StartsWith("1 check will take about 4 min, or 2 min with", $"{_output}");
     }
 
     [Fact]

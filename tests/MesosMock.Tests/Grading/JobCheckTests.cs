@@ -13,6 +13,7 @@ public sealed class JobCheckTests
     [InlineData(Stated, "master-failover", "", "doubles", "twice", "the same work twice")]
     [InlineData(Stated, "scheduler-restart", "counter", "forgets-launches", "twice", "same work")]
     [InlineData(Stated, "scheduler-restart", "", "forgets-progress", "twice", "work-0 ran again")]
+    [InlineData(Stated, "scheduler-restart", "", "AcknowledgesBeforeSaving", "twice", "ran again")]
     [InlineData(Stated, "task-failed", "", "reruns", "pass", @"\d+ finished jobs ran again")]
     [InlineData(Stated, "task-failed", "", "reruns-forever", "pass", "3 finished jobs ran again")]
     [InlineData(Batch, "task-failed", "finite", "reruns", "pass", "6 finished jobs ran again")]

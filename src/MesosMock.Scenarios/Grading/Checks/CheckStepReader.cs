@@ -12,6 +12,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             ("no-jobs", facts => !facts.IsOfJobs),
             ("no-room", facts => !facts.Seen.HasSpareAgent),
             ("batch", facts => facts.Kind == FrameworkKind.Batch),
+            ("queue", facts => facts.Kind == FrameworkKind.Queue),
             ("waves", facts => facts.HasWaves),
             ("no-waves", facts => !facts.HasWaves),
             ("volumes", facts => facts.Seen.HasVolumes),
