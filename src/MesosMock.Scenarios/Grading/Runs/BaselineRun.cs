@@ -165,15 +165,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     /// <summary>Tries the opening of a check once, since each check would wait in vain.</summary>
     private async Task<bool> HasJobForCheckAsync(FrameworkFacts facts)
     {
-        if (plan.Checks.FirstOrDefault(one => one is { BreaksSomething: true, IsFromStart: false })
-            is not { } check)
-        {
-            return true;
-        }
-
         listener.OnObserving("testing whether the queue launches further jobs", TimeSpan.Zero);
         await StartAsync(bed, facts);
-        var opening = new CheckFile(check, facts, plan).Opening;
+        var opening = new CheckFile(CheckCatalogue.TaskFailed, facts, plan).Opening;
         return HasHeld(await bed.PlayAsync(new Assumptions { Kind = facts.Kind }, opening));
     }
 
