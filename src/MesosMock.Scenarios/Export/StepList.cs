@@ -386,7 +386,8 @@ internal sealed class StepList
         var mayShorten = (action.IsRepeated || _followsPreparation) && !keepsJobTimes;
 
         // A job may be over soon.
-        var isOfJob = action.IsRepeated && step is { AwaitsJob: true, Targets: [_] };
+        var isOfJob = action.IsRepeated
+            && step is { Targets: [{ IsService: false }] } or { AwaitsJob: true, Targets: [_] };
         var settling = isOfJob ? TimeSpan.Zero : SettlingTime;
         return mayShorten ? ends.Max() + settling - End : null;
     }

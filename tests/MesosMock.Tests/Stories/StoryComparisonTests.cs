@@ -98,6 +98,27 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
+    public async Task An_export_hits_the_retry_of_a_job_beside_services_before_it_can_finish()
+    {
+        const string File = """
+            step = [{ wait = 'steady' }]
+            [cluster]
+            like_mesos = true
+            mesos.agent_count = 5
+            emulation.task_state.ratio_task_failed = 1
+            task_rule = [{ match = 'task(work-1)', run_for = '20s' }]
+            """;
+        var scenario = ScenarioReader.Read("a.toml", File, ScenarioOverrides.None).Scenario;
+        var traits = new FrameworkTraits { FailuresMax = 2, Backoff = _ => 1 };
+        var text = new HandRun(traits, scenario!.Server, seconds: 120).ExportFailed();
+
+        var result = await HandRun.PlayAsync(text, traits);
+
+        Assert.Matches("""after = "\d(\.\d)?s", when = .*tasks force""", text);
+        Assert.Equal(Verdict.Weak, result.Verdict);
+    }
+
+    [Fact]
     public async Task An_export_repeats_the_earlier_failures_that_a_retry_limit_has_counted()
     {
         var traits = new FrameworkTraits { FailuresMax = 3 };
