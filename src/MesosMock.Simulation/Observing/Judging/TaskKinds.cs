@@ -64,12 +64,14 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
         Expectation.Stated.Replicas is not null && !Framework.Tasks.Any(Finished.IsService);
 
     /// <summary>While the judge learns, it gives tasks with a run time the benefit of the doubt,
-    /// unless the framework has tasks of both kinds.</summary>
+    /// unless the framework has tasks of both kinds, or other tasks are its stated replicas.
+    /// </summary>
     public void Learn(bool ignoresJobs)
     {
         var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
         var isMixed = Framework.Tasks.Any(Finished.IsService)
-            && allTasks.Any(task => task.Plan is not null && !Finished.IsService(task));
+            && (Expectation.Stated.Replicas is not null
+                || allTasks.Any(task => task.Plan is not null && !Finished.IsService(task)));
         TakesJobsAsServices = !ignoresJobs && !isMixed && Expectation.MayTakeJobsAsServices;
     }
 
