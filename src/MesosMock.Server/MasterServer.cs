@@ -17,6 +17,7 @@ public sealed class MasterServer : IAsyncDisposable
 
     private readonly WebServers _web;
     private readonly EndpointServices _services;
+    private readonly ClusterConsole _console;
     private readonly CommandLog? _log;
     private readonly CancellationTokenSource _stopping;
     private readonly ZooKeeperGroup? _zooKeeper;
@@ -35,7 +36,7 @@ public sealed class MasterServer : IAsyncDisposable
         _services = services;
         _log = log;
         _stopping = stopping;
-        Console = new ClusterConsole(services.Loop);
+        _console = new ClusterConsole(services.Loop);
         if (services.Options.ZooKeeper is not null)
         {
             _zooKeeper = new(services.Options, services.Streams.Time, services.Logger);
@@ -72,7 +73,7 @@ public sealed class MasterServer : IAsyncDisposable
     public Task<Exception> Fault => _services.Streams.Fault.Task;
 
     /// <summary>Gives a console access to the cluster.</summary>
-    public IClusterConsole Console { get; }
+    public IClusterConsole Console => _console;
 
     /// <summary>The calls and events that went over the wire.</summary>
     public IClusterTraffic Traffic => _services.Traffic;
@@ -200,6 +201,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Reads the cluster's state in a separate turn of the loop.</summary>
     /// <param name="read">Must be quick, and change nothing in the cluster.</param>
     internal ValueTask<T> ReadAsync<T>(Func<Cluster, T> read) => _services.Loop.ReadAsync(read);
+
+    /// <summary>Applies a command in order with the actions of <see cref="Console"/>.</summary>
+    internal void Apply(Command command, Action<CallReply> take) => _console.Apply(command, take);
 
     /// <summary>Takes a snapshot of the cluster.</summary>
     internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();

@@ -270,6 +270,9 @@ public sealed class Cluster
             case Command.ShortenOutages { By: var span }:
                 OutageTimers.Shorten(span, _simulator);
                 break;
+            case Command.SteerOffers steer:
+                _simulator.Allocator.Steering.Apply(steer);
+                break;
             case Command.ExecutorStreamClosed { StreamId: var id }:
                 _simulator.RealTasks?.Calls.FindByStream(id)?.OnStreamClosed();
                 break;

@@ -222,6 +222,10 @@ public abstract record Command
     /// <see cref="OutageTimers"/>.</summary>
     internal sealed record ShortenOutages(TimeSpan By) : Command;
 
+    /// <summary>A scenario limits the offers; see <see cref="SteeredOffers"/>.</summary>
+    /// <param name="Agents">The indexes of the agents that are offered; null for all.</param>
+    internal sealed record SteerOffers(IReadOnlyList<int>? Agents) : Command;
+
     // The commands below change agents without an action or an operator call. They are for drivers
     // of the simulator, such as a fuzzer.
 

@@ -21,8 +21,10 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
         Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
 
-    public void Act(string line, Action<CallReply> take) =>
-        Post(() => loop.PostAsync(new Command.Act(line)), take);
+    public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
+
+    public void Apply(Command command, Action<CallReply> take) =>
+        Post(() => loop.PostAsync(command), take);
 
     public void ReadOutput(TaskView task, Action<TaskOutput?> take) =>
         Post(() => ReadOutputAsync(task), take);

@@ -32,6 +32,7 @@ namespace MesosMock.Server.Recording;
 [JsonSerializable(typeof(Command.StartAgent))]
 [JsonSerializable(typeof(Command.SignalAgent))]
 [JsonSerializable(typeof(Command.ShortenOutages))]
+[JsonSerializable(typeof(Command.SteerOffers))]
 [JsonSerializable(typeof(Effect.EndExecutorStream))]
 [JsonSerializable(typeof(Effect.StartProcess))]
 [JsonSerializable(typeof(Effect.SignalProcess))]

@@ -57,6 +57,12 @@ internal static class CommandEntries
             Type = "skip of idle time",
             Detail = $"the outage is {SpanText.Rough(span)} shorter",
         },
+        Command.SteerOffers { Agents: var agents } => new()
+        {
+            Kind = JournalKind.Operator,
+            Type = "placement",
+            Detail = $"offers {(agents is null ? "all agents" : Counts.Of(agents.Count, "agent"))}",
+        },
         Command.StartAgent start => OfStandIn(start.Listener, "start"),
         Command.SignalAgent(var listener, var signal) =>
             OfStandIn(listener, $"{signal}".ToLowerInvariant()),

@@ -32,7 +32,9 @@ internal sealed class TaskSuccession(Framework framework)
 
     // What the newest prepared task replaces; null for nothing.
     private Match? _prepared;
-    private int _replicas;
+
+    /// <summary>How many pieces of work the framework has begun.</summary>
+    public int Begun { get; private set; }
 
     /// <summary>The tasks that ended against the framework's will and have no replacement, the
     /// oldest first.</summary>
@@ -79,7 +81,7 @@ internal sealed class TaskSuccession(Framework framework)
     {
         var mayReplace = _waiting.Count > 0 || _guesses.Count > 0;
         _prepared = mayReplace ? FindBySign(task) ?? Guess(task) : null;
-        task.Replica = _prepared?.Old.Task.Replica ?? (_replicas + 1);
+        task.Replica = _prepared?.Old.Task.Replica ?? (Begun + 1);
         if (_prepared is { Old.Task: var old } match)
         {
             task.Replaces = new(old.Id, old.Subject, match.Sign is not null, match.IsAmbiguous);
@@ -91,7 +93,7 @@ internal sealed class TaskSuccession(Framework framework)
     {
         if (_prepared is not { Old.Task: var old } match)
         {
-            _replicas++;
+            Begun++;
             return;
         }
 
@@ -287,8 +289,8 @@ internal sealed class TaskSuccession(Framework framework)
             _guesses.RemoveAt(place);
             _doubted.Remove(old.Task);
             framework.Replicas.OnChange(task);
-            _replicas++;
-            task.Replica = _replicas;
+            Begun++;
+            task.Replica = Begun;
             task.Replaces = null;
         }
     }

@@ -12,6 +12,8 @@ internal abstract class Allocator(Simulator simulator)
 
     public OfferPolicy Policy { get; } = new(simulator);
 
+    public SteeredOffers Steering { get; } = new(simulator);
+
     public Instant NextRun => _cycle.Due;
 
     protected Simulator Simulator { get; } = simulator;
@@ -278,7 +280,8 @@ internal abstract class Allocator(Simulator simulator)
     public NoOfferCause? FindCause(RoleSubscription subscription, Agent agent) =>
         Policy.FindCause(agent)
         ?? Eligibility.FindCause(subscription, agent, Simulator)
-        ?? Eligibility.FindCause(subscription);
+        ?? Eligibility.FindCause(subscription)
+        ?? (Steering.Withholds(subscription.Framework, agent) ? NoOfferCause.Withheld : null);
 
     /// <summary>Decides whether to offer an agent to a framework's role, by all criteria except
     /// quota.</summary>

@@ -32,6 +32,10 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         NoOfferCause.Draining => OfAgent(
             agent.Drain is { IsComplete: true } ? "drained" : "draining", "agents reactivate"),
         NoOfferCause.Deactivated => OfAgent("deactivated", "agents reactivate"),
+        NoOfferCause.Withheld when !agent.IsWithheld => new(
+            "withheld",
+            $"{_id} is withheld, so that tasks share an agent",
+            "the scenario offers it again at its step with placement"),
         NoOfferCause.Withheld => OfAgent("withheld", "offers release"),
         NoOfferCause.AwaitingAgents => new(
             "awaits agents",
