@@ -54,7 +54,7 @@ internal static class PinnedTargets
     private static string SelectorOf(TaskIdentity task)
     {
         var own = Selector.Of(task.Selector);
-        var running = new FieldCondition(TargetField.State, Key: null, [new Glob("RUNNING")]);
+        var running = FieldCondition.Of(TargetField.State, "RUNNING");
         return new Selector(own.Kind, own.Names, own.Fields.Add(running)).ToStringWithParentheses();
     }
 }

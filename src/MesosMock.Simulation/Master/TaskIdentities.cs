@@ -88,9 +88,6 @@ internal sealed partial class TaskIdentities(Simulator simulator)
 
     private static bool MaySelect(string text) => text.Length > 0 && Glob.FindProblem(text) is null;
 
-    private static FieldCondition Field(TargetField field, string value) =>
-        new(field, Key: null, [new Glob(value)]);
-
     /// <summary>The place of a task among the replicas, from 1. A replica that is over has kept no
     /// place, and gets the one that it would have.</summary>
     private static string PlaceOf(ClusterTask task, IEnumerable<ClusterTask> replicas) =>
@@ -153,16 +150,17 @@ internal sealed partial class TaskIdentities(Simulator simulator)
             List<FieldCondition> fields = [];
             var name = ChooseName(task, [.. byName[task.Info.Name]], fields);
             var order = name is null ? TargetField.Replica : TargetField.ElseReplica;
-            fields.Add(Field(order, PlaceOf(task, bySize[task.Size])));
+            fields.Add(FieldCondition.Of(order, PlaceOf(task, bySize[task.Size])));
             if (bySize.Count > 1)
             {
-                fields.Add(Field(TargetField.Cpus, SelectorMatcher.TextOf(task.Size.Cpus)));
-                fields.Add(Field(TargetField.Mem, SelectorMatcher.TextOf(task.Size.Mem)));
+                var size = task.Size;
+                fields.Add(FieldCondition.Of(TargetField.Cpus, SelectorMatcher.TextOf(size.Cpus)));
+                fields.Add(FieldCondition.Of(TargetField.Mem, SelectorMatcher.TextOf(size.Mem)));
             }
 
             if (hasOtherFrameworks && MaySelect(tasks.Key.Info.Name))
             {
-                fields.Add(Field(TargetField.Framework, tasks.Key.Info.Name));
+                fields.Add(FieldCondition.Of(TargetField.Framework, tasks.Key.Info.Name));
             }
 
             Glob[] globs = name is null ? [] : [new(name)];
@@ -217,7 +215,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
             return null;
         }
 
-        fields.Add(Field(TargetField.Replica, PlaceOf(task, sameName)));
+        fields.Add(FieldCondition.Of(TargetField.Replica, PlaceOf(task, sameName)));
         return name;
     }
 

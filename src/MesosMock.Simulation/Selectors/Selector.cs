@@ -232,4 +232,8 @@ public sealed class Selector
 /// <param name="Field">The field.</param>
 /// <param name="Key">The key of a label or the name of an attribute; else null.</param>
 /// <param name="Globs">The patterns; one match is enough.</param>
-internal sealed record FieldCondition(TargetField Field, string? Key, ImmutableArray<Glob> Globs);
+internal sealed record FieldCondition(TargetField Field, string? Key, ImmutableArray<Glob> Globs)
+{
+    public static FieldCondition Of(TargetField field, params string[] patterns) =>
+        new(field, Key: null, [.. patterns.Select(pattern => new Glob(pattern))]);
+}
