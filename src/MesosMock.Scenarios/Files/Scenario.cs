@@ -131,6 +131,9 @@ internal sealed record Step(Verb Verb)
     /// </summary>
     public int? Together { get; init; }
 
+    /// <summary>How two of those tasks come to share an agent; null if they need not.</summary>
+    public Placement? Placement { get; init; }
+
     /// <summary>The expression that must hold before a <c>crash</c> step watches for its crash
     /// point; null for none.</summary>
     public string? Following { get; init; }
@@ -180,4 +183,13 @@ internal sealed record Step(Verb Verb)
     /// <summary>The line that stands for an action <c>scheduler restart</c>.</summary>
     public static string RestartFor(ParsedAction action) =>
         SchedulerActions.RestartOf(action) == SchedulerChange.Restart ? Restart : GentleRestart;
+}
+
+/// <summary>Where the tasks of a story ran when an agent with several of them failed.</summary>
+/// <param name="Agents">The short ids or host names of their agents.</param>
+/// <param name="FromJob">The number of the first piece of work that is kept on those.</param>
+internal sealed record Placement(IReadOnlyList<string> Agents, int FromJob)
+{
+    public const string AgentsKey = "agents";
+    public const string FromJobKey = "from_job";
 }

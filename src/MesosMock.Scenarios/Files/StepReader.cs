@@ -9,6 +9,7 @@ internal sealed class StepReader(
     ScenarioFile file, bool hasLinter, bool isLearned, FrameworkDesign design)
 {
     public const string TogetherKey = "together";
+    public const string PlacementKey = "placement";
 
     private const string StepKey = "step";
     private const string CountStart = "count(";
@@ -25,7 +26,8 @@ internal sealed class StepReader(
     [
         ("do",
         [
-            "when", "every", "times", "within", "down", "optional", TogetherKey, .. ForExpressions,
+            "when", "every", "times", "within", "down", "optional", TogetherKey, PlacementKey,
+            .. ForExpressions,
         ]),
         ("wait", ["within", "hold", .. ForExpressions]),
         ("need", ["within", .. ForExpressions]),
@@ -48,6 +50,10 @@ internal sealed class StepReader(
     private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
     private static readonly OptionType<int> Rounds = OptionTypes.Integer(1, 1_000_000);
     private static readonly OptionType<int> SeveralTasks = OptionTypes.Integer(2, 1_000_000);
+    private static readonly OptionType<int> JobNumber = OptionTypes.Integer(1, int.MaxValue);
+
+    private static readonly OptionType<IReadOnlyList<string>> AgentNames =
+        OptionTypes.List(Word, "a list of agents, such as [\"S0\", \"S1\"]");
 
     private static readonly OptionType<Verdict> Otherwise =
         OptionTypes.Choice(("fail", Verdict.Fail), ("weak", Verdict.Weak));
@@ -221,6 +227,8 @@ internal sealed class StepReader(
             {
                 _ when !own.Contains(key) =>
                     $"{key} does not go with {verb}; it is for {ListVerbsWith(key)}",
+                PlacementKey when table.Find(TogetherKey) is null => "placement needs together",
+                "within" when table.Find(PlacementKey) is not null => null,
                 "within" or "since" or "because" when isDoWithoutWhen =>
                     $"{key} needs a when in a step with do",
                 "times" when table.Find("every") is null => "times needs every",
@@ -275,17 +283,48 @@ internal sealed class StepReader(
         }
 
         var action = step is { Lines: [var line], Every: null }
-            ? ActionLines.Parse(Template.Fill(line, ValueOf))?.Action
+            ? ActionLines.Parse(Template.Fill(line, ValueOf))
             : null;
-        if (action?.Info.Role != ActionRole.AgentFailure)
+        if (action?.Action.Info.Role != ActionRole.AgentFailure)
         {
             table.Report(
                 TogetherKey, "together needs one failure of an agent, such as agents kill");
         }
+        else if (action.Arguments.Given.Contains(ActionNames.Mode.Name))
+        {
+            table.Report(TogetherKey, "together chooses the agents, so it does not go with --mode");
+        }
 
-        return step with { Together = tasks };
+        return step with { Together = tasks, Placement = ReadPlacement(table, step) };
 
         string ValueOf(string name) => file.Variables.GetValueOrDefault(name, Template.SampleValue);
+    }
+
+    private Placement? ReadPlacement(ScenarioTable parent, Step step)
+    {
+        if (parent.Table(PlacementKey) is not { } given)
+        {
+            return null;
+        }
+
+        var table = new ScenarioTable(file, given, $"step {step.Number}: {PlacementKey}: ");
+        if (table.RefuseOthersThan([Placement.AgentsKey, Placement.FromJobKey]))
+        {
+            table.Require(Placement.AgentsKey, AgentNames);
+        }
+
+        var fromJob = table.TryRead(Placement.FromJobKey, JobNumber, out var number) ? number : 1;
+        if (!table.TryRead(Placement.AgentsKey, AgentNames, out var agents))
+        {
+            return null;
+        }
+
+        if (agents is [])
+        {
+            table.Report(Placement.AgentsKey, "agents needs at least one agent");
+        }
+
+        return new(agents, fromJob);
     }
 
     private Step ReadCrash(ScenarioTable table, Step step)

@@ -6,9 +6,6 @@ namespace MesosMock.Scenarios.Running;
 /// <c>yield</c> lasts until the next turn.</summary>
 internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 {
-    // The time in which a framework answers the offer of a new agent.
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(2);
-
     // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
@@ -22,7 +19,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
         var lines = step.Together is { } tasks
-            ? FailTogether(step, tasks)
+            ? new JointFailures(run, this).Play(step, tasks)
             : RunLines(step, step.Lines);
         foreach (var turn in condition.Concat(variables).Concat(lines))
         {
@@ -116,54 +113,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
     }
 
-    /// <summary>Fails as many agents as it takes to hit a number of tasks. New agents first make up
-    /// for all but one, so that the framework keeps the room that it had in the story.</summary>
-    private IEnumerable<bool> FailTogether(Step step, int tasks)
-    {
-        var simulator = run.Cluster.Simulator;
-        var line = step.Lines[0];
-        var hit = ActionLines.Parse(run.Variables.Fill(line)) is { } action
-            ? HitAgents.Find(action, tasks, run.Subject.Name, simulator)
-            : null;
-        if (hit?.Tasks < tasks)
-        {
-            run.Notes.Unverified.Add($"that it survives {tasks} lost tasks (only {hit.Tasks} ran)");
-        }
-        else if (hit is { IsAnyShared: false })
-        {
-            run.Notes.Unverified.Add("that it survives an agent with several tasks (none had two)");
-        }
-
-        if (hit is { Count: > 1 })
-        {
-            NoteSubstitutes(line);
-            line = Template.Escape(hit.Line);
-            run.Notes.Add(
-                $"the tasks were spread, so it hit {hit.Count} agents, and added {hit.Spares}");
-        }
-
-        if (hit is { Spares: > 0 })
-        {
-            foreach (var turn in RunLines(step, [$"{Doubt.AddAgent} {hit.Spares}"]))
-            {
-                yield return turn;
-            }
-
-            // An offer that came after the failure would help a framework that sends no REVIVE.
-            var offeredAt = run.Cluster.Now + simulator.Options.AllocationInterval + AnswerTime;
-            while (!hit.HitsJob && !run.IsOver && run.Cluster.Now < offeredAt)
-            {
-                yield return true;
-            }
-        }
-
-        foreach (var turn in RunLines(step, [line]))
-        {
-            yield return turn;
-        }
-    }
-
-    private IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
+    public IEnumerable<bool> RunLines(Step step, IEnumerable<string> lines)
     {
         var before = run.Journal.Last;
         run.FirstDo ??= before;
@@ -210,6 +160,31 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
     }
 
+    /// <summary>Notes the selectors of a line that find their task only by its order.</summary>
+    public void NoteSubstitutes(string line)
+    {
+        if (ActionLines.Parse(run.Variables.Fill(line)) is not { } parsed)
+        {
+            return;
+        }
+
+        var target = parsed.Action is AddFault ? parsed.Arguments.Text("target") : null;
+        var ofFault = Selector.TryParse(target ?? "", out var valid, out _) ? valid : null;
+        foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
+        {
+            var tasks = run.Cluster.Simulator.ActionTargets.Substitutes(selector).ToList();
+            if (tasks is not [])
+            {
+                var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";
+                var isOver = tasks[0].Framework.ListedTasks.Any(selector.IsNamed);
+                var why = selector.Names is [var name, ..] && !isOver
+                    ? $"none is named {ShortId.Words(name.Text)}"
+                    : "that one was over";
+                run.Notes.Unverified.Add($"that it hit the same task ({why}, so it took {taken})");
+            }
+        }
+    }
+
     /// <summary>Runs the repetitions of a step with <c>every</c>, after its first round.</summary>
     private IEnumerable<bool> PlayLaterRounds(Step step, DurationDistribution every, Instant due)
     {
@@ -253,31 +228,6 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             }
 
             run.Results.NoteRounds(step, round, refused, reason);
-        }
-    }
-
-    /// <summary>Notes the selectors of a line that find their task only by its order.</summary>
-    private void NoteSubstitutes(string line)
-    {
-        if (ActionLines.Parse(run.Variables.Fill(line)) is not { } parsed)
-        {
-            return;
-        }
-
-        var target = parsed.Action is AddFault ? parsed.Arguments.Text("target") : null;
-        var ofFault = Selector.TryParse(target ?? "", out var valid, out _) ? valid : null;
-        foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
-        {
-            var tasks = run.Cluster.Simulator.ActionTargets.Substitutes(selector).ToList();
-            if (tasks is not [])
-            {
-                var taken = tasks is [var only] ? ShortId.Words(only.Id.Value) : "another";
-                var isOver = tasks[0].Framework.ListedTasks.Any(selector.IsNamed);
-                var why = selector.Names is [var name, ..] && !isOver
-                    ? $"none is named {ShortId.Words(name.Text)}"
-                    : "that one was over";
-                run.Notes.Unverified.Add($"that it hit the same task ({why}, so it took {taken})");
-            }
         }
     }
 

@@ -1,3 +1,5 @@
+using MesosMock.Simulation;
+
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The services that a scenario needs outside the cluster's loop, such as process control.
@@ -26,6 +28,9 @@ internal interface IScenarioHost
 
     /// <summary>Runs a line of the action language, or <c>work</c>.</summary>
     Task<LineOutcome> DoAsync(string line);
+
+    /// <summary>Changes the cluster without an action, and so without a story.</summary>
+    Task ApplyAsync(Command command);
 
     /// <summary>Kills or pauses the framework's process before the master's pending reply can reach
     /// it. A gentle stop sends SIGTERM, so the process may still make calls.</summary>

@@ -118,7 +118,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
-        _run.End(CompareWithStory());
+        _run.End(_run.Shortfall ?? CompareWithStory());
     }
 
     /// <returns>Why a pass would not be about the scenario's story; null if it would.</returns>

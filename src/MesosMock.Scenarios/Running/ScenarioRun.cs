@@ -32,6 +32,11 @@ internal sealed class ScenarioRun(
 
     public UserStops Stops { get; } = new();
 
+    public OfferSteering Steering => field ??= new(this);
+
+    /// <summary>Why the run cannot pass, although it may still fail; null if it can.</summary>
+    public string? Shortfall { get; set; }
+
     public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
 
     public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
@@ -105,6 +110,7 @@ internal sealed class ScenarioRun(
         Now = now - _origin.Value - Stops.Total;
         Process.Advance(Now);
         Subject.Observe(Host.IsStopped, Stops.IsStopped);
+        Steering.Advance();
     }
 
     /// <summary>Detects whether a watching user has paused the cluster to inspect it.</summary>
@@ -195,6 +201,7 @@ internal sealed class ScenarioRun(
     public void End(string? abortReason = null)
     {
         _ = Process.ContinueAsync(); // the host awaits it
+        Steering.OfferAll();
         if (IsOver)
         {
             return;

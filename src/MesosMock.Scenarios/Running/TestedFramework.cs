@@ -48,6 +48,11 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <inheritdoc cref="SeenFramework.Jobs"/>
     public JobsView? Jobs => _judge?.Jobs.Account.View;
 
+    /// <inheritdoc cref="TaskSuccession.Begun"/>
+    public int BegunWork => Record?.Succession.Begun ?? 0;
+
+    public IEnumerable<Simulation.Master.Offer> Offers => Record?.Offers.AsEnumerable() ?? [];
+
     public KnownWork? KnownWork => _judge?.Steady?.Known;
 
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>

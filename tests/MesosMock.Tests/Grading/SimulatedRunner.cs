@@ -133,6 +133,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
     }
 
+    public Task ApplyAsync(Command command) => Task.FromResult(_cluster.Apply(command));
+
     public string? Stop(bool isPause, bool isGentle = false)
     {
         _isTerminating |= isGentle && !_isKilled && ExitCode is null;

@@ -50,6 +50,8 @@ internal sealed class TestHost : IScenarioHost
             : new LineOutcome(null, reply.Body));
     }
 
+    public Task ApplyAsync(Command command) => Task.FromResult(World.Cluster.Apply(command));
+
     public string? Stop(bool isPause, bool isGentle)
     {
         IsStopped = true;

@@ -80,6 +80,11 @@ public sealed class PlacementLawTests
     [InlineData("do = 'master failover', together = 2", "needs one failure of an agent")]
     [InlineData("do = ['agents kill all', 'heal'], together = 2", "needs one failure of an agent")]
     [InlineData("do = 'agents kill agent({agent})', together = 1", "together")]
+    [InlineData("do = 'agents kill all --mode one', together = 2", "does not go with --mode")]
+    [InlineData("do = 'agents kill all', placement.agents = ['S0']", "placement needs together")]
+    [InlineData("do = 'agents kill all', together = 2, placement.agents = []", "at least one")]
+    [InlineData("do = 'agents kill all', together = 2, placement.agent = ['S0']", "did you mean")]
+    [InlineData("do = 'agents kill all', together = 2, placement.from_job = 2", "agents")]
     public void A_wrong_number_or_action_for_together_is_refused(string step, string hint)
     {
         var loaded =
