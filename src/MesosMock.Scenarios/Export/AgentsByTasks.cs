@@ -49,9 +49,13 @@ internal sealed class AgentsByTasks
         }
     }
 
-    /// <summary>Whether a story has shown harm, which may have needed several tasks to fail.
+    /// <summary>Whether harm has followed a step, which may have needed two tasks on one agent. Of
+    /// the many failures of a fault, the last one counts, and those whose work is not mended.
     /// </summary>
-    public static bool HasProblem(ActionStory? story) => FindProblem(story) is not null;
+    public static bool IsBlamed(WrittenStep step, ActionStory? story) =>
+        story is not null && FindProblem(story) is not null
+        && (step.Action is { IsRepeated: false } or { Story: not null }
+            || step.Targets.Any(task => story.OpenTasks.Contains(task.Id)));
 
     /// <summary>The failure that a repair of its agent ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -82,9 +86,13 @@ internal sealed class AgentsByTasks
     public int? CountTogether(WrittenStep step, ActionStory? story)
     {
         var tasks = step.Action.Facts.Tasks;
-        var count = step.Targets.Any(_start.Jobs.IsJob) && HasProblem(story)
-            ? tasks.Count
-            : tasks.Count(task => !_start.Jobs.IsJob(task));
+        var count = tasks.Count(task => !_start.Jobs.IsJob(task));
+        if (IsBlamed(step, story))
+        {
+            var withJobs = step.AwaitsJob ? tasks.Count : Math.Min(tasks.Count, 2);
+            count = Math.Max(count, withJobs);
+        }
+
         return FailsOneAgent(step.Action) && count > 1 ? count : null;
     }
 
@@ -109,8 +117,7 @@ internal sealed class AgentsByTasks
 
         // Any job of the agent may have made the framework exit.
         var isExit = FindProblem(story) is { Damage: Damage.Dead };
-        var mayNameJobs = FailsOneAgent(action) && !_start.TakesEarlyJob;
-        var jobs = tasks.FindAll(task => mayNameJobs && (isExit || IsNamed(task)));
+        var jobs = tasks.FindAll(task => FailsOneAgent(action) && (isExit || IsNamed(task)));
         var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
 
         // Only a step with "together" makes up for the agents that it hits.

@@ -9,6 +9,10 @@ internal sealed class LastingNames
 {
     private const string Target = "target";
 
+    private static readonly FieldCondition AnyState = StateOf("*");
+    private static readonly FieldCondition Starting = StateOf("STAGING", "STARTING");
+    private static readonly FieldCondition Running = StateOf("RUNNING");
+
     // This marker replaces its variable until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
     private readonly AgentsByTasks _agents;
@@ -51,9 +55,6 @@ internal sealed class LastingNames
 
     private string? Framework => Tested?.Info.Name;
 
-    public static FieldCondition Field(TargetField field, params string[] values) =>
-        new(field, Key: null, [.. values.Select(value => new Glob(value))]);
-
     /// <summary>Sets a step's action line, and anything else that its targets need.</summary>
     /// <param name="step">The step.</param>
     /// <param name="story">The action's story; null if it is not known.</param>
@@ -66,7 +67,12 @@ internal sealed class LastingNames
         var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
         var pinned = mayPin ? SelectTasks(tasks, found) : [];
         step.Targets = mayPin ? tasks : [];
-        step.Together = pinned is [] || found.AreVague ? null : _agents.CountTogether(step, story);
+        step.Together = pinned is [] ? null : _agents.CountTogether(step, story);
+        if (step.Together is not null && Tested is not null && AgentsByTasks.IsBlamed(step, story))
+        {
+            step.Placement = PastPlacement.Of(step.Action, Tested, _start.Jobs, AgentOf);
+        }
+
         var selectors = pinned is [] || parsed.Selectors is []
             ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
             : pinned;
@@ -104,6 +110,9 @@ internal sealed class LastingNames
         }
     }
 
+    private static FieldCondition StateOf(params string[] states) =>
+        FieldCondition.Of(TargetField.State, states);
+
     private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
         framework.UnregisteredAt < time || framework.DisconnectedAt < time;
 
@@ -125,7 +134,7 @@ internal sealed class LastingNames
         {
             var names = selector.Find(TargetField.Replica) is null ? [] : selector.Names;
             var fields = selector.Fields.Select(field =>
-                TargetFields.IsOrder(field.Field) ? Field(field.Field, "1") : field);
+                TargetFields.IsOrder(field.Field) ? FieldCondition.Of(field.Field, "1") : field);
             return $"{new Selector(selector.Kind, names, [.. fields])}";
         }
     }
@@ -208,11 +217,11 @@ internal sealed class LastingNames
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
         if (action.HitsStart)
         {
-            AwaitStart(With(selector, Field(TargetField.State, "STAGING", "STARTING")), found);
+            AwaitStart(With(selector, Starting), found);
         }
         else if (wasLaunchedLater || !_start.AwaitsSteady || action.IsRepeated)
         {
-            var running = With(selector, Field(TargetField.State, "RUNNING"));
+            var running = With(selector, Running);
             found.Await(TextOf(task.HasRun ? running : selector));
         }
 
@@ -243,15 +252,7 @@ internal sealed class LastingNames
             return selector;
         }
 
-        if (_start.TakesEarlyJob)
-        {
-            found.MarkVague($"job {task.Id} came late in endless work, so any like it is taken");
-        }
-
-        var state = action.HitsStart
-            ? Field(TargetField.State, "STAGING", "STARTING")
-            : Field(TargetField.State, "RUNNING");
-        selector = AwaitJob(With(selector, state), found);
+        selector = AwaitJob(With(selector, action.HitsStart ? Starting : Running), found);
         if (own.Names is [{ IsOpen: false }] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
         {
             // No job stands in for this one while the run has names of the story.
@@ -263,7 +264,7 @@ internal sealed class LastingNames
         static string CountOf(params IEnumerable<string> names)
         {
             Glob[] globs = [.. names.Select(name => new Glob(name))];
-            var ever = new Selector(TargetKind.Task, [.. globs], [Field(TargetField.State, "*")]);
+            var ever = new Selector(TargetKind.Task, [.. globs], [AnyState]);
             return $"count({TextOf(ever)})";
         }
     }

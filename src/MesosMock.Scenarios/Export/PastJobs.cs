@@ -1,7 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Selectors;
-using static MesosMock.Scenarios.Export.LastingNames;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -65,15 +64,7 @@ internal sealed class PastJobs
             .Any(other => other.Info.Name == task.Name && other.Replica != task.Replica);
         Glob[] name = mayLast ? [new(task.Name)] : [];
         var pattern = NamePattern.Of(task.Name);
-        if (_start.TakesEarlyJob)
-        {
-            FieldCondition[] like = mayLast && isShared
-                ? []
-                : [Field(TargetField.Name, pattern), Field(TargetField.ElseReplica, "*")];
-            return new(TargetKind.Task, [.. name], [.. like, .. owner]);
-        }
-
-        var number = Field(TargetField.ElseJob, $"{Math.Max(1, task.Replica)}");
+        var number = FieldCondition.Of(TargetField.ElseJob, $"{Math.Max(1, task.Replica)}");
         if (!isShared)
         {
             return new(TargetKind.Task, [.. name], [number, .. owner]);
@@ -87,7 +78,7 @@ internal sealed class PastJobs
 
         // A shared name without a number is that of a stage, or of a periodic job.
         var tellsApart = mayLast && pattern == task.Name && _byPattern.Count > 1;
-        FieldCondition[] stage = tellsApart ? [Field(TargetField.Name, task.Name)] : [];
+        FieldCondition[] stage = tellsApart ? [FieldCondition.Of(TargetField.Name, task.Name)] : [];
         return new(TargetKind.Task, [], [number, .. stage, .. owner]);
     }
 
@@ -97,7 +88,7 @@ internal sealed class PastJobs
     {
         var pattern = NamePattern.Of(task.Name);
         var mayCountLaunches = pattern.Count('*') > 1 && TasksLike(task).Any(MayBeRenamed);
-        if (_start.TakesEarlyJob || task.IsReplacement || mayCountLaunches)
+        if (task.IsReplacement || mayCountLaunches)
         {
             return [];
         }
@@ -141,6 +132,24 @@ internal sealed class PastJobs
         }
 
         return isPlanned ? age : Durations.Min(age, shortest - Margin);
+    }
+
+    /// <summary>The age at which another run hits a job while the others of its agent still run.
+    /// </summary>
+    public TimeSpan FindSharedAge(TaskIdentity task, DoneAction failure)
+    {
+        var ages = failure.Facts.Tasks.Select(other =>
+            FindAge(other, failure.Entry.Time, isPlanned: false) - (task.RanAt - other.RanAt));
+        return ages.Min() ?? TimeSpan.Zero;
+    }
+
+    /// <summary>The finished jobs before the newest sort of task began, which may be a stage.
+    /// </summary>
+    public int CountBeforeStage(Instant time)
+    {
+        var starts = _byPattern.Select(like => like.Min(task => task.LaunchedAt));
+        var newest = starts.Where(start => start <= time).DefaultIfEmpty().Max();
+        return HasFinished ? _tasks.Count(task => FindFinish(task) <= newest) : 0;
     }
 
     /// <summary>Whether a name selects only itself.</summary>

@@ -27,9 +27,6 @@ internal sealed class ScenarioSteps(
     private static readonly TimeSpan FaultMargin = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan FaultEffectTime = TimeSpan.FromSeconds(5);
 
-    // A framework that has not placed its tasks by then wants more agents than in the story.
-    private static readonly TimeSpan PlacementTime = TimeSpan.FromSeconds(30);
-
     private bool _hasAwaitedFault;
 
     /// <inheritdoc cref="PastRun.IsIdle"/>
@@ -50,8 +47,7 @@ internal sealed class ScenarioSteps(
         : DurationText.Format(JobTimeUsual);
 
     /// <summary>Whether the first failure waits for the very job of the story.</summary>
-    private bool IsTimedByJob =>
-        First is { AwaitsJob: true, Targets: not [] } && !start.TakesEarlyJob;
+    private bool IsTimedByJob => First is { AwaitsJob: true, Targets: not [] };
 
     private TimeSpan Timeout => start.Expectation.Timeout;
 
@@ -83,7 +79,7 @@ internal sealed class ScenarioSteps(
             }
         }
 
-        foreach (var line in WriteLaunch())
+        foreach (var line in WorkStepOf(view))
         {
             yield return line;
         }
@@ -95,8 +91,11 @@ internal sealed class ScenarioSteps(
 
         if (start.JobsBefore > 0 && !IsTimedByJob)
         {
-            var finished = $"event(UPDATE, state=FINISHED) >= {start.JobsBefore}";
-            yield return Table(("wait", finished), ("within", JobLimit));
+            // An update may be sent twice, but the master lists only so many finished tasks.
+            var finished = start.JobsBefore <= view.Options.CompletedTasksPerFrameworkMax / 2
+                ? "count(task(state=FINISHED))"
+                : "event(UPDATE, state=FINISHED)";
+            yield return Table(("wait", $"{finished} >= {start.JobsBefore}"), ("within", JobLimit));
             if (start.Work is not { Running: 0 })
             {
                 yield return Table(("wait", Running), ("within", JobLimit));
@@ -116,53 +115,6 @@ internal sealed class ScenarioSteps(
             var usual = hasStatedLimit ? null : StartWithin;
             yield return Table(("wait", condition), ("within", SlowStartLimit ?? usual));
         }
-    }
-
-    /// <summary>Submits the work. While its tasks start, the framework may get fewer agents.
-    /// </summary>
-    private string[] WriteLaunch()
-    {
-        if (FindAgentsToShare() is not { } agents)
-        {
-            return WorkStepOf(view);
-        }
-
-        var release = Quote($"offers release agent({string.Join(',', agents)})");
-        return
-        [
-            Comment("Tasks shared an agent, so they start on as few agents as in the story."),
-            $"{{ do = [\"offers withhold all\", {release}] }},",
-            .. WorkStepOf(view),
-            Table(
-                ("when", $"count(task(*)) >= {start.Expectation.Services}"),
-                ("within", Seconds(Durations.RoundUpToSeconds(start.Time) + PlacementTime)),
-                ("do", "offers release all"),
-                (Optional, "true")),
-        ];
-    }
-
-    /// <summary>The agents that the services had, if two of them must share one again.</summary>
-    /// <returns>Null if they need not, or will do so anyway.</returns>
-    private List<string>? FindAgentsToShare()
-    {
-        var shared = steps.Steps.FirstOrDefault(step => step.Together is not null
-            && AgentsByTasks.HasProblem(step.Story ?? step.Action.Origin));
-        var services = start.Expectation.Services;
-        var agents = view.Options.Agents.Sum(group => group.Count);
-        var isStated = start.Expectation.ToDesign().Replicas is not null;
-        if (shared is null || steps.Framework is not { } framework || !isStated
-            || services > agents || FindStart() != Steady)
-        {
-            return null;
-        }
-
-        var tasks = shared.Action.Facts.Tasks;
-        var firstTasks = PastRun.AllTasksOf(framework).OrderBy(task => task.LaunchedAt);
-        var used = firstTasks.Take(services).Select(task => ShortId.Shorten(task.AgentId.Value));
-        var isOneAccept = tasks.DistinctBy(task => task.LaunchedAt).Count() == 1;
-        var hasSavedIds = view.Options.Agents.Any(group => group.Ids.Length > 0);
-        List<string> names = [.. used.Distinct().Order(StringComparer.Ordinal)];
-        return isOneAccept || hasSavedIds || names is [] || names.Count >= services ? null : names;
     }
 
     /// <summary>The state before the first failure; null if its own step waits for that.</summary>
@@ -347,16 +299,14 @@ internal sealed class ScenarioSteps(
 
         var within = step switch
         {
+            { Placement: not null } when step.Action.Facts.Tasks.Any(start.Jobs.IsJob) => JobLimit,
             { When: null } => null,
             { AwaitsJob: true } => JobLimit,
             _ when step == First && SlowStartLimit is not null => SlowStartLimit,
             _ => RelaunchWithin,
         };
 
-        // Later failures keep their distance, so the first one must meet its job at the same age.
-        var age = step == First && IsTimedByJob && start.KeepsJobTimes
-            ? start.Jobs.FindAge(step.Targets[0], step.Action.Entry.Time, isPlanned: false)
-            : TimeSpan.Zero;
+        var age = FindAge(step);
         var awaitsAge = step.When is not null && PauseOf(age) is not null;
         if (awaitsAge)
         {
@@ -368,9 +318,10 @@ internal sealed class ScenarioSteps(
         yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
             ("when", awaitsAge ? null : step.When),
-            ("within", awaitsAge ? null : within),
+            ("within", awaitsAge && step.Placement is null ? null : within),
             ("do", line),
             (StepReader.TogetherKey, step.Together is { } tasks ? $"{tasks}" : null),
+            (StepReader.PlacementKey, step.Placement is { } placement ? TextOf(placement) : null),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id),
             (Optional, isOptional ? "true" : null));
@@ -388,13 +339,35 @@ internal sealed class ScenarioSteps(
         }
     }
 
+    /// <summary>Later failures keep their distance, so the first one must meet its job at the same
+    /// age.</summary>
+    private TimeSpan FindAge(WrittenStep step)
+    {
+        if (step != First || !IsTimedByJob || !start.KeepsJobTimes)
+        {
+            return TimeSpan.Zero;
+        }
+
+        return step.Placement is null
+            ? start.Jobs.FindAge(step.Targets[0], step.Action.Entry.Time, isPlanned: false)
+            : start.Jobs.FindSharedAge(step.Targets[0], step.Action);
+    }
+
+    private static string TextOf(Placement placement)
+    {
+        var agents = string.Join(", ", placement.Agents.Select(Quote));
+        var from = placement.FromJob > 1 ? $", {Placement.FromJobKey} = {placement.FromJob}" : "";
+        return $"{{ {Placement.AgentsKey} = [{agents}]{from} }}";
+    }
+
     private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;
 
     private static string Table(params (string Key, string? Value)[] keys)
     {
         var pairs = from key in keys
                     where key.Value is not null
-                    let isText = key.Key is not (Optional or StepReader.TogetherKey)
+                    let isText = key.Key
+                        is not (Optional or StepReader.TogetherKey or StepReader.PlacementKey)
                     let value = isText ? Quote(key.Value) : key.Value
                     select $"{key.Key} = {value}";
         return $"{{ {string.Join(", ", pairs)} }},";

@@ -4,9 +4,6 @@ namespace MesosMock.Scenarios.Export;
 /// The scenario waits for that state, and so need not learn it.</summary>
 internal sealed class StartState
 {
-    // In endless work, a job that began later than this is not waited for.
-    private static readonly TimeSpan JobWaitMax = TimeSpan.FromMinutes(1);
-
     private readonly ClusterView _view;
 
     public StartState(ExportScope scope, ClusterView view)
@@ -44,10 +41,6 @@ internal sealed class StartState
 
     /// <summary>The real time that the framework needed to reach the state.</summary>
     public TimeSpan Time { get; private set; }
-
-    /// <summary>Whether an early job stands for a late one. That needs work without stages: a
-    /// stated queue, or jobs beside services.</summary>
-    public bool TakesEarlyJob { get; private set; }
 
     /// <summary>Whether the scenario hits each job at its age, and shortens no pause.</summary>
     public bool KeepsJobTimes { get; private set; }
@@ -88,30 +81,28 @@ internal sealed class StartState
     {
         var failedAt = main.Hits is [var hit, ..] ? hit.Time : main.Time;
         var wait = (failedAt - _view.StartedAt) / _view.Options.Speed;
-        var failedJobs = stories.SelectMany(story => story.Told).Count(told => !told.IsService);
-        var lacksJob = (main.Judgement?.Problem ?? main.Judgement?.Weakness)
-            is { Kind: ProblemKind.WorkMissing or ProblemKind.JobGivenUp or ProblemKind.Left }
-            or { IsExit: true, Found: 0 };
-        var hasOnlyJobs = Work?.HasOnlyJobs ?? Expectation.IsOfJobs;
-        var mayHaveStages = hasOnlyJobs || (_view.Options.RunsTasks && Work is not null);
-        var isEndless = !mayHaveStages || Expectation.Stated.Kind == FrameworkKind.Queue;
-        var needsOwnJobs = hasOnlyJobs && (failedJobs > 1 || (failedJobs > 0 && lacksJob));
-        TakesEarlyJob = isEndless && wait > JobWaitMax && !needsOwnJobs;
-        KeepsJobTimes = hasOnlyJobs && !TakesEarlyJob;
+        KeepsJobTimes = Work?.HasOnlyJobs ?? Expectation.IsOfJobs;
 
+        // Neither real tasks nor a stated health say whether there are any services.
+        var mayBeOnlyJobs = Work is null
+            ? !Expectation.IsKindStated && Jobs.HasFinished
+            : _view.Options.RunsTasks;
         var finished = stories[0].JobsBefore;
-        var awaitsJobs = mayHaveStages && !TakesEarlyJob;
-        if (awaitsJobs && (hasOnlyJobs || finished > 0))
+        JobsBefore = KeepsJobTimes || mayBeOnlyJobs
+            ? finished
+            : Math.Min(finished, Jobs.CountBeforeStage(failedAt));
+        var hitsJob = stories.SelectMany(story => story.Told).Any(told => !told.IsService);
+        if (KeepsJobTimes || JobsBefore > 0 || hitsJob)
         {
-            JobsBefore = finished;
-
             // Real jobs may take longer on another machine.
             Time = _view.Options.RunsTasks ? 2 * wait : wait;
         }
-        else if (main.HasRepeatedJobs)
+
+        if (main.HasRepeatedJobs)
         {
             // Two rounds of jobs show whether they run once.
-            JobsBefore = Math.Min(finished, 2 * Math.Max(2, (Work?.Running ?? 0) + 1));
+            var rounds = 2 * Math.Max(2, (Work?.Running ?? 0) + 1);
+            JobsBefore = Math.Max(JobsBefore, Math.Min(finished, rounds));
         }
     }
 }

@@ -427,6 +427,9 @@ internal sealed class WrittenStep(DoneAction action)
     /// <inheritdoc cref="Step.Together"/>
     public int? Together { get; set; }
 
+    /// <inheritdoc cref="Step.Placement"/>
+    public Placement? Placement { get; set; }
+
     /// <summary>The condition that the exported step waits for before it runs; null for
     /// none.</summary>
     public string? When { get; set; }

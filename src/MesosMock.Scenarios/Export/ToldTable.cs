@@ -77,7 +77,7 @@ internal static class ToldTable
     }
 
     /// <summary>The tasks of an agent whose failure a step brings about wherever they run. Of jobs
-    /// these are at most two, since others may be over next time.</summary>
+    /// that is one, since others may be over next time.</summary>
     /// <returns>Null if the step has no such control, so that it demands all services.</returns>
     private static List<string>? FindBroughtAbout(WrittenStep step)
     {
@@ -85,7 +85,7 @@ internal static class ToldTable
         var targets = step.Targets.Select(task => task.Id).ToList();
         if (step is { AwaitsJob: true, Together: not null })
         {
-            return [.. targets.Union(facts.Tasks.Select(task => task.Id)).Take(2)];
+            return [targets[0]];
         }
 
         var hasControl = step.Together is not null || step.AwaitsJob || targets.Count > 1;

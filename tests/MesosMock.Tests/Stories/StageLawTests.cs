@@ -70,6 +70,25 @@ public sealed class StageLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, mended)).Verdict);
     }
 
+    [Theory]
+    [InlineData("kind = 'queue'", "tasks force task(sort-31) FAILED")]
+    [InlineData("kind = 'queue'", Disconnect)]
+    [InlineData("healthy = 'count(task(state=RUNNING)) > 0'", "tasks force task(sort-31) FAILED")]
+    [InlineData("healthy = 'count(task(state=RUNNING)) > 0'", Disconnect)]
+    public async Task An_export_waits_for_a_late_stage_of_endless_work(string stated, string line)
+    {
+        var design =
+            new JobDesign(JobHabit.CrashesAtFailure) { Stages = [30, int.MaxValue], OddStage = 1 };
+        var run = StartUntilStage(design, stage: 1, "30s", placement: null, stated);
+        run.Act(line, 10);
+
+        var text = run.ExportFailed();
+        var before = await HandRun.PlayAsync(text, design.ToTraits());
+        var after = await HandRun.PlayAsync(text, (design with { OddStage = 2 }).ToTraits());
+
+        Assert.Equal((Verdict.Fail, Verdict.Pass), (before.Verdict, after.Verdict));
+    }
+
     private static async Task AssertLawsAsync(int first, int count)
     {
         List<string> broken = [];

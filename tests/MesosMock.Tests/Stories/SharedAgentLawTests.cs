@@ -1,0 +1,171 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>An export brings about that two tasks share an agent, in a cluster with room to spread
+/// them. A seed draws the work, the use of offers, the bug and the moment.</summary>
+public sealed class SharedAgentLawTests
+{
+    private const int Endless = int.MaxValue;
+
+    [Fact]
+    public Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
+        AssertLawAsync(first: 1, count: 6);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task An_export_is_red_only_with_the_bug_for_many_frameworks() =>
+        AssertLawAsync(first: 7, count: 90);
+
+    [Fact]
+    public async Task An_export_cannot_pass_if_the_framework_lets_no_tasks_share_an_agent()
+    {
+        var design = new PlacingDesign(Placing.OneAtATime, Services: 3, Stages: []);
+        var text = Export(design, PlacingFlaw.RetriesOneTaskOfAnAgent, "20s", 20, earlier: null)!;
+        var spread = design with { Placing = Placing.OneForEachAgent };
+
+        var mended = await HandRun.PlayAsync(text, spread.ToTraits(PlacingFlaw.None, 1));
+        var broken =
+            await HandRun.PlayAsync(text, spread.ToTraits(PlacingFlaw.SendsNoReviveAtFailure, 1));
+
+        Assert.Equal(Verdict.Unclear, mended.Verdict);
+        Assert.StartsWith("no agent ran two tasks at step 3;", mended.AbortReason);
+        Assert.Equal(Verdict.Fail, broken.Verdict);
+    }
+
+    [Fact]
+    public async Task A_step_for_several_tasks_cannot_pass_with_only_one()
+    {
+        const string Text = """
+            step = [
+              { wait = "steady" },
+              { do = "agents kill task(web-0) --detect 1s", together = 2 },
+              { expect = "steady" },
+            ]
+            cluster.mesos.agent_count = 3
+            """;
+        var design = new PlacingDesign(Placing.OneAtATime, Services: 1, Stages: []);
+
+        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
+
+        Assert.Equal(Verdict.Unclear, result.Verdict);
+        Assert.StartsWith("no two tasks ran at step 2", result.AbortReason);
+    }
+
+    [Fact]
+    public async Task Jobs_that_begin_after_the_stated_replicas_are_no_surplus()
+    {
+        const string Text = """
+            step = [
+              { wait = "steady" },
+              { after = "5s", do = "tasks force task(web-0) FAILED" },
+              { expect = "steady" },
+            ]
+            framework.replicas = 2
+            cluster.like_mesos = true
+            cluster.task_rule = [{ match = "task(job-*)", run_for = "20s" }]
+            """;
+        var design = new PlacingDesign(Placing.OneAtATime, Services: 2, [Endless]);
+
+        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
+
+        Assert.Equal(Verdict.Pass, result.Verdict);
+    }
+
+    private static async Task AssertLawAsync(int first, int count)
+    {
+        List<string> broken = [];
+        var played = 0;
+        foreach (var seed in Enumerable.Range(first, count))
+        {
+            var random = new Random(seed);
+            var placing = Draw(Placing.OneAtATime, Placing.AllAtOnce, Placing.OnHeldOffers);
+            int[] stages = [random.Next(7, 20), random.Next(2, 6)];
+            var design = Draw<PlacingDesign>(
+                new(placing, random.Next(2, 6), []),
+                new(placing, random.Next(1, 3), [Endless]),
+                new(placing, 0, [Endless]),
+                new(placing, 0, stages),
+                new(placing, 0, stages));
+
+            // A held offer, or the offer after a job's end, makes up for a REVIVE.
+            var needsRevive = placing != Placing.OnHeldOffers && design.Stages is [];
+            var flaws = Enum.GetValues<PlacingFlaw>()[1..];
+            var flaw = Draw(needsRevive ? flaws : flaws[..^1]);
+            var earlier = design.Services > 0 ? Draw(null, "tasks force task(web-0) FAILED") : null;
+            var from = design.Stages.Length == 2 ? stages[0] * 6 : random.Next(3, 90);
+            var text = Export(design, flaw, Draw("20s", "20s +- 6s"), from, earlier);
+            if (text is null)
+            {
+                continue;
+            }
+
+            played++;
+            foreach (var other in Enumerable.Range(seed * 1000, 2))
+            {
+                var before = await HandRun.PlayAsync(text, design.ToTraits(flaw, other));
+                var after = await HandRun.PlayAsync(text, design.ToTraits(PlacingFlaw.None, other));
+                if ((before.Verdict, after.Verdict) != (Verdict.Fail, Verdict.Pass))
+                {
+                    broken.Add($"seed {seed}, {placing}, {design.Services} services, {flaw}: "
+                        + $"unchanged {Describe(before)}; mended {Describe(after)}\n{text}");
+                }
+            }
+
+            T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
+        }
+
+        Assert.True(broken is [], string.Join('\n', broken));
+        Assert.InRange(played, count * 2 / 3, count);
+    }
+
+    private static string Describe(ScenarioResult result) =>
+        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
+
+    /// <summary>Exports the first run in which a killed agent with several tasks shows the bug.
+    /// </summary>
+    private static string? Export(
+        PlacingDesign design, PlacingFlaw flaw, string runTime, int from, string? earlier)
+    {
+        var file = $$"""
+            seed = 1
+            step = [{ wait = "steady" }]
+            framework = { timeout = "60s", retries_jobs = true }
+            [cluster]
+            like_mesos = true
+            mesos.agent_count = 7
+            [[cluster.task_rule]]
+            match = "task(job-*)"
+            run_for = "{{runTime}}"
+            """;
+        var options = ScenarioReader.Read("a.toml", file, ScenarioOverrides.None).Scenario!.Server;
+        var runs = Enumerable.Range(from, 15).Select(Break);
+        return runs.FirstOrDefault(DrawnLoop.IsRed)?.ExportFailed();
+
+        HandRun Break(int seed)
+        {
+            var run = new HandRun(design.ToTraits(flaw, seed), options, from);
+            run.Runner.ShowsProcess = true;
+            if (earlier is not null)
+            {
+                run.Act(earlier, 20);
+            }
+
+            for (var i = 0; i < 10 && FindShared(run) is null; i++)
+            {
+                run.Wait(4);
+            }
+
+            if (FindShared(run) is { } agent)
+            {
+                run.Act($"agents kill agent:{agent.Id.Value} --detect 1s", 80);
+            }
+
+            return run;
+        }
+    }
+
+    private static Agent? FindShared(HandRun run) => run.Cluster.Simulator.AgentTable.All
+        .FirstOrDefault(agent => agent.Tasks.Count(task => task.State == TaskState.Running) > 1);
+}
