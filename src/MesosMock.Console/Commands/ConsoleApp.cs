@@ -29,6 +29,7 @@ internal sealed class ConsoleApp
         foreach (var pane in Deck.Panes)
         {
             pane.FindKey = name => Context.KeyOf(name, BindingsOf(pane));
+            pane.FindOwnKey = () => Context.Hints.FindPaneKey(pane.Number);
         }
     }
 
@@ -114,7 +115,7 @@ internal sealed class ConsoleApp
     {
         if (!_bindings.TryGetValue(pane, out var bindings))
         {
-            bindings = [.. pane.Bindings, .. Context.Everywhere, .. MainKeys.CreateRefusals()];
+            bindings = [.. pane.Bindings, .. Context.Everywhere, .. MainKeys.CreateRefusals(Deck)];
             _bindings[pane] = bindings;
         }
 

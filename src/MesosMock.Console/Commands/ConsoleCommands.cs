@@ -189,7 +189,9 @@ internal sealed class ConsoleCommands(
     private PaletteEntry[] CreatePaletteEntries()
     {
         var panes = deck.Panes.Select(pane => new PaletteEntry(
-            pane.Title.ToLowerInvariant(), "pane; add /words to filter it", $"{pane.Number}"));
+            pane.Title.ToLowerInvariant(),
+            "pane; add /words to filter it",
+            pane.FindOwnKey() ?? ""));
         var selector = deck.Focused.SelectedSelector;
         PaletteEntry[] actions =
             [.. ActionCatalogue.Infos.SelectMany(info => EntriesOf(info, selector))];
@@ -226,7 +228,10 @@ internal sealed class ConsoleCommands(
     /// cause.</summary>
     private IEnumerable<PaletteEntry> EntriesOf(ActionInfo info, string? selector)
     {
-        var keys = info is { Key: { } key, Targets: not null, IsInMenu: true } ? $"x {key}" : "";
+        var keys = info is { Key: { } key, Targets: not null, IsInMenu: true }
+            && context.FindKey("chaos", context.PaneBindings()) is { } menu
+                ? $"{menu} {key}"
+                : "";
         var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
         var selected = appliesToPane ? selector : null;
         var targets = selected ?? "all";

@@ -31,6 +31,8 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public KeyMap Keys => new(Facts.Keys, Facts.HasClassicKeys);
 
+    public KeyHints Hints => field ??= new(this);
+
     /// <summary>Whether key presses go into the search text of the focused pane.</summary>
     public bool IsFiltering { get; set; }
 
@@ -360,7 +362,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (IsReadOnly)
         {
-            var way = Facts.IsReadOnly ? "" : "; :readonly off enables actions";
+            var command = Hints.OfCommand("readonly off");
+            var way = Facts.IsReadOnly ? "" : $"; {command} enables actions";
             Notify($"the console is read-only{way}", Tone.Lost);
         }
 

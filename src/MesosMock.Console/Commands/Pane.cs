@@ -22,6 +22,12 @@ internal abstract class Pane(char number, string title)
     /// <summary>Finds the key of a binding in this pane by its name, for a hint.</summary>
     public Func<string, string> FindKey { get; set; } = name => name;
 
+    /// <summary>Finds the key that opens this pane; null for none.</summary>
+    public Func<string?> FindOwnKey { get; set; } = () => null;
+
+    /// <summary>The title, after the key that opens the pane.</summary>
+    public string Label => FindOwnKey() is { } key ? $"{key} {title}" : title;
+
     /// <summary>Kind of target under the cursor; null if there are no actions on it.</summary>
     public abstract TargetKind? Targets { get; }
 

@@ -322,8 +322,9 @@ internal sealed class SidePanels(
         var hidesFinding = hasStories && waits.Length > 0;
         if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
         {
+            var title = $"{Context.Hints.Lint}: lint {FindingText.TitleOf(worst)}: ";
             var finding = new TextLine()
-                .Add(FindingText.ToneOf(worst), $"pane 9: lint {FindingText.TitleOf(worst)}: ")
+                .Add(FindingText.ToneOf(worst), title)
                 .Add(Tone.Text, FindingText.MessageOf(worst));
             foreach (var line in _fitter.Fit(finding.Finish()).Wrap(width, wrap))
             {
@@ -363,7 +364,8 @@ internal sealed class SidePanels(
                 yield return DemoKeys.Welcome(Context);
             }
 
-            yield return ToneText.Of(Tone.Text, "Break something: select with the arrows, "
+            var moves = Context.Hints.Moves;
+            yield return ToneText.Of(Tone.Text, $"Break something: select with {moves}, "
                 + "then press one of the keys below.");
             yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
                 + "and whether it recovered.");

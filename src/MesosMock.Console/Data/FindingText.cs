@@ -75,12 +75,12 @@ internal static class FindingText
     }
 
     /// <summary>A paragraph with the worst findings and their remedies; empty for none.</summary>
-    public static string ListOf(Finding[] all)
+    public static string ListOf(Finding[] all, string lintPane)
     {
         var listed = all.Take(ListedMax).Select(
             finding => $"{TitleOf(finding)}: {MessageOf(finding)}\n  remedy: {finding.Remedy}\n");
         var more = all.Length > ListedMax ? $"and {all.Length - ListedMax:N0} more; " : "";
-        return $"{string.Concat(listed)}{more}pane 9 has the evidence";
+        return $"{string.Concat(listed)}{more}{lintPane} has the evidence";
     }
 
     /// <summary>The findings for all frameworks with this framework's name.</summary>

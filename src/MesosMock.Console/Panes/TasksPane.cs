@@ -353,13 +353,13 @@ internal sealed class TasksPane : TablePane<TaskView>
         _faults.WriteNames(task, line);
     }
 
-    private static void WriteFinding(Finding[] findings, bool isRemedy, TextLine line)
+    private void WriteFinding(Finding[] findings, bool isRemedy, TextLine line)
     {
         var worst = findings[0];
         var more = findings.Length > 1 ? $" and {findings.Length - 1:N0} more" : "";
         if (isRemedy)
         {
-            line.Add(Tone.Key, "l").Add(Tone.Dim, " evidence  remedy ")
+            line.Add(Tone.Key, FindKey("findings")).Add(Tone.Dim, " evidence  remedy ")
                 .Add(Tone.Text, worst.Remedy);
         }
         else

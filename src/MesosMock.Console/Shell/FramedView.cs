@@ -21,7 +21,7 @@ internal abstract class FramedView : View
 
     protected static string Caption(Pane pane, TextLine line, int width)
     {
-        var caption = $"{pane.Number} {pane.Title}";
+        var caption = pane.Label;
         line.Room = Math.Max(0, width - caption.Length - 8);
         pane.WriteNote(line.Clear());
         var note = ToneDrawing.Fit(line.ToString(), line.Room);

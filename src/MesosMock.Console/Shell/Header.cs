@@ -143,16 +143,17 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
                 line.Add(' ');
             }
 
+            var key = pane.FindOwnKey() ?? "·";
             var title = style.TitleOf(pane);
             if (pane == app.Pane)
             {
-                line.Add(Tone.Key, "[").Add(pane.Number)
+                line.Add(Tone.Key, "[").Add(key)
                     .Add(Tone.Title, title.Length > 0 ? title : $" {pane.Title}")
                     .Add(Tone.Key, "]");
             }
             else
             {
-                line.Add(Tone.Key, style.Margin).Add(pane.Number)
+                line.Add(Tone.Key, style.Margin).Add(key)
                     .Add(Tone.Dim, title).Add(Tone.Key, style.Margin);
             }
 

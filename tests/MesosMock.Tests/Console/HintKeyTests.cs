@@ -13,6 +13,14 @@ public sealed class HintKeyTests
     [InlineData("command", "? z z z", "then F5 searches all failures")]
     [InlineData("next-match", "W / f a i l Enter", "F5 N")]
     [InlineData("previous-match", "W / f a i l Enter", "n F5")]
+    [InlineData("pane-4", "4", "[F5")]
+    [InlineData("pane-4", "4", "F5 Tasks ─")]
+    [InlineData("pane-4", "4 ?", "help · F5 Tasks")]
+    [InlineData("pane-4", "9 f", "select one in 1 Board or F5 Tasks")]
+    [InlineData("pane-2", "9 c", "1 Board, F5 Frameworks or 3 Agents")]
+    [InlineData("chaos", ": p a r t i t i o n", "F5 p")]
+    [InlineData("command", "D", "F5 demo starts")]
+    [InlineData("command", ": r e a d o n l y Enter K", "F5 readonly off")]
     public void A_hint_names_the_configured_key(string name, string keys, string hint)
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -33,11 +41,26 @@ public sealed class HintKeyTests
         Assert.Contains(hint, console.Press(pane).Screen());
     }
 
+    [Theory]
+    [InlineData("4", "9 f", "select one in 1 Board or Tasks")]
+    [InlineData("4", "?", "1 … +go to a pane")]
+    [InlineData("Up", "?", "k Down +select")]
+    [InlineData("Up", "1", "select with k and Down")]
+    public void No_hint_names_a_disabled_key(string disabled, string keys, string hint)
+    {
+        var console = new PlayedConsole();
+        console.Terminal.App.Context.Facts =
+            new() { Keys = new Dictionary<string, string> { [disabled] = "key none" } };
+
+        Assert.Matches(hint, console.Press(keys).Screen);
+    }
+
     [Fact]
     public void No_text_of_a_pane_or_a_page_spells_a_key_that_can_be_changed()
     {
         const string SpelledKey = @"(?<![\w{}])(a shows|[b-zB-Z0-9+] (shows|describes|takes|on an)"
-            + @"|(Esc|End|Enter) (clears|returns|follows|shows)|(see|in) W\b)|\([a-z]\)""";
+            + @"|(Esc|End|Enter) (clears|returns|follows|shows)|(see|in) W\b)|\([a-z]\)"""
+            + @"|\bpanes? \d|\b\d (Board|Agents|Tasks|Offers)|; :[a-z]|Tone\.Key, ""\w""|""x \{";
         var folder = Path.Combine(Checkout.Root, "src/MesosMock.Console");
 
         var lines = Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)

@@ -36,7 +36,8 @@ internal static class Explanations
     {
         if (findings.Length > 0)
         {
-            page.AddSection("Findings", FindingText.ListOf(findings).Split('\n'));
+            var text = FindingText.ListOf(findings, context.Hints.Lint);
+            page.AddSection("Findings", text.Split('\n'));
             page.ShowFindings = () => ShowFindings(findings, view, context);
         }
     }

@@ -75,7 +75,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             .. Section("RARELY NEEDED", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
             new("signs", string.Join("  ", signs)),
         ];
-        var help = new Help($"help · {pane.Number} {pane.Title}", lines, new KeyOverview(app))
+        var help = new Help($"help · {pane.Label}", lines, new KeyOverview(app))
         {
             // With the classic keymap, open the help's full list, since only that can show the
             // several meanings of a key.

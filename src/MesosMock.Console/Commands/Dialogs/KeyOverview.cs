@@ -50,9 +50,9 @@ internal sealed class KeyOverview(ConsoleApp app)
     /// <summary>The keyboard key configured for a main shortcut; empty if it was unbound.</summary>
     private static (string Key, bool CanAct) FindKey(MainKey main, ConsoleApp app)
     {
-        if (main.Names.Count == 0)
+        if (main.NameGroup is { } nameGroup)
         {
-            return (main.Key, true);
+            return (nameGroup(app.Context.Hints), true);
         }
 
         foreach (var binding in app.Bindings.Where(binding => main.Names.Contains(binding.Name)))

@@ -58,7 +58,8 @@ internal static class GlobalKeys
     private static KeyBinding[] PaneKeys(ConsoleApp app) =>
     [
         new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
-        new("next-pane", "Tab", "", "opens the next pane; 0 to 9 select one", _ => app.Step(1)),
+        new("next-pane", "Tab", "", "opens the next pane; by default, 0 to 9 select one",
+            _ => app.Step(1)),
         new("zoom", "z", "", "maximizes or restores the pane",
             _ => app.Deck.IsZoomed = !app.Deck.IsZoomed),
         KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),
@@ -101,7 +102,8 @@ internal static class GlobalKeys
         // mistake.
         if (context.View?.Frameworks.Count > 0)
         {
-            context.Notify("there is a framework already; :demo starts the demo beside it");
+            var command = context.Hints.OfCommand("demo");
+            context.Notify($"there is a framework already; {command} starts the demo beside it");
         }
         else
         {

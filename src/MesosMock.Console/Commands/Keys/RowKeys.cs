@@ -102,7 +102,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
 
     private static void OpenStates(Selection rows, ConsoleContext context)
     {
-        if (FindForceProblem(rows) is { } problem)
+        if (FindForceProblem(rows, context.Hints) is { } problem)
         {
             context.Notify(problem, Tone.Lost);
 
@@ -116,7 +116,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
 
     private static void Force(string state, Selection rows, ConsoleContext context)
     {
-        if (FindForceProblem(rows) is { } problem)
+        if (FindForceProblem(rows, context.Hints) is { } problem)
         {
             context.Notify(problem, Tone.Lost);
             return;
@@ -125,14 +125,14 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         context.Act(rows.RequestOf("tasks force", TargetKind.Task, state));
     }
 
-    private static string? FindForceProblem(Selection rows) => rows.Tasks switch
+    private static string? FindForceProblem(Selection rows, KeyHints hints) => rows.Tasks switch
     {
         [] => "nothing was done: no task was running on this agent",
         [var task] when rows.View.IsUnknown(task) => UnknownTask,
 
         // The ended task's ID may already belong to a new task on another agent.
         [var task] when task.State.IsTerminal() =>
-            "this task has ended; the arrows move the cursor to another",
+            $"this task has ended; {hints.Moves} move the cursor to another",
         _ => null,
     };
 
