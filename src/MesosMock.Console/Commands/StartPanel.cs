@@ -36,8 +36,9 @@ internal static class StartPanel
         var symptom = scheduler.ExitCode is { } code
             ? ToneText.Of(Tone.Failed, $"  ✖ the process has exited with code {code}; ")
             : ToneText.Of(Tone.Changing, "  ◐ the framework has not subscribed yet; ");
+        var output = SchedulerKeys.ChooseOutputKey(context);
         return new TextLine().Add(symptom)
-            .Add(Tone.Key, context.KeyOf(SchedulerKeys.Output, context.Everywhere))
+            .Add(Tone.Key, context.KeyOf(output, context.Everywhere))
             .Add(Tone.Dim, " shows its output")
             .Finish();
     }

@@ -64,6 +64,30 @@ public sealed class RealTaskConsoleTests
         Assert.Matches("(?s)err 80.*err 98", console.Press("Up").Screen());
     }
 
+    [Theory]
+    [InlineData(1, null, null, "0 shows its output; fix your code")]
+    [InlineData(null, "its port is in use", null, "0 shows its output")]
+    [InlineData(null, null, "(Pdb)", "0 o types a command")]
+    public void A_hint_leads_to_the_output_of_the_framework_and_not_of_the_selected_task(
+        int? exitCode, string? cause, string? prompt, string hint)
+    {
+        using var console = new HeadlessConsole(100, 30);
+        console.App.Context.Sources.TypeToDebugger = _ => { };
+        var cluster = Start(console);
+
+        cluster.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
+        {
+            State = exitCode is null ? SchedulerState.Running : SchedulerState.Exited,
+            ExitCode = exitCode,
+            LikelyCause = cause,
+            Prompt = prompt,
+        });
+        cluster.Advance(1);
+        console.Obey(cluster.Apply);
+
+        Assert.Contains(hint, console.Screen());
+    }
+
     private static void Answer(HeadlessConsole console, TaskOutput output) =>
         Assert.Single(console.Intents().OfType<Intent.ReadOutput>()).Take(output);
 

@@ -92,7 +92,7 @@ internal static class DemoKeys
         var remove = $"{context.KeyOf(SchedulerKeys.Process, context.Everywhere)} {Remove}";
         var look = SchedulerKeys.Hint(
             context,
-            (SchedulerKeys.Output, "shows its output"),
+            (SchedulerKeys.ChooseOutputKey(context), "shows its output"),
             (GlobalKeys.NameOf('8'), "shows what ran when"));
         return new TextLine().Add(look).Add(Tone.Key, remove).Add(Tone.Dim, " removes the bug")
             .Finish();

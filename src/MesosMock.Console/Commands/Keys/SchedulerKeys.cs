@@ -38,16 +38,28 @@ internal static class SchedulerKeys
         var steps = (GlobalKeys.Stories, "all steps");
         if (test.IsOver)
         {
-            return Hint(context, (Replay, "plays the test again"), (Output, "output"), steps);
+            var output = (ChooseOutputKey(context), "output");
+            return Hint(context, (Replay, "plays the test again"), output, steps);
         }
 
         var pause = context.View is { Clock.IsPaused: true } ? "goes on" : "pauses";
         return Hint(context, ("pause", pause), ("break", "breakpoint"), (Replay, "again"), steps);
     }
 
-    public static ToneText HintAtPrompt(ConsoleContext context) => FindDebugger(context) is null
-        ? ToneText.Of(Tone.Dim, "only the mock's own console can type there, if it may act")
-        : Hint(context, (Output, "types a command for the debugger, such as c to go on"));
+    public static ToneText HintAtPrompt(ConsoleContext context)
+    {
+        if (FindDebugger(context) is null)
+        {
+            return ToneText.Of(
+                Tone.Dim, "only the mock's own console can type there, if it may act");
+        }
+
+        string[] names = [ChooseOutputKey(context), Output];
+        var keys = names.Distinct().Select(name => context.KeyOf(name, context.Everywhere));
+        return new TextLine().Add(Tone.Key, string.Join(' ', keys))
+            .Add(Tone.Dim, " types a command for the debugger, such as c to go on")
+            .Finish();
+    }
 
     public static ToneText Hint(ConsoleContext context, params (string Name, string Text)[] keys)
     {
@@ -60,12 +72,13 @@ internal static class SchedulerKeys
         return line.Finish();
     }
 
+    /// <summary>The binding that shows the framework's output. On a real task, the usual key shows
+    /// that task's output.</summary>
+    public static string ChooseOutputKey(ConsoleContext context) =>
+        context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
+
     private static Action<string>? FindDebugger(ConsoleContext context) =>
         context.IsReadOnly ? null : context.Sources.TypeToDebugger;
-
-    /// <summary>On a real task, the usual key shows that task's output.</summary>
-    private static string ChooseOutputKey(ConsoleContext context) =>
-        context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
 
     private static void ShowOutput(ConsoleContext context)
     {
