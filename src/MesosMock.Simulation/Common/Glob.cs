@@ -30,9 +30,8 @@ public sealed record Glob(string Text)
             return MatchesWildcards(Text, text, ignoreCase);
         }
 
-        var comparison = ignoreCase ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
-        var comparer = StringComparer.FromComparison(comparison);
-        return string.Equals(Text, text, comparison)
+        var comparer = ignoreCase ? StringComparer.OrdinalIgnoreCase : StringComparer.Ordinal;
+        return comparer.Equals(Text, text)
             || (_mayBeShortName && ShortNames.FormsOf(text).Contains(Text, comparer));
     }
 
