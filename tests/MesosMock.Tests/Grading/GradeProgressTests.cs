@@ -33,7 +33,20 @@ public sealed class GradeProgressTests : IDisposable
 
         progress.OnStart();
 
-        Assert.StartsWith("1 check will take about 4 min, or 2 min with", $"{_output}");
+        Assert.StartsWith("1 check will take about 3 min, or 2 min with", $"{_output}");
+    }
+
+    [Fact]
+    public void The_estimate_for_a_queue_includes_the_steps_that_only_a_queue_gets()
+    {
+        var plan = SimulatedGrade.Only("pending-kill-failover");
+        var design = plan.Design with { Kind = FrameworkKind.Queue };
+        plan = plan with { Server = ScenarioReader.WithDesign(plan.Server, design) };
+        using var progress = new GradeProgress(plan, _output, isTerminal: false, _time);
+
+        progress.OnStart();
+
+        Assert.StartsWith("1 check will take about 4 min", $"{_output}");
     }
 
     [Fact]

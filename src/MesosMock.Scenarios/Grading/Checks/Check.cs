@@ -93,14 +93,20 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// justified.</summary>
     public bool CausesBackoff { get; init; }
 
-    /// <summary>Roughly how long the check takes with a correct framework, including
-    /// startup.</summary>
-    public TimeSpan Estimate => Steps.Aggregate(
-        Overhead + RecoveryEstimate + WatchTime, (sum, step) => sum + step.Estimate);
+    /// <summary>Roughly how long the check takes with a correct framework, including startup
+    /// and the steps that only some frameworks get.</summary>
+    public TimeSpan Estimate => EstimateWith(Steps);
 
     /// <summary>Roughly how long a correct framework takes to recover after the last step.
     /// </summary>
     public TimeSpan RecoveryEstimate => Durations.Max(Lasts, Grace);
+
+    /// <summary>The <see cref="Estimate"/> with only the steps that a framework gets.</summary>
+    public TimeSpan EstimateFor(FrameworkFacts facts) =>
+        EstimateWith(Steps.Where(step => step.Fits(facts)));
+
+    private TimeSpan EstimateWith(IEnumerable<CheckStep> steps) => steps.Aggregate(
+        Overhead + RecoveryEstimate + WatchTime, (sum, step) => sum + step.Estimate);
 }
 
 internal enum Profile

@@ -27,6 +27,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     private readonly List<(Check Check, long Start)> _running = [];
     private HashSet<Check> _pending;
     private (string Activity, long Start)? _observation;
+    private FrameworkFacts _facts;
     private TimeSpan _jobTime;
     private int _jobs;
     private int _statusLength;
@@ -39,6 +40,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         _isTerminal = isTerminal;
         _time = time;
         _pending = ChecksToRun();
+        _facts = FrameworkFacts.Typical with { Kind = plan.Kind ?? FrameworkKind.Service };
         _jobs = plan.Jobs;
         _printedAt = time.GetTimestamp();
         _timer = time.CreateTimer(
@@ -100,6 +102,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
         {
             _observation = null;
             OnNote(GradeText.DescribeFramework(facts));
+            _facts = facts;
             _jobTime = facts.JobTime;
             var leftOut =
                 _pending.RemoveWhere(check => _plan.FindObstacle(check, facts) is not null);
@@ -227,7 +230,7 @@ internal sealed class GradeProgress : IGradeListener, IDisposable
     /// overdue.</summary>
     private TimeSpan UsualTimeLeft(Check check)
     {
-        var left = Durations.Max(check.Estimate, _jobTime);
+        var left = Durations.Max(check.EstimateFor(_facts), _jobTime);
         if (_jobTime == TimeSpan.Zero)
         {
             var livenessProbes = check.IsDeep ? 2 : 1;
