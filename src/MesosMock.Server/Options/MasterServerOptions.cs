@@ -197,4 +197,9 @@ public sealed record MasterServerOptions
     /// <summary>The cluster's options. Their port is replaced by the one that the server has
     /// bound.</summary>
     public ClusterOptions Cluster { get; init; } = new();
+
+    /// <summary>Gives the mock its own node below the path of <see cref="ZooKeeper"/>, so that
+    /// parallel mocks do not join one election.</summary>
+    internal MasterServerOptions WithZooKeeperNode(int number) =>
+        ZooKeeper is { } url ? this with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" } : this;
 }

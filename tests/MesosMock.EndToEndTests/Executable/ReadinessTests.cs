@@ -31,6 +31,17 @@ public sealed class ReadinessTests
     }
 
     [Theory]
+    [InlineData("zk://host/mesos", "zk://host/mesos/2")]
+    [InlineData("zk://host/mesos/", "zk://host/mesos/2")]
+    [InlineData(null, null)]
+    public void A_parallel_mock_gets_its_own_ZooKeeper_node(string? url, string? expected)
+    {
+        var options = new MasterServerOptions { ZooKeeper = url };
+
+        Assert.Equal(expected, options.WithZooKeeperNode(2).ZooKeeper);
+    }
+
+    [Theory]
     [InlineData("wait", "", null)]
     [InlineData("need", "", null)]
     [InlineData("expect", "framework.replicas = 3", null)]

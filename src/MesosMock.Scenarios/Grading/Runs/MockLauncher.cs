@@ -68,18 +68,8 @@ internal sealed class MockLauncher(
         Starts.Release();
     }
 
-    /// <summary>Gives the mock its own ZooKeeper node, so that parallel mocks do not join one
-    /// election.</summary>
-    private MasterServerOptions WithOwnNode(MasterServerOptions options)
-    {
-        if (options.ZooKeeper is not { } url)
-        {
-            return options;
-        }
-
-        var number = Interlocked.Increment(ref _zooKeeperNodes);
-        return options with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" };
-    }
+    private MasterServerOptions WithOwnNode(MasterServerOptions options) =>
+        options.WithZooKeeperNode(Interlocked.Increment(ref _zooKeeperNodes));
 
     /// <summary>Starts a mock on the same ports as the first mock, if possible.</summary>
     private async Task<ScenarioRunner> StartOnSamePortsAsync(

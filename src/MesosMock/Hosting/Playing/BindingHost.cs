@@ -206,7 +206,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         options = ScenarioReader.Confine(options) with
         {
             // The first cluster still leads at its own path.
-            ZooKeeper = options.ZooKeeper is { } url ? $"{url.TrimEnd('/')}/2" : null,
+            ZooKeeper = options.WithZooKeeperNode(2).ZooKeeper,
             RecordFile = null,
             SpareControlPort = null,
             Checks = null,
