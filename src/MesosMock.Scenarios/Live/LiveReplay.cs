@@ -59,9 +59,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
         var ofUser = await watched.FindUserActionsAsync();
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
-        var lacksWork = result.MayNeedWork && live.Supervisor is { HasWork: false };
-        var advice = lacksWork ? "; if it needs work, give --work CMD" : "";
-        return outcome with { Sentence = outcome.Sentence + advice };
+        return outcome with { Sentence = outcome.Sentence + runner.FindWorkAdvice(result) };
     }
 
     public static PlayOutcome Conclude(ScenarioResult result)

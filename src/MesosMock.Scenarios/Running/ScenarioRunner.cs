@@ -257,10 +257,15 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 
     public void Report(StepResult result) => _deferred.Enqueue(() => _plan.OnStep(result));
 
-    private string? FindLackOfWork(ScenarioResult result) =>
+    /// <summary>The end of a sentence, which says how to give the framework work; null unless a
+    /// lack of work may explain the result.</summary>
+    public string? FindWorkAdvice(ScenarioResult result) =>
         result.MayNeedWork && _supervisor is { HasWork: false }
-            ? $"it has launched no task; if it needs work, {_plan.WorkAdvice}"
+            ? $"; if it needs work, {_plan.WorkAdvice}"
             : null;
+
+    private string? FindLackOfWork(ScenarioResult result) =>
+        FindWorkAdvice(result) is { } advice ? $"it has launched no task{advice}" : null;
 
     private async Task WaitForTickAsync(PeriodicTimer ticks, CancellationToken cancellationToken)
     {
@@ -370,6 +375,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 /// <summary>The programs to start when scenarios are run, and the progress callbacks.</summary>
 internal sealed record RunPlan
 {
+    /// <summary>The <see cref="WorkAdvice"/> for a scenario file of the user.</summary>
+    public const string WorkAdviceForFile = "give --work CMD, and add the step { do = \"work\" }";
+
     /// <summary>The framework that each new mock runs.</summary>
     public FrameworkPlan Framework { get; init; } = new();
 

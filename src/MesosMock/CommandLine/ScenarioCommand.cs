@@ -104,7 +104,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             Framework = run.Framework with { OnStartTrouble = OnStartTrouble },
             OnStep = step => Print(context.Output, TextReport.Progress(step)),
             OnListening = OnListening,
-            WorkAdvice = "give --work CMD, and add the step { do = \"work\" }",
+            WorkAdvice = RunPlan.WorkAdviceForFile,
         };
         var results = new List<ScenarioResult>();
         foreach (var scenario in scenarios)

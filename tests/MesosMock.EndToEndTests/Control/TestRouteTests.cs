@@ -136,6 +136,23 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task A_scenario_whose_framework_launches_nothing_gives_the_hint_on_work()
+    {
+        using var file =
+            new TemporaryFile("step = [{ wait = 'count(task(*)) > 0', within = '1s' }]");
+        const string Subscribe =
+            """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"a","name":"a"}}}""";
+        var script = $"curl -sN --noproxy '*' -H Content-Type:application/json -d '{Subscribe}' "
+            + "$0/api/v1/scheduler";
+        await using var mock = await DrivenMock.StartAsync(
+            "", "--scenario", file.Path, "--", "sh", "-c", script, "{url}");
+
+        var result = await mock.AskAsync("scenario", []);
+
+        Assert.Contains("; if it needs work, give --work CMD, and add", $"{result["error"]}");
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_scenario_file_is_read_only_once_so_it_can_come_from_standard_input()
     {
         await using var mock = await DrivenMock.StartAsync(

@@ -83,8 +83,9 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
                 return new(title, Verdicts.OfAbsentFramework, FailureText.OfExit(code));
             }
 
-            await using var runner =
-                new ScenarioRunner(live.Server, live.Supervisor, new RunPlan(), live.Time);
+            var advice = StartsFramework ? RunPlan.WorkAdviceForFile : "let the test give it first";
+            await using var runner = new ScenarioRunner(
+                live.Server, live.Supervisor, new RunPlan { WorkAdvice = advice }, live.Time);
             return await PlayAsync(runner, scenario, title, token);
         }
     }
@@ -227,7 +228,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         return outcome with
         {
             Title = title,
-            Sentence = ShortId.Words(outcome.Sentence),
+            Sentence = ShortId.Words(outcome.Sentence) + runner.FindWorkAdvice(result),
             Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
             CoversExit = result.Framework.ExitCode is { } code && ExpectsExit(scenario, code),
         };
