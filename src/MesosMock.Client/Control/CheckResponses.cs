@@ -14,6 +14,9 @@ internal sealed record ListedRun(
 
     public string Explanation { get; init; } = "";
 
+    /// <summary>Null from an older mock.</summary>
+    public string? Summary { get; init; }
+
     public long? Story { get; init; }
 
     public long StartSeq { get; init; }

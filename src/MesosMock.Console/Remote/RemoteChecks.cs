@@ -124,6 +124,7 @@ internal sealed class RemoteChecks(
             FrameworkId = new(run.FrameworkId),
             State = StateOf(run),
             Sentence = run.Explanation,
+            Summary = run.Summary ?? run.Explanation,
             Story = run.Story,
             StartEntry = run.StartSeq,
             LastEntry = run.EndSeq ?? long.MaxValue,

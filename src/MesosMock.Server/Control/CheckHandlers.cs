@@ -186,6 +186,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteString("framework_id"u8, run.FrameworkId.Value);
         json.WriteString("state"u8, JsonNamingPolicy.SnakeCaseLower.ConvertName($"{run.State}"));
         json.WriteString("explanation"u8, run.Sentence);
+        json.WriteString("summary"u8, run.Summary);
         json.WriteNumberOrNull("story", run.Story);
         json.WriteNumber("start_seq"u8, run.StartEntry);
         json.WriteNumberOrNull("end_seq", run.IsOver ? run.LastEntry : null);

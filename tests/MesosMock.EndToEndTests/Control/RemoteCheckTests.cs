@@ -1,4 +1,5 @@
 using System.Net;
+using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
@@ -47,6 +48,35 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
+    public async Task A_remote_console_gets_the_short_verdict()
+    {
+        await using var mock = await CheckingMaster.StartAsync();
+        using var client = new ControlClient(mock.Url);
+        var remote = Attach(client);
+        mock.Checks.BeginTest(BaselineCheck, cancel: () => { });
+        mock.Checks.EndFirst(new("baseline", Verdicts.Broken, "long") { Summary = "short" });
+
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        Assert.Equal(("long", "short"), (remote.Runs[0].Sentence, remote.Runs[0].Summary));
+    }
+
+    [Fact]
+    public async Task The_sentence_of_an_older_mock_stands_for_its_short_verdict()
+    {
+        using var older = new OlderMock(HttpStatusCode.OK, """
+            {"runs": [{"check": "baseline", "description": "", "framework": "f",
+              "framework_id": "f", "state": "fail", "explanation": "long", "other_actions": []}]}
+            """);
+        using var client = new ControlClient(new("http://mock"), older);
+        var remote = Attach(client);
+
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        Assert.Equal("long", Assert.Single(remote.Runs).Summary);
+    }
+
+    [Fact]
     public async Task Only_one_grading_check_runs_at_a_time_across_all_consoles()
     {
         await using var mock = await CheckingMaster.StartAsync();
@@ -78,7 +108,7 @@ public sealed class RemoteCheckTests
     [Fact]
     public async Task A_mock_without_the_checks_route_is_reported_as_an_older_version()
     {
-        using var older = new OlderMock();
+        using var older = new OlderMock(HttpStatusCode.NotFound, body: "");
         using var client = new ControlClient(new("http://mock"), older);
         var remote = Attach(client);
 
@@ -90,10 +120,10 @@ public sealed class RemoteCheckTests
     private RemoteChecks Attach(ControlClient client) => new(
         client, new(new("http://mock")), request => _request = request(CancellationToken.None));
 
-    private sealed class OlderMock : HttpMessageHandler
+    private sealed class OlderMock(HttpStatusCode status, string body) : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken) =>
-            Task.FromResult(new HttpResponseMessage(HttpStatusCode.NotFound));
+            Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent(body) });
     }
 }
