@@ -107,8 +107,7 @@ internal sealed class SidePanels(
     private List<ToneText> WriteInLowPanel(ActionStory story, int height)
     {
         var hint = Context.Checks.Suggest();
-        var rows = hint is null ? height : height - 1;
-        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, rows);
+        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, height);
         return [.. lines.Append(hint).OfType<ToneText>().Take(height)];
     }
 
@@ -200,7 +199,7 @@ internal sealed class SidePanels(
             }
             else
             {
-                lines.AddRange(Summarize(story, height: 1));
+                lines.AddRange(Summarize(story, room.Height));
             }
         }
     }
@@ -208,9 +207,9 @@ internal sealed class SidePanels(
     /// <summary>The story of a check, its verdict, and the next check.</summary>
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
     {
-        var nextCheck = size.Height > 1 ? Context.Checks.Suggest() : null;
+        var state = _fitter.Fit(StateOf(run, view), size.Height);
+        var nextCheck = size.Height > state.Count ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
-        var state = _fitter.Fit(StateOf(run, view), height);
         var room = height - state.Count;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];

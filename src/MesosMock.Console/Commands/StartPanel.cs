@@ -15,7 +15,7 @@ internal static class StartPanel
         }
 
         var head = context.Checks.Current is { IsOver: true } run
-            ? fitter.Fit(CheckText.VerdictOf(run), rowsMax: 1)
+            ? fitter.Fit(CheckText.VerdictOf(run), rowsMax: size.Height / 3)
             : [DescribeProcess(scheduler, context)];
         var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
         List<ToneText> lines = [.. head, .. advice.Wrap(size.Width, fitter.Wrap)];

@@ -68,8 +68,11 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
             return [line.Add(hint ?? ToneText.Of(Tone.Dim, "")).Finish()];
         }
 
+        // A note, and the mistakes of a file that has no steps to show, have no short form.
         var height = Math.Max(1, run.Steps.Count == 0 ? size.Height : size.Height / 2);
-        List<ToneText> lines = [.. StepLines.Cut(Wrap(fitter.Fit(CheckText.LineOf(run))), height)];
+        var lines = run is { IsOver: true, Steps.Count: > 0 }
+            ? fitter.Fit(CheckText.VerdictOf(run), height)
+            : [.. StepLines.Cut(Wrap(fitter.Fit(CheckText.LineOf(run))), height)];
         if (lines.Count + 1 < size.Height && hint is not null)
         {
             lines.Add(hint);

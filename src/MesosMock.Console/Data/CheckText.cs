@@ -53,12 +53,16 @@ internal static class CheckText
     public static VerdictLine VerdictOf(CheckRun run)
     {
         var reason = run.IsOver ? run.Summary : SentenceOf(run);
+        var hasMore = reason != SentenceOf(run);
         if (run.State == CheckState.Pass)
         {
-            reason = Survived;
+            // A replay or a scenario that has verified everything has only its name as a sentence.
+            var name = StorySteps.Keep(run.Entry.Description);
+            hasMore = run.Sentence != name;
+            reason = run.Entry.Id == CheckEntry.ScenarioId ? name : Survived;
         }
 
         var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
-        return new(run.State, text, HasMore: reason != SentenceOf(run));
+        return new(run.State, text, hasMore);
     }
 }

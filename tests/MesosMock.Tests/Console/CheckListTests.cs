@@ -58,6 +58,24 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    public void The_panel_of_a_test_has_the_short_verdict_and_the_stories_have_the_sentence()
+    {
+        _runner.Run = new(new(CheckEntry.ScenarioId, "rack"), "flawed")
+        {
+            IsOfCommand = true,
+            State = CheckState.Fail,
+            Steps = [new("1", "expect steady", StepState.Fail, "")],
+            Sentence = "web did not run again: 2 tasks running, not 3",
+            Summary = "1 task still missing: web",
+        };
+
+        var console = Open();
+
+        Assert.Contains("scenario, fail: 1 task still missing: web (more in W)", console.Screen);
+        Assert.Contains(_runner.Run.Sentence, console.Press("W").Screen);
+    }
+
+    [Fact]
     public void The_console_shows_what_a_running_grading_check_still_finds_wrong()
     {
         var console = new PlayedConsole(width: 120, bug: Grading.Bug.IgnoresFailed);

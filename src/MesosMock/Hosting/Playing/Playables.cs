@@ -81,20 +81,30 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
             result = grade.Checks[0];
         }
 
+        var ofSecondRun = "";
+
         // Plays the check again for the console to show, since a grade may end with a control run
         // without the fault.
         if (result is { Facts: { } facts, Played: { } played } && !player.Shows(played.Scenario))
         {
             var shown = await fresh.PlayAsync(Check, facts);
-            result = shown.Verdict == result.Verdict
-                ? shown
-                : result with { Sentence = $"{result.Sentence}; this second run: {shown.Word}" };
+            if (shown.Verdict == result.Verdict)
+            {
+                result = shown;
+            }
+            else
+            {
+                ofSecondRun = $"; this second run: {shown.Word}";
+            }
         }
 
         _facts = result.Facts;
         var sentence = result.Sentence.Length > 0 ? result.Sentence : CheckSentences.NoFinding;
         Played = result.Played;
-        return new PlayOutcome(Check.Id, result.Judgement, sentence);
+        return new PlayOutcome(Check.Id, result.Judgement, sentence + ofSecondRun)
+        {
+            Summary = result.Summary + ofSecondRun,
+        };
     }
 
     /// <summary>Whether the framework now subscribes differently, as it may after a bug fix. Its
