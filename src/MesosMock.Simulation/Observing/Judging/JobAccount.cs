@@ -39,6 +39,9 @@ internal sealed class JobAccount(JobAccounts accounts)
     private Instant? _finishedAt;
     private JobsView? _view;
 
+    // Null until a job fails after an agent was lost.
+    private StageRetries? _stages;
+
     /// <summary>How many jobs the framework has begun.</summary>
     public long Count { get; private set; }
 
@@ -164,7 +167,8 @@ internal sealed class JobAccount(JobAccounts accounts)
             var replaced = task.Replaces is { IsCertain: true } old ? FindLaunch(old.Id) : launch;
             var signs = JobSigns.Of(task.Info);
             var lost = replaced is { Job.IsLost: true } ? replaced.Job : null;
-            launch = Add(task.Info, signs, _index.Find(task.Info, signs, lost), task.LaunchedAt);
+            var match = _index.Find(task.Info, signs, lost) ?? _stages?.Find(task.Info);
+            launch = Add(task.Info, signs, match, task.LaunchedAt);
         }
 
         launch.Task = task;
@@ -176,7 +180,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     public void OnRefusal(TaskInfo task, TaskState? told, Instant now)
     {
         var signs = JobSigns.Of(task);
-        var match = _index.Find(task, signs, replaced: null);
+        var match = _index.Find(task, signs, replaced: null) ?? _stages?.Find(task);
         var isKnown = FindLaunch(task.TaskId) is { State: null } or { Fate: JobFate.Running };
         if (!isKnown && match is null or { Job.IsLost: true })
         {
@@ -480,6 +484,12 @@ internal sealed class JobAccount(JobAccounts accounts)
 
         _lost.Add(job, job);
         _index.Doubt(job);
+        if (accounts.HasLostAgent)
+        {
+            _stages ??= new(_index);
+            _stages.OnLost(job);
+        }
+
         if (_lost.Count > LostMax && _lost.First is { } oldest)
         {
             _lost.Remove(oldest);

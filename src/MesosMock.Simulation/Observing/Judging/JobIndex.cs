@@ -45,7 +45,7 @@ internal sealed class JobIndex
     public JobMatch? Find(TaskInfo task, JobSigns signs, Job? replaced)
     {
         _areAllNumbered = _areAllNumbered && JobSigns.IsNumbered(task);
-        if ((_bySigns.GetValueOrDefault(signs) ?? FindRenamed(task, signs)) is { } same)
+        if ((FindSame(signs) ?? FindRenamed(task, signs)) is { } same)
         {
             return new(same, IsCertain: true);
         }
@@ -65,6 +65,9 @@ internal sealed class JobIndex
 
         return null;
     }
+
+    /// <summary>The job that has all these signs; null for none.</summary>
+    public Job? FindSame(JobSigns signs) => _bySigns.GetValueOrDefault(signs);
 
     /// <summary>The job's name, or the id of its newest task if another job has that name.
     /// </summary>

@@ -232,7 +232,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
         else if (_awaited is [_, ..])
         {
-            _awaited.RemoveAll(task => !Steadiness.IsLive(task));
+            _awaited.RemoveAll(task => !Steadiness.IsLive(task) && !IsBeingRetried(task));
             _watchesUntil = Durations.Min(Now + _design.CalmTime, _watchLimit);
         }
 
@@ -241,6 +241,11 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             _watchedUntil = simulator.Now;
         }
     }
+
+    /// <summary>Whether a failed task's retry runs, or is still waited for.</summary>
+    private bool IsBeingRetried(ClusterTask task) =>
+        Account.FindLaunch(task.Id)?.Job is { Width: 1, Finishes: 0 } job
+        && (job.IsLost ? Weakness is null && Rules.OfLost(job) != Verdict.Pass : job.Live > 0);
 
     private Problem? FindAbandoned(JobRules rules)
     {
