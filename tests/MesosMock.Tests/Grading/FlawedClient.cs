@@ -18,7 +18,8 @@ internal abstract class FlawedClient(
     private bool _hasStream;
     private bool _isSubscribed;
     private bool _hasGivenUp;
-    private double _failsAt = Never;
+    private double _exitsAt = Never;
+    private int _lateExitCode;
     private int _acceptedCalls;
     private int _refusals;
     private int _leader = 1;
@@ -48,7 +49,7 @@ internal abstract class FlawedClient(
         }
 
         _unhandled = 0;
-        ExitIf(Now >= _failsAt);
+        ExitIf(Now >= _exitsAt, _lateExitCode);
         ExitIf(traits.HasFixedPort && master.HasNeighbours);
         ExitIf(Has(Bug.RefusesStoreWithOpenLaunch) && _foundOpenLaunch);
         ExitIf(Has(Bug.ExitsSoonAfterItsStream) && _breaks.Count > 0 && Now >= _subscribeAt);
@@ -203,11 +204,12 @@ internal abstract class FlawedClient(
         }
     }
 
-    /// <summary>Subscribes no more, and exits with an error later.</summary>
-    protected void FailAfter(double seconds)
+    /// <summary>Subscribes no more, and exits later.</summary>
+    protected void ExitAfter(double seconds, int code)
     {
         _hasGivenUp = true;
-        _failsAt = Now + seconds;
+        _exitsAt = Now + seconds;
+        _lateExitCode = code;
     }
 
     protected void ExitIf(bool isDue, int code = 1)

@@ -77,6 +77,12 @@ internal sealed record JobDesign(JobHabit Habit = JobHabit.None)
     /// <summary>The seconds between the runs of periodic jobs.</summary>
     public double Period { get; init; } = 40;
 
+    /// <summary>The seconds until the exit of <see cref="JobHabit.FailsAfterTeardown"/>.</summary>
+    public double ExitDelay { get; init; } = 2;
+
+    /// <summary>The code of that exit; 0 makes the framework correct.</summary>
+    public int LateExitCode { get; init; } = 1;
+
     public static string UuidOf(int launch) => $"{launch * 7919:x8}-4a1b-4c2d-8e3f-0123456789ab";
 
     /// <param name="record">Receives the framework's own record of its jobs.</param>
@@ -231,7 +237,7 @@ internal sealed class JobFramework(
         {
             _hasStopped = true;
             Send(CallType.Teardown);
-            FailAfter(seconds: 2);
+            ExitAfter(design.ExitDelay, design.LateExitCode);
         }
         else if (!Does(JobHabit.Periodic))
         {

@@ -161,6 +161,32 @@ public sealed class JobVerdictTests
         Assert.Equal(expected, $"{result.Verdict}");
     }
 
+    [Theory]
+    [InlineData(25, 0, "Pass", false)]
+    [InlineData(25, 1, "Fail", false)]
+    [InlineData(3600, 0, "Pass", true)]
+    public async Task A_test_waits_for_a_late_exit_or_says_that_it_has_not_seen_one(
+        int delay, int code, string expected, bool isUnverified)
+    {
+        var design = new JobDesign(JobHabit.FailsAfterTeardown)
+        {
+            Stages = [3],
+            ExitDelay = delay,
+            LateExitCode = code,
+        };
+        var row = new Case(design, Fail, expected, Retries) { RunTime = 40 };
+        var run = row.Start();
+        var began = run.Runner.Now;
+
+        var wait = run.ExpectRecovery(120, Fail);
+        var scenario = await PlayAsync(row.Scenario, row);
+
+        Assert.InRange((run.Runner.Now - began).TotalSeconds, 60, 90);
+        Assert.All([wait, scenario], one => Assert.Equal(
+            (expected, isUnverified),
+            ($"{one.Verdict}", one.Unverified.Contains(JudgementText.Exits))));
+    }
+
     [Fact]
     public void A_story_counts_down_to_weak_and_never_calls_a_lost_job_recovered()
     {

@@ -180,6 +180,9 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="JobJudge.IsWatching"/>
     public bool WatchesJobs { get; init; }
 
+    /// <inheritdoc cref="JobJudge.LacksExitCode"/>
+    public bool LacksExitCode { get; init; }
+
     /// <summary>Whether the framework has a problem that ends its calm time. A verdict that only
     /// waits for evidence, such as the next result of a probe, does not.</summary>
     public bool IsUnhealthy => Problem is { Kind: not ProblemKind.RecentChange };
@@ -219,6 +222,7 @@ internal sealed record Poll(TimeSpan At)
             && Problem?.AtWorst?.Kind == earlier.Problem?.AtWorst?.Kind
             && Weakness?.Kind == earlier.Weakness?.Kind
             && WatchesJobs == earlier.WatchesJobs
+            && LacksExitCode == earlier.LacksExitCode
             && CalmNeeded == earlier.CalmNeeded
             && Failures == earlier.Failures
             && StepDueAt.HasValue == earlier.StepDueAt.HasValue

@@ -81,6 +81,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             Weakness = judge.Jobs.Weakness,
             PatienceLeft = judge.Jobs.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,
+            LacksExitCode = judge.Jobs.LacksExitCode,
         });
         _hasChanged = false;
         _assumedCalm = TimeSpan.Zero;

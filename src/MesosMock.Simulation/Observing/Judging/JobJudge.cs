@@ -55,6 +55,9 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public bool IsWatching =>
         (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
+    /// <summary>Whether the framework has left, and its process still runs.</summary>
+    public bool LacksExitCode => _awaitsExitUntil is not null;
+
     /// <summary>Whether the framework has left after a job reached what may be its retry limit.
     /// </summary>
     public bool HasGivenUp => presence.Framework.HasLeft && LostSince.Any(JobRules.MayBeGivenUp);
@@ -64,6 +67,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private string Name => presence.Framework.Info.Name;
 
     private TimeSpan Timeout => _design.Timeout ?? Steadiness.RecoveryTimeout;
+
+    // Each test of a process that stays after its TEARDOWN takes this long.
+    private TimeSpan ExitWait =>
+        Durations.Max(_design.CalmTime, Durations.Min(Timeout / 4, Steadiness.JobEndTime));
 
     private JobRules Rules =>
         new(Account, _design, _failedAt) { WasBusy = _wasBusy, Speed = simulator.Clock.Speed };
@@ -124,6 +131,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Problem = null;
         Weakness = null;
         Owed = [];
+        _awaitsExitUntil = null;
     }
 
     /// <summary>The work of a batch job so far.</summary>
@@ -178,7 +186,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         // A batch job sends TEARDOWN before its exit code says whether its result is right.
         var awaitsExit = hasLeft && host is { HasProcess: true, ExitCode: null };
-        _awaitsExitUntil = awaitsExit ? _awaitsExitUntil ?? (Now + _design.CalmTime) : null;
+        _awaitsExitUntil = awaitsExit ? _awaitsExitUntil ?? (Now + ExitWait) : null;
         Watch(hasLeft);
         Weakness = FindAbandoned(rules);
         var ofLost = ExamineLost(rules);

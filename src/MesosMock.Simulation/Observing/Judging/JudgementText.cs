@@ -11,6 +11,7 @@ internal static class JudgementText
     public const string AlikeJobs = "that each job ran once (give each its own name or command)";
     public const string Answers = "that it still answers (it has not called since its last offers)";
     public const string CanLaunch = "that it can still launch";
+    public const string Exits = "that it exits with 0 (its process still runs)";
     public const string Noticed = "that the failure has reached it";
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
     public const string Slow = "recovered, but slowly";

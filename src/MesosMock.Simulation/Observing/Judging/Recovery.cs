@@ -224,6 +224,11 @@ internal sealed class Recovery
             soFar,
             isNoticed: failures.Newest <= after || failures.NewestNoticed > after,
             failures.NewestShortened > after ? failures.FullOutage : null);
+        if (Policy.AwaitsEnd && poll.LacksExitCode)
+        {
+            pass = Verdicts.With(pass, JudgementText.Exits);
+        }
+
         return Policy.AwaitsEnd ? Verdicts.WithUnseen(pass, failures.Planned) : pass;
     }
 

@@ -100,7 +100,7 @@ internal static class Verdicts
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
             : judgement;
 
-    private static Judgement With(Judgement pass, string unverified) =>
+    public static Judgement With(Judgement pass, string unverified) =>
         pass with { Unverified = [.. pass.Unverified, unverified] };
 
     private static (int Verdict, bool IsHarmed) RankOf(Judgement judgement)
