@@ -83,6 +83,11 @@ public sealed class JobVerdictTests
             new(Dropping with { Stages = [3] }, FailAll, "Fail") { RunTime = 40 },
         ["a batch job gives up"] =
             new(Limited with { Stages = [3] }, Loop, "Weak JobGivenUp") { RunTime = 40 },
+        ["it stays idle at its retry limit"] =
+            new(Periodic with { Period = 3600, TriesMax = 3 }, Loop, "Weak JobGivenUp")
+            {
+                RunTime = 40,
+            },
     };
 
     public static TheoryData<string> Names => [.. Cases.Keys];
@@ -185,6 +190,29 @@ public sealed class JobVerdictTests
         Assert.All([wait, scenario], one => Assert.Equal(
             (expected, isUnverified),
             ($"{one.Verdict}", one.Unverified.Contains(JudgementText.Exits))));
+    }
+
+    [Theory]
+    [InlineData(int.MaxValue, JobHabit.None, true, "Pass")]
+    [InlineData(3, JobHabit.Periodic, true, "Fail")]
+    [InlineData(3, JobHabit.Periodic, false, "Weak")]
+    public async Task A_batch_job_that_hangs_at_its_retry_limit_fails_if_its_usual_end_is_known(
+        int tries, JobHabit habit, bool isKnown, string expected)
+    {
+        var design = new JobDesign(habit) { Stages = [3], Period = 3600, TriesMax = tries };
+        var scenario = $$"""
+            step = [
+              { when = 'count(task(state=RUNNING)) == 3', do = '{{Loop}}' },
+              { expect = 'steady', within = '2m' },
+            ]
+            {{(isKnown ? "job = { finishes = 3, exit_code = 0 }" : "")}}
+            [cluster]
+            {{JobAccountTests.ClusterOf("20s", "kind = 'batch'")}}
+            """;
+
+        var result = await HandRun.PlayAsync(scenario, design.ToTraits());
+
+        Assert.Equal(expected, $"{result.Verdict}");
     }
 
     [Fact]
