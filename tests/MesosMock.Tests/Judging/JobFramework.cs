@@ -26,6 +26,7 @@ public enum JobHabit
     Periodic,
     Speculates,
     RecomputesStage,
+    FirstJobIsPeriodic,
 }
 
 /// <summary>Makes a task's name, id and command from its stage, job, try and launch.</summary>
@@ -214,6 +215,12 @@ internal sealed class JobFramework(
         {
             var slow = _live.Where(task => Now - task.Value > 4).Select(one => _launched[one.Key]);
             Enqueue(slow.Where(job => job is { Failures: 1, Launches: 2 } && _waiting is []));
+        }
+
+        if (Does(JobHabit.FirstJobIsPeriodic) && Now >= _periodAt)
+        {
+            _periodAt += design.Period;
+            Enqueue(jobs[0]);
         }
 
         while (!_hasStopped && jobs.Count(job => job.Stage == _stage) < design.Stages[_stage]

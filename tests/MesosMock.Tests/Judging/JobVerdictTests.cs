@@ -21,6 +21,9 @@ public sealed class JobVerdictTests
     private static readonly JobDesign Limited = new() { TriesMax = 3 };
     private static readonly JobDesign Dropping = new(JobHabit.DropsFailed);
 
+    private static readonly JobDesign RarePipeline =
+        Periodic with { Stages = [3, 3], Period = 3600, TriesMax = 1 };
+
     private static readonly Dictionary<string, Case> Cases = new()
     {
         ["retried"] = new(new(), Fail, "Pass"),
@@ -47,6 +50,11 @@ public sealed class JobVerdictTests
             new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Weak WorkMissing", Retries)
             {
                 RunTime = 40,
+            },
+        ["copies that outlast the time limit"] =
+            new(new(JobHabit.CopiesWhenBack), Disconnect, "Fail HealthyTaskCopied", Retries)
+            {
+                RunTime = 600,
             },
         ["many copies"] =
             new(new(JobHabit.CopiesWhenBack) { Copies = 3 }, Disconnect, "Fail"),
@@ -90,7 +98,34 @@ public sealed class JobVerdictTests
             },
     };
 
+    // These depend on how far the work has come at the failure, so only a story plays them.
+    private static readonly Dictionary<string, Case> Lookalikes = new()
+    {
+        ["idle and healthy"] =
+            new(RarePipeline, FailAll, "Weak", "healthy = 'count(task(state=RUNNING)) <= 3'")
+            {
+                RunTime = 14,
+            },
+        ["stopped and unhealthy"] =
+            new(new(JobHabit.StopsAtFailure), FailAll, "Fail")
+            {
+                Stated = "healthy = 'event(UPDATE, state=FINISHED)'",
+            },
+        ["idle until its next period"] =
+            new(RarePipeline, FailAll, "Weak", Repeats) { RunTime = 14 },
+        ["twice from the first job on"] =
+            new(new(JobHabit.RepeatsAll), Fail, "Weak") { RunTime = 20 },
+        ["twice only since the failure"] =
+            new(new(JobHabit.RepeatsAll) { Stages = [9, 99], OddStage = 1 }, Fail, "Fail"),
+        ["a periodic job beside a queue"] =
+            new(new(JobHabit.FirstJobIsPeriodic) { Period = 22 }, Fail, "Weak"),
+        ["a returned job has nearly finished"] =
+            new(new(JobHabit.KeepsReturned), $"{Cut} --return-after 8s", "Pass") { RunTime = 32 },
+    };
+
     public static TheoryData<string> Names => [.. Cases.Keys];
+
+    public static TheoryData<string> LookalikeNames => [.. Lookalikes.Keys];
 
     [SampledTheory(4)]
     [MemberData(nameof(Names))]
@@ -119,6 +154,17 @@ public sealed class JobVerdictTests
         Assert.True(
             verdicts.TrueForAll(one => one.StartsWith(row.Expected, StringComparison.Ordinal)),
             $"{string.Join(" | ", verdicts)}; {story.End}\n{export}");
+    }
+
+    [Theory]
+    [MemberData(nameof(LookalikeNames))]
+    public void A_broken_queue_fails_and_a_design_that_resembles_it_does_not(string name)
+    {
+        var row = Lookalikes[name];
+
+        var story = row.Start().Act(row.Failure, 170);
+
+        Assert.Equal(row.Expected, $"{story.Verdict}");
     }
 
     [Theory]
