@@ -70,7 +70,7 @@ internal sealed class LastingNames
         step.Together = pinned is [] ? null : _agents.CountTogether(step, story);
         if (step.Together is not null && Tested is not null && AgentsByTasks.IsBlamed(step, story))
         {
-            step.Placement = PastPlacement.Of(step.Action, Tested, _start.Jobs, AgentOf);
+            step.Placement = new PastPlacement(step, Tested, _start.Jobs).Find(AgentOf);
         }
 
         var selectors = pinned is [] || parsed.Selectors is []

@@ -44,15 +44,13 @@ internal sealed class PastJobs
             return HasFinished || _start.KeepsJobTimes;
         }
 
-        if (!_areReal || _start.Expectation is { IsKindStated: true, IsOfJobs: false })
-        {
-            return false;
-        }
-
-        var like = TasksLike(task);
-        var firstAt = like.Select(other => other.LaunchedAt).Append(task.LaunchedAt).Min();
-        return like.Any(IsFinished) || _tasks.Exists(other => FindFinish(other) <= firstAt);
+        return _areReal && IsRealJob(task.Name, task.LaunchedAt);
     }
+
+    /// <summary>The same for a task that no action has described.</summary>
+    public bool IsJob(TaskView task) => _start.KeepsJobTimes
+        || (_areReal && IsRealJob(task.Info.Name, task.LaunchedAt))
+        || (HasFinished && _byPattern[NamePattern.Of(task.Info.Name)].Any(IsFinished));
 
     /// <summary>Selects a job by its name, and otherwise by its number.</summary>
     public Selector Select(TaskIdentity task)
@@ -167,6 +165,18 @@ internal sealed class PastJobs
         .Where(update => update.Status.State == state)
         .Select(update => (Instant?)update.Time)
         .FirstOrDefault();
+
+    private bool IsRealJob(string name, Instant launchedAt)
+    {
+        if (_start.Expectation is { IsKindStated: true, IsOfJobs: false })
+        {
+            return false;
+        }
+
+        var like = _byPattern[NamePattern.Of(name)];
+        var firstAt = like.Select(other => other.LaunchedAt).Append(launchedAt).Min();
+        return like.Any(IsFinished) || _tasks.Exists(other => FindFinish(other) <= firstAt);
+    }
 
     private IEnumerable<TaskView> TasksLike(TaskIdentity task) =>
         _byPattern[NamePattern.Of(task.Name)];

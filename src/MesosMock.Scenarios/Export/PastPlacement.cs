@@ -4,44 +4,74 @@ using MesosMock.Simulation.Master;
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>Finds where the tasks ran when an agent with several of them failed.</summary>
-internal static class PastPlacement
+/// <param name="step">The failure of one agent.</param>
+/// <param name="framework">The framework under test.</param>
+/// <param name="jobs">Tells jobs from services.</param>
+internal sealed class PastPlacement(WrittenStep step, FrameworkView framework, PastJobs jobs)
 {
     // Another run may make launches that are so close from one OFFERS event.
     private static readonly TimeSpan LaunchSpread = TimeSpan.FromSeconds(2);
 
-    /// <param name="failure">The failure of one agent.</param>
-    /// <param name="framework">The framework under test.</param>
-    /// <param name="jobs">Tells jobs from services.</param>
+    private Instant FailedAt => step.Action.Entry.Time;
+
+    private IReadOnlyList<TaskIdentity> Hit => step.Action.Facts.Tasks;
+
     /// <param name="nameOf">The scenario's name for an agent's id.</param>
-    public static Placement Of(
-        DoneAction failure, FrameworkView framework, PastJobs jobs, Func<string, string> nameOf)
+    public Placement Find(Func<string, string> nameOf)
     {
-        var hit = failure.Facts.Tasks;
-        var failedAt = failure.Entry.Time;
-        var tasks =
-            PastRun.AllTasksOf(framework).Where(task => task.LaunchedAt <= failedAt).ToList();
+        var byIsJob = PastRun.AllTasksOf(framework)
+            .Where(task => task.LaunchedAt <= FailedAt)
+            .GroupBy(task => NamePattern.Of(task.Info.Name))
+            .ToLookup(like => AreJobs(like.Key, like.First()));
+        List<TaskView> ofJobs = [.. byIsJob[true].SelectMany(like => like)];
+        List<TaskView> services = [.. byIsJob[false].SelectMany(like => like).Where(WasLive)];
 
         // An earlier stage may need the whole cluster.
-        var fromJob = hit.All(jobs.IsJob) ? FindFirstJob(hit, tasks) : 1;
-        var agents = tasks.Where(task => task.Replica >= fromJob && WasLive(task, failedAt))
-            .Select(task => task.AgentId.Value)
-            .Concat(failure.Facts.Agents)
-            .Select(nameOf);
-        return new([.. agents.Distinct().Order(StringComparer.Ordinal)], fromJob);
+        var jobsOfPair = CountJobsOfPair();
+        var fromJob = jobsOfPair > 0 ? FindFirstJob(ofJobs) : 1;
+        var kept = jobsOfPair == 2
+            ? ofJobs.Where(task => task.Replica >= fromJob && WasLive(task))
+            : services;
+        var agents = kept.Select(task => task.AgentId.Value).Concat(step.Action.Facts.Agents);
+
+        // Only their order tells real jobs from services while they run.
+        var canTellApart = services.TrueForAll(task => task.Process is null)
+            || services.TrueForAll(task => jobsOfPair == 0 || task.Replica < fromJob);
+        return new([.. agents.Select(nameOf).Distinct().Order(StringComparer.Ordinal)], fromJob)
+        {
+            Jobs = services is not [] && ofJobs is not [] && canTellApart ? jobsOfPair : null,
+        };
     }
 
+    /// <summary>The pair is the blamed task, and if possible another one of its kind.</summary>
+    private int CountJobsOfPair()
+    {
+        var isJob = jobs.IsJob(step.Targets[0]);
+        if (Hit.Count(task => jobs.IsJob(task) == isJob) < 2)
+        {
+            return 1;
+        }
+
+        return isJob ? 2 : 0;
+    }
+
+    private bool AreJobs(string pattern, TaskView example) =>
+        Hit.FirstOrDefault(task => NamePattern.Of(task.Name) == pattern) is { } hit
+            ? jobs.IsJob(hit)
+            : jobs.IsJob(example);
+
     /// <summary>The first of the jobs that began along with the agent's oldest one.</summary>
-    private static int FindFirstJob(IReadOnlyList<TaskIdentity> hit, List<TaskView> tasks)
+    private int FindFirstJob(List<TaskView> tasks)
     {
         var starts = tasks.GroupBy(task => task.Replica)
             .ToDictionary(job => job.Key, job => job.Min(task => task.LaunchedAt));
-        var oldest = Math.Max(1, hit.Min(task => task.Replica));
+        var oldest = Math.Max(1, Hit.Where(jobs.IsJob).Min(task => task.Replica));
         return starts.TryGetValue(oldest, out var start)
             ? starts.Where(job => start - job.Value <= LaunchSpread).Min(job => job.Key)
             : oldest;
     }
 
-    private static bool WasLive(TaskView task, Instant time) => !task.History
-        .Where(update => update.Time < time)
+    private bool WasLive(TaskView task) => !task.History
+        .Where(update => update.Time < FailedAt)
         .Any(update => update.Status.State.IsTerminal() || update.Status.State.IsFailure());
 }

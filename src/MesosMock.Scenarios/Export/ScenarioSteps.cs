@@ -357,7 +357,8 @@ internal sealed class ScenarioSteps(
     {
         var agents = string.Join(", ", placement.Agents.Select(Quote));
         var from = placement.FromJob > 1 ? $", {Placement.FromJobKey} = {placement.FromJob}" : "";
-        return $"{{ {Placement.AgentsKey} = [{agents}]{from} }}";
+        var jobs = placement.Jobs is { } count ? $", {Placement.JobsKey} = {count}" : "";
+        return $"{{ {Placement.AgentsKey} = [{agents}]{from}{jobs} }}";
     }
 
     private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;

@@ -184,12 +184,3 @@ internal sealed record Step(Verb Verb)
     public static string RestartFor(ParsedAction action) =>
         SchedulerActions.RestartOf(action) == SchedulerChange.Restart ? Restart : GentleRestart;
 }
-
-/// <summary>Where the tasks of a story ran when an agent with several of them failed.</summary>
-/// <param name="Agents">The short ids or host names of their agents.</param>
-/// <param name="FromJob">The number of the first piece of work that is kept on those.</param>
-internal sealed record Placement(IReadOnlyList<string> Agents, int FromJob)
-{
-    public const string AgentsKey = "agents";
-    public const string FromJobKey = "from_job";
-}

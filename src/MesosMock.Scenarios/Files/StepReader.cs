@@ -51,6 +51,7 @@ internal sealed class StepReader(
     private static readonly OptionType<int> Rounds = OptionTypes.Integer(1, 1_000_000);
     private static readonly OptionType<int> SeveralTasks = OptionTypes.Integer(2, 1_000_000);
     private static readonly OptionType<int> JobNumber = OptionTypes.Integer(1, int.MaxValue);
+    private static readonly OptionType<int> JobsOfPair = OptionTypes.Integer(0, 2);
 
     private static readonly OptionType<IReadOnlyList<string>> AgentNames =
         OptionTypes.List(Word, "a list of agents, such as [\"S0\", \"S1\"]");
@@ -308,12 +309,13 @@ internal sealed class StepReader(
         }
 
         var table = new ScenarioTable(file, given, $"step {step.Number}: {PlacementKey}: ");
-        if (table.RefuseOthersThan([Placement.AgentsKey, Placement.FromJobKey]))
+        if (table.RefuseOthersThan([Placement.AgentsKey, Placement.FromJobKey, Placement.JobsKey]))
         {
             table.Require(Placement.AgentsKey, AgentNames);
         }
 
         var fromJob = table.TryRead(Placement.FromJobKey, JobNumber, out var number) ? number : 1;
+        int? jobs = table.TryRead(Placement.JobsKey, JobsOfPair, out var count) ? count : null;
         if (!table.TryRead(Placement.AgentsKey, AgentNames, out var agents))
         {
             return null;
@@ -324,7 +326,7 @@ internal sealed class StepReader(
             table.Report(Placement.AgentsKey, "agents needs at least one agent");
         }
 
-        return new(agents, fromJob);
+        return new([.. agents.Distinct()], fromJob) { Jobs = jobs };
     }
 
     private Step ReadCrash(ScenarioTable table, Step step)

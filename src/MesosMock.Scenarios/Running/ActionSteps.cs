@@ -18,8 +18,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         // each begins when the previous one has ended.
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
-        var lines = step.Together is { } tasks
-            ? new JointFailures(run, this).Play(step, tasks)
+        var lines = step.Together is not null
+            ? new JointFailures(run, this).Play(step)
             : RunLines(step, step.Lines);
         foreach (var turn in condition.Concat(variables).Concat(lines))
         {

@@ -9,7 +9,8 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="Line">The step's action for all these agents.</param>
 /// <param name="Count">The number of agents.</param>
 /// <param name="Tasks">How many of the framework's tasks they run.</param>
-/// <param name="IsAnyShared">Whether one of them runs several of those.</param>
+/// <param name="IsAnyShared">Whether one of them runs two of those, as the step needs them.
+/// </param>
 /// <param name="HitsJob">Whether the action is about a job, which may be over soon.</param>
 internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnyShared, bool HitsJob)
 {
@@ -19,11 +20,11 @@ internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnySh
 
     private bool LeavesAgent { get; init; }
 
-    /// <summary>Takes the selected agents, and then the fullest ones until they run enough tasks.
-    /// </summary>
+    /// <summary>Takes the selected agents, one with two tasks, and then the fullest ones until they
+    /// run enough tasks.</summary>
     /// <returns>Null if the action selects no agent.</returns>
     public static HitAgents? Find(
-        ParsedAction action, int tasksMin, string? framework, Simulator simulator)
+        ParsedAction action, Step step, string? framework, Simulator simulator)
     {
         var agents =
             action.Selectors.SelectMany(simulator.ActionTargets.Agents).Distinct().ToList();
@@ -34,16 +35,18 @@ internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnySh
 
         // No new agent makes up for a lost volume.
         var others = simulator.AgentTable.All.Except(agents)
-            .Where(agent => agent.IsReachable && !agent.Tasks.Any(TaskTraits.HasVolume));
-        foreach (var agent in others.OrderByDescending(CountTasks).ToList())
+            .Where(agent => agent.IsReachable && !agent.Tasks.Any(TaskTraits.HasVolume))
+            .Where(agent => CountTasks(agent) > 0)
+            .OrderByDescending(CountTasks)
+            .ToList();
+        if (!agents.Exists(IsShared) && others.Find(IsShared) is { } shared)
         {
-            var lacksTasks = agents.Sum(CountTasks) < tasksMin && CountTasks(agent) > 0;
-            var lacksShared = IsShared(agent) && !agents.Exists(IsShared);
-            if (!lacksTasks && !lacksShared)
-            {
-                break;
-            }
+            agents.Add(shared);
+            others.Remove(shared);
+        }
 
+        foreach (var agent in others.TakeWhile(_ => agents.Sum(CountTasks) < step.Together))
+        {
             agents.Add(agent);
         }
 
@@ -58,9 +61,12 @@ internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnySh
             LeavesAgent = simulator.AgentTable.All.Except(agents).Any(agent => agent.IsOfferable),
         };
 
-        int CountTasks(Agent agent) =>
-            TaskForecast.Living([agent]).Count(task => task.Framework.Info.Name == framework);
+        IEnumerable<ClusterTask> TasksOf(Agent agent) =>
+            TaskForecast.Living([agent]).Where(task => task.Framework.Info.Name == framework);
 
-        bool IsShared(Agent agent) => CountTasks(agent) > 1;
+        int CountTasks(Agent agent) => TasksOf(agent).Count();
+
+        bool IsShared(Agent agent) =>
+            step.Placement?.HasPair([.. TasksOf(agent)], simulator) ?? CountTasks(agent) > 1;
     }
 }

@@ -9,20 +9,23 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="actions">Runs the action lines.</param>
 internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
 {
+    // A framework that has seemed to hold offers may only have been slow then.
+    private static readonly TimeSpan QuickAnswer = TimeSpan.FromMilliseconds(250);
+
     private Simulator Simulator => run.Cluster.Simulator;
 
     /// <summary>Fails as many agents as it takes to hit a number of tasks. New agents first make up
     /// for all but one, so that the framework keeps the room that it had in the story.</summary>
-    public IEnumerable<bool> Play(Step step, int tasks)
+    public IEnumerable<bool> Play(Step step)
     {
-        foreach (var turn in AwaitPlacement(step, tasks))
+        foreach (var turn in AwaitPlacement(step))
         {
             yield return turn;
         }
 
         var line = step.Lines[0];
-        var hit = Find(step, tasks);
-        NoteShortfall(step, tasks, hit);
+        var hit = Find(step);
+        NoteShortfall(step, hit);
         if (hit is { Count: > 1 })
         {
             actions.NoteSubstitutes(line);
@@ -40,12 +43,12 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         run.Steering.OnDone(step);
     }
 
-    private HitAgents? Find(Step step, int tasks) =>
+    private HitAgents? Find(Step step) =>
         ActionLines.Parse(run.Variables.Fill(step.Lines[0])) is { } action
-            ? HitAgents.Find(action, tasks, run.Subject.Name, Simulator)
+            ? HitAgents.Find(action, step, run.Subject.Name, Simulator)
             : null;
 
-    private IEnumerable<bool> AwaitPlacement(Step step, int tasks)
+    private IEnumerable<bool> AwaitPlacement(Step step)
     {
         if (step.Placement is null)
         {
@@ -57,7 +60,7 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         {
             while (LacksSharedAgent())
             {
-                run.Steering.Resume();
+                run.Steering.Demand(step);
                 yield return true;
             }
 
@@ -69,7 +72,7 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         }
         while (LacksSharedAgent());
 
-        bool LacksSharedAgent() => Find(step, tasks) is not { IsAnyShared: true } && MayWait(until);
+        bool LacksSharedAgent() => Find(step) is not { IsAnyShared: true } && MayWait(until);
     }
 
     private IEnumerable<bool> OfferAllAgents(Step step)
@@ -86,11 +89,12 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         }
     }
 
-    private void NoteShortfall(Step step, int tasks, HitAgents? hit)
+    private void NoteShortfall(Step step, HitAgents? hit)
     {
-        if (step.Placement is not null && hit is not { IsAnyShared: true })
+        var tasks = step.Together;
+        if (step.Placement is { } placement && hit is not { IsAnyShared: true })
         {
-            run.Shortfall ??= $"no agent ran two tasks at step {step.Number}; "
+            run.Shortfall ??= $"no agent ran {placement.PairText} at step {step.Number}; "
                 + $"if the framework avoids that now, delete {StepReader.PlacementKey} there";
         }
         else if (hit is { Tasks: < 2 })
@@ -130,12 +134,7 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
     /// framework that sends no REVIVE.</summary>
     private IEnumerable<bool> AwaitAnswers(List<Agent> agents)
     {
-        if (run.Steering.HoldsOffers)
-        {
-            yield break;
-        }
-
-        var until = run.Now + SteeredOffers.AnswerTime;
+        var until = run.Now + (run.Steering.HoldsOffers ? QuickAnswer : SteeredOffers.AnswerTime);
         var offers = run.Subject.Offers.IntersectBy(agents, offer => offer.Agent).ToHashSet();
         while (offers.Overlaps(run.Subject.Offers) && MayWait(until))
         {

@@ -1,6 +1,5 @@
 using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Running;
 
@@ -13,7 +12,7 @@ internal sealed class OfferSteering(ScenarioRun run)
     private const int Lead = 3;
 
     // A framework that wants more agents than in the story gets them for the end of a wait.
-    private static readonly TimeSpan LastChance = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LastChance = TimeSpan.FromSeconds(15);
 
     private readonly List<Step> _pending =
         [.. run.Scenario.AllSteps.Where(step => step.Placement is not null)];
@@ -22,6 +21,7 @@ internal sealed class OfferSteering(ScenarioRun run)
     private HashSet<int>? _offered;
     private Task _lastChange = Task.CompletedTask;
     private Step? _released;
+    private Step? _demanding;
 
     /// <summary>Whether the cluster has yet to take the newest change.</summary>
     public bool IsChanging => !_lastChange.IsCompleted;
@@ -32,7 +32,22 @@ internal sealed class OfferSteering(ScenarioRun run)
     private Simulator Simulator => run.Cluster.Simulator;
 
     private bool IsWaitRunningOut => run.CurrentWatch is { Step.Within: var limit } watch
-        && run.Now - watch.Began > limit - Durations.Min(LastChance, limit / 2);
+        && run.Now - watch.Began > limit - Durations.Min(LastChance, limit / 4);
+
+    /// <summary>The steering for a framework that starts before its scenario; null for none.
+    /// </summary>
+    public static Command? FindOpening(Scenario scenario, Simulator simulator)
+    {
+        var placements = scenario.AllSteps.Select(step => step.Placement).OfType<Placement>();
+        if (placements.FirstOrDefault() is not { FromJob: <= Lead } placement)
+        {
+            return null;
+        }
+
+        var agents = simulator.AgentTable.All.OrderByDescending(placement.Names)
+            .Take(placement.Agents.Count);
+        return new Command.SteerOffers([.. agents.Select(agent => agent.Index)]);
+    }
 
     public void Advance()
     {
@@ -47,13 +62,14 @@ internal sealed class OfferSteering(ScenarioRun run)
         {
             Release(step);
         }
-        else if (_offered is not null || run.Subject.BegunWork + Lead >= placement.FromJob)
+        else if (_offered is not null || ReferenceEquals(step, _demanding)
+            || run.Subject.BegunWork + Lead >= placement.FromJob)
         {
             Steer(placement);
         }
     }
 
-    /// <summary>Offers all agents again, until the step is over or <see cref="Resume"/>.
+    /// <summary>Offers all agents again, until the step is over or <see cref="Demand"/>.
     /// </summary>
     /// <returns>The agents that were not offered.</returns>
     public List<Agent> Release(Step step)
@@ -64,7 +80,12 @@ internal sealed class OfferSteering(ScenarioRun run)
         return withheld;
     }
 
-    public void Resume() => _released = null;
+    /// <summary>Steers from now on, since the step waits for its placement.</summary>
+    public void Demand(Step step)
+    {
+        _released = null;
+        _demanding = step;
+    }
 
     public void OnDone(Step step) => _pending.RemoveAll(other => ReferenceEquals(other, step));
 
@@ -80,13 +101,11 @@ internal sealed class OfferSteering(ScenarioRun run)
     {
         // An agent that has failed makes way for another one.
         var agents = Simulator.AgentTable.All;
-        var named = placement.Agents.ToHashSet();
         var chosen = agents.Where(agent => agent is { IsReachable: true, IsOfferable: true })
             .OrderByDescending(agent => TaskForecast.Living([agent]).Any(IsSteered))
             .ThenBy(IsWithheld)
-            .ThenByDescending(agent =>
-                named.Contains(SelectorMatcher.ShortIdOf(agent)) || named.Contains(agent.Hostname))
-            .Take(named.Count)
+            .ThenByDescending(placement.Names)
+            .Take(placement.Agents.Count)
             .Select(agent => agent.Index)
             .ToHashSet();
         var isKnown = _offered?.IsSupersetOf(chosen) is true;
@@ -96,7 +115,7 @@ internal sealed class OfferSteering(ScenarioRun run)
         }
 
         bool IsSteered(ClusterTask task) =>
-            task.Framework.Info.Name == run.Subject.Name && task.Replica >= placement.FromJob;
+            task.Framework.Info.Name == run.Subject.Name && placement.GathersAt(task, Simulator);
     }
 
     private bool IsWithheld(Agent agent) => _offered?.Contains(agent.Index) is false;

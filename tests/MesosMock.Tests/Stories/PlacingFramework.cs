@@ -23,6 +23,7 @@ public enum PlacingFlaw
     None,
     RetriesOneTaskOfAnAgent,
     CrashesAtSecondTaskOfAnAgent,
+    RetriesOneJobAndOneServiceOfAnAgent,
     SendsNoReviveAtFailure,
 }
 
@@ -57,7 +58,7 @@ internal sealed class PlacingFramework(
 
     private readonly List<TaskInfo> _live = [];
     private readonly List<WireOffer> _offers = [];
-    private readonly HashSet<AgentId> _lostAgents = [];
+    private readonly HashSet<(AgentId Agent, bool IsJob)> _losses = [];
     private int _stage;
     private int _jobsOfStage;
     private int _launches;
@@ -65,8 +66,7 @@ internal sealed class PlacingFramework(
 
     private Placing Placing => kind.Design.Placing;
 
-    private int OpenJobs => _waiting.Concat(_live.Select(task => task.Name))
-        .Count(name => name.StartsWith("job", StringComparison.Ordinal));
+    private int OpenJobs => _waiting.Concat(_live.Select(task => task.Name)).Count(IsJob);
 
     protected override void OnTick()
     {
@@ -91,6 +91,8 @@ internal sealed class PlacingFramework(
     }
 
     protected override void OnDisconnected() => _offers.Clear();
+
+    private static bool IsJob(string name) => name.StartsWith("job", StringComparison.Ordinal);
 
     private void AddJobs()
     {
@@ -180,9 +182,10 @@ internal sealed class PlacingFramework(
 
     private void Retry(TaskInfo task, bool isLost)
     {
-        var isSecond = isLost && !_lostAgents.Add(task.AgentId);
+        var countsKinds = kind.Flaw == PlacingFlaw.RetriesOneJobAndOneServiceOfAnAgent;
+        var isSecond = isLost && !_losses.Add((task.AgentId, countsKinds && IsJob(task.Name)));
         ExitIf(isSecond && kind.Flaw == PlacingFlaw.CrashesAtSecondTaskOfAnAgent);
-        if (!isSecond || kind.Flaw != PlacingFlaw.RetriesOneTaskOfAnAgent)
+        if (!isSecond || !(countsKinds || kind.Flaw == PlacingFlaw.RetriesOneTaskOfAnAgent))
         {
             _waiting.Add(task.Name);
         }

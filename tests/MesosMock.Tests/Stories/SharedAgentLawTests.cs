@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
+using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
@@ -73,6 +74,39 @@ public sealed class SharedAgentLawTests
         Assert.Equal(Verdict.Pass, result.Verdict);
     }
 
+    [Fact]
+    public async Task A_scenario_that_ends_before_its_placement_offers_all_agents_again()
+    {
+        const string Text = """
+            step = [
+              { wait = "count(task(agent=S0)) == 1" },
+              { do = "agents kill agent(S9)" },
+              { do = "agents kill agent(S0)", together = 2, placement.agents = ["S0"] },
+            ]
+            cluster.mesos.agent_count = 3
+            """;
+        var scenario = ScenarioReader.Read("a.toml", Text, ScenarioOverrides.None).Scenario!;
+        var design = new PlacingDesign(Placing.OneForEachAgent, Services: 3, Stages: []);
+        var runner = new SimulatedRunner(scenario.Server, design.ToTraits(PlacingFlaw.None, 1));
+
+        var result = await runner.PlayAsync(scenario, default);
+        runner.Wait(10);
+
+        Assert.Equal(Verdict.Unclear, result.Verdict);
+        Assert.Equal(3, runner.Cluster.Count(Selector.Of("task(*)")));
+    }
+
+    [Fact]
+    public void A_disconnection_beside_services_waits_for_the_stage_and_not_for_each_job()
+    {
+        var design = new PlacingDesign(Placing.AllAtOnce, Services: 1, [6, Endless]);
+        var run = new HandRun(design.ToTraits(PlacingFlaw.None, 1), OptionsOf("20s"), 120);
+
+        var story = run.Act("frameworks disconnect all", 30);
+
+        Assert.Contains("\"count(task(state=FINISHED)) >= 6\"", run.Export(story.Sequence));
+    }
+
     private static async Task AssertLawAsync(int first, int count)
     {
         List<string> broken = [];
@@ -84,9 +118,9 @@ public sealed class SharedAgentLawTests
             int[] stages = [random.Next(7, 20), random.Next(2, 6)];
             var design = Draw<PlacingDesign>(
                 new(placing, random.Next(2, 6), []),
-                new(placing, random.Next(1, 3), [Endless]),
+                new(placing, random.Next(1, 4), [Endless]),
+                new(placing, random.Next(1, 4), stages),
                 new(placing, 0, [Endless]),
-                new(placing, 0, stages),
                 new(placing, 0, stages));
 
             // A held offer, or the offer after a job's end, makes up for a REVIVE.
@@ -128,18 +162,7 @@ public sealed class SharedAgentLawTests
     private static string? Export(
         PlacingDesign design, PlacingFlaw flaw, string runTime, int from, string? earlier)
     {
-        var file = $$"""
-            seed = 1
-            step = [{ wait = "steady" }]
-            framework = { timeout = "60s", retries_jobs = true }
-            [cluster]
-            like_mesos = true
-            mesos.agent_count = 7
-            [[cluster.task_rule]]
-            match = "task(job-*)"
-            run_for = "{{runTime}}"
-            """;
-        var options = ScenarioReader.Read("a.toml", file, ScenarioOverrides.None).Scenario!.Server;
+        var options = OptionsOf(runTime);
         var runs = Enumerable.Range(from, 15).Select(Break);
         return runs.FirstOrDefault(DrawnLoop.IsRed)?.ExportFailed();
 
@@ -164,6 +187,22 @@ public sealed class SharedAgentLawTests
 
             return run;
         }
+    }
+
+    private static MasterServerOptions OptionsOf(string runTime)
+    {
+        var file = $$"""
+            seed = 1
+            step = [{ wait = "steady" }]
+            framework = { timeout = "60s", retries_jobs = true }
+            [cluster]
+            like_mesos = true
+            mesos.agent_count = 7
+            [[cluster.task_rule]]
+            match = "task(job-*)"
+            run_for = "{{runTime}}"
+            """;
+        return ScenarioReader.Read("a.toml", file, ScenarioOverrides.None).Scenario!.Server;
     }
 
     private static Agent? FindShared(HandRun run) => run.Cluster.Simulator.AgentTable.All
