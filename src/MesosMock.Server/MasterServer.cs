@@ -203,7 +203,12 @@ public sealed class MasterServer : IAsyncDisposable
     internal ValueTask<T> ReadAsync<T>(Func<Cluster, T> read) => _services.Loop.ReadAsync(read);
 
     /// <summary>Applies a command in order with the actions of <see cref="Console"/>.</summary>
-    internal void Apply(Command command, Action<CallReply> take) => _console.Apply(command, take);
+    internal Task ApplyAsync(Command command)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _console.Apply(command, _ => done.SetResult());
+        return done.Task;
+    }
 
     /// <summary>Takes a snapshot of the cluster.</summary>
     internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();

@@ -216,12 +216,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         return ActionLines.ChangesProcess(line) ? SettleAfterAsync(done.Task) : done.Task;
     }
 
-    public Task ApplyAsync(Command command)
-    {
-        var done = new TaskCompletionSource();
-        _server.Apply(command, _ => done.SetResult());
-        return done.Task;
-    }
+    public Task ApplyAsync(Command command) => _server.ApplyAsync(command);
 
     public string? Stop(bool isPause, bool isGentle)
     {

@@ -106,6 +106,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         };
         var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
         cluster._tests.Scenario = (Scenario?)settings.Scenario;
+        await cluster._tests.SteerOffersAsync();
         return cluster;
     }
 

@@ -153,6 +153,33 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Races)]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task A_placement_holds_before_the_test_plays_its_scenario_and_is_recorded()
+    {
+        using var record = new TemporaryFile();
+        using var file = new TemporaryFile(Stated + """
+            cluster.like_mesos = true
+            cluster.mesos.agent_count = 3
+            step = [
+              { wait = "steady", within = "2m" },
+              { expect = "count(task(agent=S0)) == 0 and count(task(agent=S2)) == 0" },
+              { do = "agents kill agent(S1) --detect 1s", together = 2, placement.agents = ["S1"] },
+              { expect = "steady", within = "2m" },
+            ]
+            """);
+        await using (var mock = await DrivenMock.StartAsync(
+            "", ["--scenario", file.Path, "--record", record.Path, .. DrivenMock.Demo]))
+        {
+            await mock.AskAsync("recovery", new() { ["timeout"] = 120 });
+            var result = await mock.AskAsync("scenario", []);
+            Assert.True($"{result["verdict"]}" == "pass", $"{result}");
+        }
+
+        Assert.Contains(": the same: ", (await MockCommand.RunAsync("replay", record.Path)).Output);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_scenario_file_is_read_only_once_so_it_can_come_from_standard_input()
     {
         await using var mock = await DrivenMock.StartAsync(

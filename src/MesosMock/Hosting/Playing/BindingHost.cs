@@ -26,6 +26,22 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     public bool StartsFramework => Scenario is { } scenario
         && scenario.Steps.SkipWhile(IsOpening).FirstOrDefault() is not { IsOnlySteady: true };
 
+    /// <summary>The framework may place its tasks before the test plays the scenario.</summary>
+    public async Task SteerOffersAsync()
+    {
+        if (Scenario is not { } scenario)
+        {
+            return;
+        }
+
+        var opening = await live.Server.ReadAsync(
+            cluster => OfferSteering.FindOpening(scenario, cluster.Simulator));
+        if (opening is not null)
+        {
+            await live.Server.ApplyAsync(opening);
+        }
+    }
+
     public async Task<PlayOutcome> RunCheckAsync(
         string id, TimeSpan? timeout, CancellationToken cancellationToken)
     {
