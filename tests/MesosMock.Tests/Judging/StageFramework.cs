@@ -40,7 +40,8 @@ internal sealed class StageFramework(
             var (stage, partitions) = PlanRound();
             partitions.ToList().ForEach(partition => _waiting.Enqueue(new(stage, partition, 1)));
             var code = habit == StageHabit.ExitsWithError ? 1 : 0;
-            ExitIf(_round++ == 4 && Send(CallType.Teardown), code);
+            _round++;
+            ExitIf(_round > 4 && Send(CallType.Teardown), code);
         }
 
         _offers.ToList().ForEach(Use);
