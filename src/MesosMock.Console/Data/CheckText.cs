@@ -33,6 +33,8 @@ internal static class CheckText
     public static string SentenceOf(CheckRun run) => run.State switch
     {
         _ when run.Note is { } note => note,
+        CheckState.Learning when run.Entry.IsReplay =>
+            $"it waits until {run.Framework} is as far as in the story; then the failure comes",
         CheckState.Learning =>
             $"it waits until {run.Framework} is steady, about 10 s; then the failure comes",
         CheckState.Playing => run.Entry.Description,

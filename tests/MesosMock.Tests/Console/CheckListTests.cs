@@ -138,6 +138,19 @@ public sealed class CheckListTests
         Assert.Contains("plays the next check, task-failed", screen);
     }
 
+    [Theory]
+    [InlineData(CheckEntry.ReplayId)]
+    [InlineData(CheckEntry.ScenarioId)]
+    public void The_list_of_checks_also_cancels_a_replay_or_a_scenario(string id)
+    {
+        var console = Open();
+        _runner.Play(new(id, "kill agent S1"), console.Run.Cluster.View.Frameworks[0]);
+
+        console.Wait(0).Press("X Enter");
+
+        Assert.Equal(CheckState.Cancelled, _runner.Run?.State);
+    }
+
     [Fact]
     public void A_grading_check_that_may_end_the_framework_asks_for_confirmation()
     {

@@ -16,7 +16,9 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         {
             if (checks.Framework is not { } framework)
             {
-                return "checks · no framework is connected";
+                return IsSelectedPlaying
+                    ? "checks · Enter cancels"
+                    : "checks · no framework is connected";
             }
 
             var verb = IsSelectedPlaying ? "cancels" : "plays";
@@ -68,7 +70,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         {
             context.Notify(reason, Tone.Lost);
         }
-        else if (checks.Framework is null)
+        else if (checks is { Framework: null, Playing: null })
         {
             var demo = context.View?.Frameworks.Count == 0 && !context.Facts.IsRemote
                 ? $", or press {context.KeyOf(GlobalKeys.Demo, context.Everywhere)} for the demo"
@@ -89,6 +91,12 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     public override void Synchronize()
     {
         var entries = checks.Entries;
+        if (checks.Playing is { Entry: var playing } && entries.All(one => one.Id != playing.Id))
+        {
+            // A replay or a scenario needs a row, too, so that Enter can cancel it.
+            entries = [playing, .. entries];
+        }
+
         if (!entries.SequenceEqual(_all))
         {
             var wanted = _found.ElementAtOrDefault(Selected);
