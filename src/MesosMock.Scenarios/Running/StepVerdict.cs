@@ -22,9 +22,9 @@ internal static class StepVerdict
     {
         // The framework is to blame for its exit, unless the doubt is final.
         var doubt = unmet is { IsDecidedByExit: true, Doubt.IsFinal: false } ? null : unmet.Doubt;
-        if (unmet.EarlierCrash is { } crash)
+        if (unmet.EarlierHarm is { } harm)
         {
-            return new(Verdict.Fail, crash, doubt);
+            return new(Verdict.Fail, harm, doubt);
         }
 
         var verdict = step.Verb switch
@@ -73,7 +73,7 @@ internal sealed record UnmetStep(Problem? Problem, Doubt? Doubt)
     /// <summary>Whether the journal has dropped entries that the step needs.</summary>
     public bool IsForgotten { get; init; }
 
-    /// <summary>The crash at an earlier action, after which this action has waited for its task in
+    /// <summary>The harm of an earlier action, after which this action has waited for its task in
     /// vain; null for none.</summary>
-    public Problem? EarlierCrash { get; init; }
+    public Problem? EarlierHarm { get; init; }
 }

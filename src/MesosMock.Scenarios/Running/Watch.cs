@@ -189,18 +189,17 @@ internal sealed class Watch(
         var subject = run.Subject;
         var problem = _ownPolls is null ? subject.Problem ?? decision.Judgement.Problem : null;
         var isLaterAction = step is { Verb: Verb.Do, IsOptional: false } && run.FirstDo is not null;
-        var hasCrashed = subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 };
         var unmet = new UnmetStep(problem, decision.Judgement.Doubt)
         {
             IsDecidedByExit = isDecidedByExit,
             IsForgotten = IsForgotten,
-            EarlierCrash = isLaterAction && hasCrashed ? subject.Problem : null,
+            EarlierHarm = isLaterAction && HasFailedMeanwhile(run) ? subject.Problem : null,
         };
         Judgement = StepVerdict.OfUnmet(step, unmet);
 
-        if (unmet.EarlierCrash is { } crash)
+        if (unmet.EarlierHarm is { } harm)
         {
-            Details = [crash.Text, .. Unmet];
+            Details = [harm.Text, .. Unmet];
             return;
         }
 
@@ -209,6 +208,29 @@ internal sealed class Watch(
             : ExplainUnmet(limits, elapsed: run.Now - began);
         var isBlamed = AsksJudge && Judgement.Doubt is null;
         Details = [reason, .. Unmet, .. JudgementText.NotesOf(isBlamed ? subject.Problem : null)];
+    }
+
+    /// <summary>A bug may show at an earlier failure than in the story, and then the task of a
+    /// later one never comes.</summary>
+    private bool HasFailedMeanwhile(ScenarioRun run)
+    {
+        var subject = run.Subject;
+        if (subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 })
+        {
+            return true;
+        }
+
+        if (run.Scenario.Told.Count == 0 || !subject.MayBeJudged
+            || subject is not { Problem.EndsByItself: false, Doubt: null })
+        {
+            return false;
+        }
+
+        var question = new RecoveryQuestion(
+            Since: subject.JudgeTime - (run.Now - began),
+            Limits.Of(run.Cluster.Simulator.Options.Design),
+            VerdictPolicy.WholeFailure);
+        return Recovery.Decide(subject.History, question).Judgement.Verdict == Verdict.Fail;
     }
 
     private bool EndsAtExit(TestedFramework subject) =>

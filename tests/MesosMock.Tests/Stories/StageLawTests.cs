@@ -89,6 +89,23 @@ public sealed class StageLawTests
         Assert.Equal((Verdict.Fail, Verdict.Pass), (before.Verdict, after.Verdict));
     }
 
+    [Theory]
+    [InlineData(JobHabit.StopsAtFailure, Verdict.Fail)]
+    [InlineData(JobHabit.None, Verdict.Pass)]
+    internal async Task An_export_fails_if_an_earlier_failure_keeps_its_stage_from_coming(
+        JobHabit habit, Verdict expected)
+    {
+        var design = new JobDesign(JobHabit.StopsAtFailure) { Stages = [3, 3], OddStage = 1 };
+        var run = StartUntilStage(design, 0, "20s", placement: null, "retries_jobs = true");
+        run.Act("tasks force task(map-1) FAILED", 30);
+        run.Act("tasks force task(sort-4) FAILED", 140);
+
+        var other = design with { Habit = habit, OddStage = null };
+        var result = await HandRun.PlayAsync(run.Export(), other.ToTraits());
+
+        Assert.Equal(expected, result.Verdict);
+    }
+
     private static async Task AssertLawsAsync(int first, int count)
     {
         List<string> broken = [];
