@@ -53,7 +53,8 @@ internal sealed class AgentsByTasks
     /// the many failures of a fault, the last one counts, and those whose work is not mended.
     /// </summary>
     public static bool IsBlamed(WrittenStep step, ActionStory? story) =>
-        story is not null && FindProblem(story) is not null
+        story is not null
+        && (FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak)
         && (step.Action is { IsRepeated: false } or { Story: not null }
             || step.Targets.Any(task => story.OpenTasks.Contains(task.Id)));
 

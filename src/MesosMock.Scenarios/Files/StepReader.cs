@@ -229,7 +229,7 @@ internal sealed class StepReader(
                 _ when !own.Contains(key) =>
                     $"{key} does not go with {verb}; it is for {ListVerbsWith(key)}",
                 PlacementKey when table.Find(TogetherKey) is null => "placement needs together",
-                "within" when table.Find(PlacementKey) is not null => null,
+                "within" when table.Find(TogetherKey) is not null => null,
                 "within" or "since" or "because" when isDoWithoutWhen =>
                     $"{key} needs a when in a step with do",
                 "times" when table.Find("every") is null => "times needs every",

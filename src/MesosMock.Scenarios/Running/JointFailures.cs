@@ -26,6 +26,13 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         var line = step.Lines[0];
         var hit = Find(step);
         NoteShortfall(step, hit);
+        if (hit is null && step is { Placement: { } placement, IsOptional: false })
+        {
+            string[] details = [Explain(step, placement), "the step selects no agent now"];
+            run.Conclude(step, Verdicts.Broken, details, run.NewestDo);
+            yield break;
+        }
+
         if (hit is { Count: > 1 })
         {
             actions.NoteSubstitutes(line);
@@ -42,6 +49,10 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
 
         run.Steering.OnDone(step);
     }
+
+    private static string Explain(Step step, Placement placement) =>
+        $"no agent ran {placement.PairText} at step {step.Number}; "
+        + $"if the framework avoids that now, delete {StepReader.PlacementKey} there";
 
     private HitAgents? Find(Step step) =>
         ActionLines.Parse(run.Variables.Fill(step.Lines[0])) is { } action
@@ -94,8 +105,7 @@ internal sealed class JointFailures(ScenarioRun run, ActionSteps actions)
         var tasks = step.Together;
         if (step.Placement is { } placement && hit is not { IsAnyShared: true })
         {
-            run.Shortfall ??= $"no agent ran {placement.PairText} at step {step.Number}; "
-                + $"if the framework avoids that now, delete {StepReader.PlacementKey} there";
+            run.Shortfall ??= Explain(step, placement);
         }
         else if (hit is { Tasks: < 2 })
         {

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
 using MesosMock.Tests.Grading;
@@ -33,6 +34,20 @@ public sealed class SharedAgentLawTests
         Assert.Equal(Verdict.Unclear, mended.Verdict);
         Assert.StartsWith("no agent ran two tasks at step 3;", mended.AbortReason);
         Assert.Equal(Verdict.Fail, broken.Verdict);
+    }
+
+    [Fact]
+    public async Task A_fix_that_spreads_jobs_passes_once_the_placement_is_deleted_as_advised()
+    {
+        var design = new PlacingDesign(Placing.OneAtATime, Services: 0, Stages: [3]);
+        var text = Export(design, PlacingFlaw.RetriesOneTaskOfAnAgent, "20s", 8, earlier: null)!;
+        var fix = (design with { Placing = Placing.OneForEachAgent }).ToTraits(PlacingFlaw.None, 1);
+
+        var before = await HandRun.PlayAsync(text, fix);
+        var after = await HandRun.PlayAsync(Regex.Replace(text, ", placement = {.*?}", ""), fix);
+
+        Assert.Contains("delete placement", Describe(before));
+        Assert.Equal((Verdict.Unclear, Verdict.Pass), (before.Verdict, after.Verdict));
     }
 
     [Fact]
