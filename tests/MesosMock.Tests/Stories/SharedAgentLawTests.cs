@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
