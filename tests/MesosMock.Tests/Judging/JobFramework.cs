@@ -75,6 +75,9 @@ internal sealed record JobDesign(JobHabit Habit = JobHabit.None)
     /// <summary>The seconds before a retry. Other jobs may run meanwhile.</summary>
     public double Backoff { get; init; }
 
+    /// <summary>The seconds before it kills a lost task that has come back.</summary>
+    public double KillDelay { get; init; }
+
     /// <summary>The seconds between the runs of periodic jobs.</summary>
     public double Period { get; init; } = 40;
 
@@ -135,6 +138,7 @@ internal sealed class JobFramework(
     private readonly Dictionary<TaskId, OwnJob> _launched = [];
     private readonly Dictionary<TaskId, double> _live = [];
     private readonly List<WireOffer> _offers = [];
+    private readonly Queue<(TaskId Task, double Due)> _returned = new();
     private int _stage;
     private double _periodAt = design.Period;
     private double _reconcileAt = Never;
@@ -144,6 +148,7 @@ internal sealed class JobFramework(
 
     protected override void OnTick()
     {
+        KillReturned();
         AddWork();
         KeepRandomOffer(_offers, isNeeded: true);
         _offers.ToList().ForEach(Use);
@@ -317,7 +322,8 @@ internal sealed class JobFramework(
         else if (status.State == TaskState.Running && !_live.ContainsKey(status.TaskId)
             && job.Failures > 0 && !Does(JobHabit.KeepsReturned))
         {
-            Kill(status.TaskId);
+            _returned.Enqueue((status.TaskId, Now + design.KillDelay));
+            KillReturned();
         }
 
         if (status is { Uuid: { } uuid, AgentId: { } agent })
@@ -364,6 +370,14 @@ internal sealed class JobFramework(
         {
             var retry = (job, Now + design.Backoff);
             _waiting.AddRange(Enumerable.Repeat(retry, Does(JobHabit.RetriesTwice) ? 2 : 1));
+        }
+    }
+
+    private void KillReturned()
+    {
+        while (_returned.TryPeek(out var next) && next.Due <= Now)
+        {
+            Kill(_returned.Dequeue().Task);
         }
     }
 

@@ -12,6 +12,7 @@ public sealed class JobVerdictTests
     private const string Disconnect = "frameworks disconnect all";
     private const string Failover = "master failover --gap 10s";
     private const string Cut = "agents partition task(state=RUNNING) --mode one --detect 1s";
+    private const string ShortCut = $"{Cut} --return-after 8s";
     private const string Kill = "agents kill task(state=RUNNING) --mode one --detect 1s";
     private const string Retries = "retries_jobs = true";
     private const string Once = "repeats_jobs = false";
@@ -70,6 +71,21 @@ public sealed class JobVerdictTests
             },
         ["a returned job is killed"] =
             new(new(), $"{Cut} --return-after 8s", "Pass", Once) { RunTime = 50 },
+        ["a returned job is killed and dropped"] =
+            new(Dropping, ShortCut, "Weak WorkMissing", "kind = 'queue'") { RunTime = 50 },
+        ["a returned job is killed and dropped, against the statement"] =
+            new(Dropping, ShortCut, "Fail WorkMissing", Retries) { RunTime = 50 },
+        ["a returned job is killed and dropped, as stated"] =
+            new(Dropping, ShortCut, "Pass", "retries_jobs = false") { RunTime = 50 },
+        ["a returned job is killed before its retry"] =
+            new(new() { Backoff = 15 }, ShortCut, "Pass", Retries) { RunTime = 50 },
+        ["a returned job is killed after its retry"] =
+            new(new(), ShortCut, "Pass", Retries) { RunTime = 50 },
+        ["a returned job is adopted"] =
+            new(new(JobHabit.KeepsReturned) { TriesMax = 1 }, ShortCut, "Pass", Retries)
+            {
+                RunTime = 50,
+            },
         ["finished behind a partition"] = new(new(), $"{Cut} --return-after 20s", "Pass", Once),
         ["periodic"] = new(Periodic with { Period = 10 }, Failover, "Pass"),
         ["periodic, as stated"] = new(Periodic with { Period = 25 }, Failover, "Pass", Repeats),

@@ -46,6 +46,9 @@ internal sealed class Job(JobAccount account, JobSigns signs)
     /// <summary>How many of its lost launches no later one has answered.</summary>
     public long Unanswered { get; set; }
 
+    /// <summary>How many of its losses are answered only by a task that has come back.</summary>
+    public int AnsweredByReturn { get; set; }
+
     /// <inheritdoc cref="JobFate.Lost"/>
     public bool IsLost { get; set; }
 
@@ -105,6 +108,12 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 
     /// <summary>When it ended or was lost; null while it is live.</summary>
     public Instant? EndedAt { get; set; }
+
+    /// <summary>When it was last lost, even if it has come back since; null if never.</summary>
+    public Instant? LostAt { get; set; }
+
+    /// <summary>When it came back in place of a retry; null if it has not, or has ended.</summary>
+    public Instant? ReturnedAt { get; set; }
 
     public bool IsRetry { get; init; }
 

@@ -200,10 +200,17 @@ internal sealed class JobAccount(JobAccounts accounts)
 
         _view = null;
         launch.State = state;
+        var wasWanted = !launch.IsKillAsked;
         launch.IsKillAsked = task.IsKillAsked;
         var fate = FateOf(task, state);
         if (launch.Fate == JobFate.Lost && fate is JobFate.Running or JobFate.Finished)
         {
+            if (wasWanted && launch.Job.Unanswered > 0)
+            {
+                launch.ReturnedAt = now;
+                launch.Job.AnsweredByReturn++;
+            }
+
             launch.Task = task;
             Revive(launch);
             if (fate == JobFate.Running && launch.Job.Newest != launch)
@@ -286,6 +293,11 @@ internal sealed class JobAccount(JobAccounts accounts)
         else if (match is not null && job.Width < StageWidthMin)
         {
             NoteRepeat(launch);
+        }
+
+        if (!launch.IsRetry && job.AnsweredByReturn > 0)
+        {
+            job.AnsweredByReturn--;
         }
 
         if (match is not null)
@@ -386,7 +398,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         launch.EndedAt = now;
         if (fate == JobFate.Lost)
         {
-            OnLost(launch);
+            OnLost(launch, now);
         }
         else if (fate == JobFate.Finished)
         {
@@ -397,15 +409,17 @@ internal sealed class JobAccount(JobAccounts accounts)
             OnKilled(launch, now);
         }
 
+        EndReturn(launch, now);
         launch.Task = null;
         Update(launch.Job);
     }
 
-    private void OnLost(JobLaunch launch)
+    private void OnLost(JobLaunch launch, Instant now)
     {
         var job = launch.Job;
         FailedTasks++;
         launch.WasLost = true;
+        launch.LostAt = now;
         job.Failed = launch;
         job.Unanswered++;
         _lostLaunches.TryAdd(launch.Id, launch);
@@ -446,6 +460,26 @@ internal sealed class JobAccount(JobAccounts accounts)
             && _killedWhenBack.Count < JobsView.ListedMax)
         {
             _killedWhenBack.Add(launch);
+        }
+    }
+
+    /// <summary>A task that comes back and is killed as a stray leaves its job lost. After a longer
+    /// run the framework may have adopted it, and then cancelled the job.</summary>
+    private void EndReturn(JobLaunch launch, Instant now)
+    {
+        var returnedAt = launch.ReturnedAt;
+        launch.ReturnedAt = null;
+        if (returnedAt is null || launch.Job.AnsweredByReturn == 0)
+        {
+            return;
+        }
+
+        launch.Job.AnsweredByReturn--;
+        var killedAt = launch.Task?.Kill?.StartedAt ?? now;
+        var isSoon = killedAt - returnedAt <= JobRules.KillTime * accounts.Speed;
+        if (isSoon && launch is { Fate: JobFate.Killed, IsKillAsked: true })
+        {
+            launch.Job.Unanswered++;
         }
     }
 

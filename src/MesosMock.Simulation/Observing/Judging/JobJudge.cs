@@ -79,7 +79,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Account.Repeats.Where(repeat => repeat.At >= _since);
 
     private IEnumerable<Job> LostSince =>
-        Account.Lost.Where(job => job.Failed?.EndedAt >= _since);
+        Account.Lost.Where(job => job.Failed?.LostAt >= _since);
 
     /// <summary>Begins a test that is not to blame for anything so far.</summary>
     /// <param name="isOfWholeWork">Whether it compares a batch job with its usual run.</param>

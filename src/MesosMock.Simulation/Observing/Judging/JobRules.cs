@@ -34,7 +34,7 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
     /// <summary>The verdict if no retry comes.</summary>
     public Verdict OfLost(Job job)
     {
-        var hasGoneOn = Account.LaunchedAt > job.Failed?.EndedAt;
+        var hasGoneOn = Account.LaunchedAt > job.Failed?.LostAt;
         var mayBeRetried = Account.HasOnlyNumbers && hasGoneOn;
         if (Design.RetriesJobs is false || (mayBeRetried && Design.RetriesJobs is null))
         {

@@ -129,7 +129,8 @@ internal sealed class WorkComparison
         MayGrow = stated is null && (MayGrow || HasJobs || Services is []);
         var lost = Framework.Succession.Unreplaced.Where(IsLost).Where(_isService);
         var wanted = tasks.Services.Where(task => !task.IsKillAsked).Concat(lost);
-        Services = [.. wanted.DistinctBy(task => task.Replica)];
+        List<ClusterTask> counted = [.. wanted.DistinctBy(task => task.Replica)];
+        Services = [.. counted, .. FindKilledStrays(counted)];
         Replicas = stated ?? Services.Count;
         _steadyPieces = [.. Services.Select(task => WorkCensus.PieceOf(task, Known))];
         _countsByName = Services.CountBy(task => task.Info.Name).ToDictionary();
@@ -156,6 +157,20 @@ internal sealed class WorkComparison
         .Where(task => !task.IsKillAsked)
         .CountBy(task => task.Info.Name)
         .ToDictionary();
+
+    /// <summary>The services that were lost, were killed when they came back, and are missing.
+    /// </summary>
+    private IEnumerable<ClusterTask> FindKilledStrays(List<ClusterTask> counted)
+    {
+        var before = Services.Where(_isService).ToList();
+        var strays = before.Where(
+            task => task is { IsKillAsked: true, Earlier: not [] } && task.OverAt >= _steadyAt);
+
+        // A replacement that was launched between the return and the KILL is another replica.
+        var lack = before.Count - counted.Count;
+        var replicas = counted.Select(task => task.Replica);
+        return strays.ExceptBy(replicas, task => task.Replica).Take(lack);
+    }
 
     private Problem? CompareServices(TaskSurvey tasks, bool takesCensus)
     {
