@@ -67,7 +67,7 @@ internal sealed class ToldFailures(Simulator simulator)
 
         var mayBeReturn = state == TaskState.Running && cause is not null;
         if (!(mayBeReturn || state.IsFailure())
-            || FindTask(entry.Framework, new(id)) is not { OverAt: var overAt } task)
+            || FindTask(entry.Framework, new(id), state) is not { OverAt: var overAt } task)
         {
             return;
         }
@@ -96,12 +96,21 @@ internal sealed class ToldFailures(Simulator simulator)
         : string.Join(", ", states.CountBy(state => state)
             .Select(one => $"{one.Value} {EnumNames<TaskState>.ShortName(one.Key)}"));
 
-    private ClusterTask? FindTask(string? name, TaskId id) => simulator.FrameworkTable.Known
-        .Where(framework => framework.Info.Name == name)
-        .Select(framework => framework.Tasks.Find(id)
-            ?? framework.UnreachableTasks.Find(id)
-            ?? framework.Succession.Unreplaced.LastOrDefault(task => task.Id == id))
-        .FirstOrDefault(task => task is not null);
+    private ClusterTask? FindTask(string? name, TaskId id, TaskState state)
+    {
+        return simulator.FrameworkTable.Known
+            .Where(framework => framework.Info.Name == name)
+            .Select(framework => framework.Tasks.Find(id)
+                ?? framework.UnreachableTasks.Find(id)
+                ?? framework.Succession.Unreplaced.LastOrDefault(task => task.Id == id)
+                ?? FindGone(framework))
+            .FirstOrDefault(task => task is not null);
+
+        // An unreachable task may have been replaced before its agent is marked gone.
+        ClusterTask? FindGone(Framework framework) => state == TaskState.GoneByOperator
+            ? framework.CompletedTasks.LastOrDefault(task => task.Id == id)
+            : null;
+    }
 
     private sealed record Item(ToldFailure Failure, Instant LaunchedAt, long Entry, long? Story);
 }
