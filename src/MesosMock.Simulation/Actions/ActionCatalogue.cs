@@ -122,6 +122,13 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// catalogue must set it.</summary>
     internal ActionRole Role { get; init; }
 
+    /// <summary>Whether the action can take all tasks of its agents at once.</summary>
+    internal bool FailsAgents
+    {
+        get => field || Role == ActionRole.AgentFailure;
+        init;
+    }
+
     /// <summary>Whether the action can disturb a framework, or help it.</summary>
     internal bool HasStory => Role is ActionRole.Failure or ActionRole.AgentFailure
         or ActionRole.Repair or ActionRole.Adjustment or ActionRole.HeldMessage;
@@ -274,6 +281,10 @@ internal abstract class TargetedAction<T>(
     /// <summary>The action that undoes this action for the same targets; null for none.</summary>
     public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
 
+    /// <inheritdoc cref="ActionFacts.WithTargets"/>
+    public Func<ActionFacts, IReadOnlyList<T>, Simulator, ActionFacts> Identify { get; init; } =
+        (facts, targets, simulator) => facts.WithTargets(targets, simulator);
+
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
     /// <summary>A target's stable name for random selection. Ids of offers and frameworks would not
@@ -293,9 +304,9 @@ internal abstract class TargetedAction<T>(
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
-        if (isPicked || context.Line.Selectors.All(selector => selector.IsExact))
+        if (isPicked || Info.FailsAgents || context.Line.Selectors.All(one => one.IsExact))
         {
-            facts = facts.WithTargets(targets, context.Simulator);
+            facts = Identify(facts, targets, context.Simulator);
         }
 
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));

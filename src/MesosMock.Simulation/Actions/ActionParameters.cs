@@ -201,6 +201,20 @@ internal sealed class ActionArguments
 
     public void Set(string name, string value) => _values[name] = value;
 
+    /// <summary>A copy in which the line gives a parameter this value.</summary>
+    public ActionArguments With(string name, string value)
+    {
+        var copy = new ActionArguments();
+        copy.Given.UnionWith(Given.Append(name));
+        foreach (var (key, text) in _values)
+        {
+            copy.Set(key, text);
+        }
+
+        copy.Set(name, value);
+        return copy;
+    }
+
     public bool Has(string name) => _values.ContainsKey(name);
 
     public string? Text(string name) => _values.GetValueOrDefault(name);

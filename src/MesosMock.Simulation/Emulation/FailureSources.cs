@@ -130,7 +130,8 @@ internal sealed class FailureSources(Simulator simulator)
 
     public void BeforeFiring(FaultRule rule, IReadOnlyList<FaultSubject> targets)
     {
-        if (!rule.IsConfigured || rule.Options.DryRun)
+        // Which tasks an agent has is chance, so those failures count whoever has added the rule.
+        if (rule.Options.DryRun || !(rule.IsConfigured || rule.Definition.FailsAgents))
         {
             return;
         }
@@ -139,6 +140,12 @@ internal sealed class FailureSources(Simulator simulator)
         var isActive = rule.Fault is IActiveFault;
         var isOfAgents = isActive && rule.Definition.Target == FaultTargetKind.Agent;
         Agent[] agents = isOfAgents ? [.. targets.Select(one => one.Agent).OfType<Agent>()] : [];
+        if (rule is { IsConfigured: false, Fired: 0 } && AgentFault.FiresAtOnce(rule.Options))
+        {
+            rule.FailedAgents = ActionFacts.None.WithTargets(agents, simulator);
+            return;
+        }
+
         var ofAgents = agents.SelectMany(agent => agent.Tasks);
         var own = targets.Select(target => target.Task).OfType<ClusterTask>();
         var line = isActive ? LineOf(rule, targets) : null;

@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Actions;
 
 internal sealed class AddFault : ClusterAction
 {
+    public const string Target = "target";
+
     private const string Id = "id";
 
     public override ActionInfo Info { get; } = new(
@@ -20,11 +22,23 @@ internal sealed class AddFault : ClusterAction
         Undo = UndoKind.Healing,
     };
 
+    /// <summary>The rule that a line adds; null for other actions, and for a wrong rule.</summary>
+    public static FaultOptions? FindOptions(ParsedAction line)
+    {
+        if (line.Action is not AddFault)
+        {
+            return null;
+        }
+
+        var (options, _) = FaultText.Read(line.Arguments.Required(Id), PairsOf(line));
+        return options;
+    }
+
     public override ActionOutcome Run(ActionContext context)
     {
         var simulator = context.Simulator;
         var (options, textProblem) =
-            FaultText.Read(context.Arguments.Required(Id), PairsOf(context));
+            FaultText.Read(context.Arguments.Required(Id), PairsOf(context.Line));
         if (options is null)
         {
             return Refuse(textProblem!); // without options, there is a problem
@@ -50,7 +64,7 @@ internal sealed class AddFault : ClusterAction
         var number = rule!.Number; // without a problem, the rule was added
         return ActionOutcome.Done(Describe(rule, context)) with
         {
-            Facts = facts with { RuleAdded = number },
+            Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
         };
     }
@@ -72,18 +86,18 @@ internal sealed class AddFault : ClusterAction
 
     /// <summary>The settings of the fault rule and of its fault, with the keys of a configuration
     /// file.</summary>
-    private static List<KeyValuePair<string, string>> PairsOf(ActionContext context)
+    private static List<KeyValuePair<string, string>> PairsOf(ParsedAction line)
     {
         var pairs = new List<KeyValuePair<string, string>>();
         foreach (var setting in FaultSettings.InFiles)
         {
-            if (context.Arguments.Text(setting.Parameter.Name) is { } value)
+            if (line.Arguments.Text(setting.Parameter.Name) is { } value)
             {
                 pairs.Add(KeyValuePair.Create(setting.Key, value));
             }
         }
 
-        pairs.AddRange(context.Line.Pairs);
+        pairs.AddRange(line.Pairs);
         return pairs;
     }
 

@@ -21,6 +21,7 @@ internal static class ReconfigureAgents
         + "its id, gets a new one, or refuses to start. Reservations and volumes stay.")
     {
         Role = ActionRole.Failure,
+        FailsAgents = true,
         IsPermanent = true,
         IsRare = true,
         Parameters =

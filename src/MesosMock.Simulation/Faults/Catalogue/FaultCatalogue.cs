@@ -173,6 +173,7 @@ public static class FaultCatalogue
         return fault.Definition with
         {
             ActsByItself = fault is IActiveFault,
+            FailsAgents = fault is AgentFault or AgentGoneByOperator,
             Create = static () => new T(),
         };
     }

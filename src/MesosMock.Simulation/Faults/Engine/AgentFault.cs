@@ -9,6 +9,13 @@ internal abstract class AgentFault : Fault, IActiveFault
 
     public override bool MayLinger => _affected.Exists(agent => agent.Outage is not null);
 
+    public static bool CanFail(Agent agent) => agent is { IsReachable: true, Outage: null };
+
+    /// <summary>Whether a rule fails agents, and fires only when it is added.</summary>
+    public static bool FiresAtOnce(FaultOptions rule) =>
+        rule is { At: null, Every: null, IsArmed: true, DryRun: false }
+        && FaultCatalogue.Find(rule.Fault) is { FailsAgents: true };
+
     public override void Heal()
     {
         foreach (var agent in _affected)
@@ -23,8 +30,7 @@ internal abstract class AgentFault : Fault, IActiveFault
         _affected.Clear();
     }
 
-    public bool CanAct(in FaultSubject target) =>
-        target.Agent is { IsReachable: true, Outage: null };
+    public bool CanAct(in FaultSubject target) => target.Agent is { } agent && CanFail(agent);
 
     public virtual int? Wanted(int candidates) => null;
 

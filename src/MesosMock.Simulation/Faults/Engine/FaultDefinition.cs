@@ -36,6 +36,9 @@ public sealed record FaultDefinition
     /// intercept.</summary>
     public bool ActsByItself { get; internal init; }
 
+    /// <summary>Whether the fault can take all tasks of its agents at once.</summary>
+    internal bool FailsAgents { get; init; }
+
     /// <summary>Common industry terms for the fault, separated by commas.</summary>
     internal string Keywords { get; init; } = "";
 

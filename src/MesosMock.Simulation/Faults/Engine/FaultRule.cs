@@ -87,6 +87,10 @@ internal sealed class FaultRule
 
     public Instant? LastFiredAt { get; private set; }
 
+    /// <summary>What a rule of an action has hit, if it has failed agents at once; else null.
+    /// </summary>
+    public ActionFacts? FailedAgents { get; set; }
+
     /// <summary>The tasks that this fault rule already affects; it does not select them
     /// again.</summary>
     public IEnumerable<ClusterTask> Held => _held;

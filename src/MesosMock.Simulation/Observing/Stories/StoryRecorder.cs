@@ -21,6 +21,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     // What the operator's call that runs now is about to hit; null for other commands.
     private FailureHit? _operatorHit;
 
+    // The agents that an older rule has failed since the running action has fired or armed it.
+    private FailureHit? _firedByAction;
+
     private bool _hasHadFailure;
     private bool _hasChanged;
     private Instant _changedAt;
@@ -104,6 +107,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         TakeBaselines(isForAction: true);
         _entriesOfRunningAction = [];
+        _firedByAction = null;
         _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -116,6 +120,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <returns>The story, if this failure opens it; else null.</returns>
     public StoryDraft? BeforeHit(FailureHit hit)
     {
+        if (_entriesOfRunningAction is not null && hit.Fault is { Definition.FailsAgents: true })
+        {
+            _firedByAction = hit;
+            return null;
+        }
+
         if (Causes.Find(hit) is not { } story)
         {
             return null;
@@ -420,6 +430,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = new StoryStart(action, result, simulator).Begin(rules);
+        if (_firedByAction is { } hit)
+        {
+            story.Hits.Add(hit);
+        }
+
         _stories.Add(story);
         Follow(story);
     }
