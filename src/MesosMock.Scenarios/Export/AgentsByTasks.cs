@@ -16,6 +16,7 @@ internal sealed class AgentsByTasks
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
     private readonly HashSet<string> _fixed = [];
     private readonly Dictionary<long, DoneAction> _repaired = [];
+    private readonly Dictionary<long, DoneAction> _failuresOfUser;
 
     /// <param name="actions">The exported actions, the oldest first.</param>
     /// <param name="agents">The size of the cluster, in which one agent must be left.</param>
@@ -27,47 +28,37 @@ internal sealed class AgentsByTasks
         _replicas = replicas;
         _agentCount = agents;
         _start = start;
-        Dictionary<string, DoneAction> lastFailures = [];
-        foreach (var action in actions.Where(action => action.Facts.Agents is not []))
-        {
-            if (action is { Parsed.Action.Info.Role: ActionRole.Repair, Facts.Agents: [var only] }
-                && lastFailures.Remove(only, out var failure)
-                && failure is { Facts: { Agents: [_], Tasks: not [] }, IsRepeated: false }
-                && failure.Parsed.Action.Info.Undo != UndoKind.None)
-            {
-                _repaired[action.Entry.Sequence] = failure;
-                continue;
-            }
-
-            var isRepair = action.Parsed.Action.Info.Role == ActionRole.Repair;
-            var withTasks = isRepair ? [] : action.Facts.Tasks.Select(task => task.Agent);
-            _fixed.UnionWith(action.Facts.Agents.Except(withTasks));
-            foreach (var agent in action.Facts.Agents)
-            {
-                lastFailures[agent] = action;
-            }
-        }
+        var onAgents = actions.Where(action => action.Facts.Agents is not []).ToList();
+        _failuresOfUser = onAgents
+            .Where(action => action is { FailsAgents: true, IsRepeated: false })
+            .Where(action => action.Facts.Tasks is not [])
+            .ToDictionary(action => action.Entry.Sequence);
+        Fix(onAgents.Where(action => !action.FailsGroup && !action.Parsed.IsCrash()));
     }
 
     /// <summary>Whether harm has followed a step, which may have needed two tasks on one agent. Of
     /// the many failures of a fault, the last one counts, and those whose work is not mended.
     /// </summary>
-    public static bool IsBlamed(WrittenStep step, ActionStory? story) =>
+    public static bool IsBlamed(DoneAction action, ActionStory? story) =>
         story is not null
         && (FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak)
-        && (step.Action is { IsRepeated: false } or { Story: not null }
-            || step.Targets.Any(task => story.OpenTasks.Contains(task.Id)));
+        && (action is { IsRepeated: false } or { Story: not null }
+            || action.Facts.Tasks.Any(task => story.OpenTasks.Contains(task.Id)));
 
-    /// <summary>The failure that a repair of its agent ends, so that the repair can be written as
+    /// <summary>The failure that a repair of its agents ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
     public DoneAction? FindRepaired(DoneAction action) =>
         _repaired.GetValueOrDefault(action.Entry.Sequence) is { } failure
         && !action.IsRepeated
-        && !_fixed.Contains(failure.Facts.Agents[0])
+        && FindFixed(failure) is []
             ? failure
             : null;
 
-    /// <summary>The tasks that stand for an action's targets.</summary>
+    /// <summary>The agents of an action that other steps name by their ids.</summary>
+    public List<string> FindFixed(DoneAction action) =>
+        action.Parsed.IsCrash() ? [] : [.. action.Facts.Agents.Where(_fixed.Contains)];
+
+    /// <summary>The tasks that stand for an action's targets, the blamed one first.</summary>
     /// <param name="action">The action.</param>
     /// <param name="story">Its story; null if it is not known.</param>
     public IReadOnlyList<TaskIdentity> Choose(DoneAction action, ActionStory? story)
@@ -77,31 +68,99 @@ internal sealed class AgentsByTasks
             return action.Facts.Tasks;
         }
 
+        // A kept selector or id may miss the blamed work, so the step names that, too.
+        var open = story?.OpenTasks ?? [];
+        var fixedAgents = FindFixed(action).ToHashSet();
+        var addsBlamed = action.FailsAgents && IsBlamed(action, story);
         var byAgent = action.Facts.Tasks.GroupBy(task => task.Agent)
-            .Where(tasks => !_fixed.Contains(tasks.Key));
+            .OrderByDescending(tasks => tasks.Any(task => open.Contains(task.Id)))
+            .ThenByDescending(tasks => tasks.Any(task => IsNamed(task, story)))
+            .Where((tasks, place) => (addsBlamed && place == 0) || !IsKept(tasks.Key));
         return [.. byAgent.SelectMany(tasks => ChooseOfAgent([.. tasks], action, story))];
+
+        bool IsKept(string agent) => action.FailsGroup || fixedAgents.Contains(agent);
     }
 
-    /// <summary>How many tasks a step must fail at once, wherever they run.</summary>
-    /// <returns>Null if the number does not matter, or the step cannot bring it about.</returns>
-    public int? CountTogether(WrittenStep step, ActionStory? story)
+    /// <summary>What a step must fail at once, wherever the tasks run.</summary>
+    /// <param name="action">The step's action.</param>
+    /// <param name="story">Its story; null if it is not known.</param>
+    /// <param name="chosen">The result of <see cref="Choose"/>.</param>
+    /// <returns>Null if the step's line is enough.</returns>
+    public Together? FindTogether(
+        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen)
     {
-        var tasks = step.Action.Facts.Tasks;
-        var count = tasks.Count(task => !_start.Jobs.IsJob(task));
-        if (IsBlamed(step, story))
+        var isBlamed = IsBlamed(action, story);
+        if (!action.FailsAgents || (action.FailsAllAgents && !isBlamed))
         {
-            var withJobs = step.AwaitsJob ? tasks.Count : Math.Min(tasks.Count, 2);
-            count = Math.Max(count, withJobs);
+            return null;
         }
 
-        return FailsOneAgent(step.Action) && count > 1 ? count : null;
+        var isOfJob = chosen.Any(_start.Jobs.IsJob);
+        var byAgent = action.Facts.Tasks.ToLookup(task => task.Agent);
+        var counts = action.Facts.Agents.Select(agent => Count([.. byAgent[agent]]));
+        var together = new Together([.. counts.OrderDescending()]);
+        var namesItsTask = together is { Agents: 1, Tasks: 1 } && chosen is [_]
+            && !action.FailsGroup && FindFixed(action) is [] && !OverlapsOtherAgent(action, story);
+        return together.Tasks == 0 || namesItsTask ? null : together;
+
+        // Jobs ran side by side by chance, unless harm has followed.
+        int Count(List<TaskIdentity> tasks)
+        {
+            var services = tasks.Count(task => !_start.Jobs.IsJob(task));
+            var withJobs = isOfJob ? tasks.Count : Math.Min(tasks.Count, 2);
+            return isBlamed ? Math.Max(services, withJobs) : services;
+        }
     }
 
     private static Problem? FindProblem(ActionStory? story) =>
         story?.Judgement?.Problem ?? story?.Judgement?.Weakness;
 
-    private static bool FailsOneAgent(DoneAction action) =>
-        action is { Parsed.Action.Info.Role: ActionRole.AgentFailure, Facts.Agents: [_] };
+    private static bool IsNamed(TaskIdentity task, ActionStory? story) =>
+        FindProblem(story) is { Tasks: var named }
+        && (named.Contains(task.Id) || named.Contains(task.Name));
+
+    private void Fix(IEnumerable<DoneAction> actions)
+    {
+        Dictionary<string, DoneAction> newest = [];
+        HashSet<string> ofSeveralSteps = [];
+        foreach (var action in actions)
+        {
+            var agents = action.Facts.Agents;
+            var isRepair = action.Parsed.Action.Info.Role == ActionRole.Repair;
+            if (isRepair && FindUndoable(agents) is { } failure)
+            {
+                _repaired[action.Entry.Sequence] = failure;
+            }
+            else
+            {
+                var withTasks = isRepair ? [] : action.Facts.Tasks.Select(task => task.Agent);
+                _fixed.UnionWith(agents.Except(withTasks));
+                ofSeveralSteps.UnionWith(isRepair ? agents : agents.Where(newest.ContainsKey));
+            }
+
+            foreach (var agent in agents)
+            {
+                newest[agent] = action;
+            }
+        }
+
+        _fixed.IntersectWith(ofSeveralSteps);
+
+        DoneAction? FindUndoable(IReadOnlyList<string> agents) =>
+            newest.GetValueOrDefault(agents[0]) is { Facts.Tasks: not [], IsRepeated: false } last
+            && last.Parsed.Action.Info is { Undo: not UndoKind.None, Role: not ActionRole.Repair }
+            && last.Facts.Agents.Count == agents.Count
+            && agents.All(agent => ReferenceEquals(newest.GetValueOrDefault(agent), last))
+                ? last
+                : null;
+    }
+
+    /// <summary>Whether another agent was failed meanwhile. Next time, it may be the same one.
+    /// </summary>
+    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story) =>
+        !action.IsRepeated && (story?.Overlaps ?? [])
+            .Select(sequence => _failuresOfUser.GetValueOrDefault(sequence))
+            .Any(other => other?.Facts.Agents.Except(action.Facts.Agents).Any() is true);
 
     /// <summary>The task that the verdict blames comes first. One run cannot show that the other
     /// services had no part in it, so they follow, unless they are too many.</summary>
@@ -109,22 +168,19 @@ internal sealed class AgentsByTasks
         List<TaskIdentity> tasks, DoneAction action, ActionStory? story)
     {
         var open = story?.OpenTasks ?? [];
-        var named = FindProblem(story)?.Tasks ?? [];
         var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
         var blamed = tasks.Find(task => open.Contains(task.Id))
-            ?? tasks.Find(IsNamed)
+            ?? tasks.Find(task => IsNamed(task, story))
             ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
         var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];
 
         // Any job of the agent may have made the framework exit.
         var isExit = FindProblem(story) is { Damage: Damage.Dead };
-        var jobs = tasks.FindAll(task => FailsOneAgent(action) && (isExit || IsNamed(task)));
+        var jobs = tasks.FindAll(task => action.FailsAgents && (isExit || IsNamed(task, story)));
         var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
 
         // Only a step with "together" makes up for the agents that it hits.
-        var countMax = FailsOneAgent(action) ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
+        var countMax = action.FailsAgents ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
         return all.Count <= countMax ? all : [main];
-
-        bool IsNamed(TaskIdentity task) => named.Contains(task.Id) || named.Contains(task.Name);
     }
 }

@@ -7,8 +7,6 @@ namespace MesosMock.Scenarios.Export;
 /// exported scenario runs. For tasks these come from <see cref="TaskIdentities"/>.</summary>
 internal sealed class LastingNames
 {
-    private const string Target = "target";
-
     private static readonly FieldCondition AnyState = StateOf("*");
     private static readonly FieldCondition Starting = StateOf("STAGING", "STARTING");
     private static readonly FieldCondition Running = StateOf("RUNNING");
@@ -60,28 +58,27 @@ internal sealed class LastingNames
     /// <param name="story">The action's story; null if it is not known.</param>
     public void Write(WrittenStep step, ActionStory? story)
     {
-        var tasks = _agents.Choose(step.Action, story);
-        var parsed = step.Action.Parsed;
+        var action = step.Action;
+        var tasks = _agents.Choose(action, story);
+        step.Together = _agents.FindTogether(action, story, tasks);
+        var hasOneSelector = action.Parsed.Action is FaultShortcut or AddFault;
+        step.Targets = hasOneSelector ? FitIntoOneSelector(tasks, step) : tasks;
+        if (step.Together is { IsAnyShared: true } && Tested is not null
+            && AgentsByTasks.IsBlamed(action, story))
+        {
+            step.Placement = new PastPlacement(action, tasks[0], Tested, _start.Jobs).Find(AgentOf);
+        }
+
         var found = new Targets(step);
-        var hasOneSelector = parsed.Action is FaultShortcut or AddFault;
-        var mayPin = !hasOneSelector || FitOneSelector(tasks, step.Action);
-        var pinned = mayPin ? SelectTasks(tasks, found) : [];
-        step.Targets = mayPin ? tasks : [];
-        step.Together = pinned is [] ? null : _agents.CountTogether(step, story);
-        if (step.Together is not null && Tested is not null && AgentsByTasks.IsBlamed(step, story))
-        {
-            step.Placement = new PastPlacement(step, Tested, _start.Jobs).Find(AgentOf);
-        }
+        var pinned = step.Targets.Select(task => SelectTask(task, found)).ToList();
 
-        var selectors = pinned is [] || parsed.Selectors is []
-            ? [.. parsed.Selectors.Select(selector => Rename(selector, found))]
-            : pinned;
-        if (pinned is [_, _, ..] && parsed.Action is FaultShortcut)
-        {
-            selectors = [Merge(pinned)];
-        }
-
-        var arguments = RenameArguments(step, pinned);
+        // The seed may draw other agents, or these may be empty next time.
+        var parsed = action is { FailsAgents: true, Parsed.Action: AddFault, IsRepeated: false }
+            && action.Facts.Agents is not []
+                ? action.Parsed.WithAgents(action.Facts.Agents)
+                : action.Parsed;
+        var selectors = ChooseSelectors(pinned, found);
+        var arguments = RenameArguments(step, parsed, pinned);
         if (found.AreVague && !arguments.Given.Contains(ActionNames.Mode.Name))
         {
             arguments.Given.Add(ActionNames.Mode.Name);
@@ -121,13 +118,11 @@ internal sealed class LastingNames
             ? new(selector.Kind, selector.Names, selector.Fields.Add(field))
             : selector;
 
-    /// <summary>Whether <see cref="Merge"/> selects exactly these tasks, and they stand for all of
-    /// the action's agents.</summary>
-    private static bool FitOneSelector(IReadOnlyList<TaskIdentity> tasks, DoneAction action)
+    /// <summary>Whether <see cref="Merge"/> selects exactly these tasks.</summary>
+    private static bool CanMerge(IReadOnlyList<TaskIdentity> tasks)
     {
         var selectors = tasks.Select(task => Selector.Of(task.Selector));
-        var hasEmptyAgent = action.Facts.Agents.Except(tasks.Select(task => task.Agent)).Any();
-        return !hasEmptyAgent && selectors.DistinctBy(GroupOf).Count() <= 1;
+        return selectors.DistinctBy(GroupOf).Count() <= 1;
 
         // What a selector counts its places among.
         static string GroupOf(Selector selector)
@@ -151,24 +146,74 @@ internal sealed class LastingNames
         return new(TargetKind.Task, [.. names], [.. fields]);
     }
 
-    private ActionArguments RenameArguments(WrittenStep step, List<Selector> pinned)
+    /// <summary>The tasks for the one target of a fault; none if that must name its agents.
+    /// </summary>
+    private IReadOnlyList<TaskIdentity> FitIntoOneSelector(
+        IReadOnlyList<TaskIdentity> tasks, WrittenStep step)
     {
-        var parsed = step.Action.Parsed;
+        if (step.Together is null)
+        {
+            return CanMerge(tasks) && FindAgentsById(step.Action, tasks) is [] ? tasks : [];
+        }
+
+        if (_agents.FindFixed(step.Action) is not [])
+        {
+            return [];
+        }
+
+        // "together" finds the other agents.
+        return CanMerge(tasks) && !tasks.Any(_start.Jobs.IsJob) ? tasks : [tasks[0]];
+    }
+
+    /// <summary>The agents of an action for which none of its chosen tasks stands.</summary>
+    private List<string> FindAgentsById(DoneAction action, IReadOnlyList<TaskIdentity> tasks)
+    {
+        var withoutTask = action.Facts.Agents.Except(tasks.Select(task => task.Agent));
+        return [.. withoutTask.Union(_agents.FindFixed(action))];
+    }
+
+    private List<Selector> ChooseSelectors(List<Selector> pinned, Targets found)
+    {
+        var step = found.Step;
+        var action = step.Action;
+        var own = action.Parsed.Selectors.Select(selector => Rename(selector, found));
+        if (!step.HasOwnSelectors || action.FailsAllAgents)
+        {
+            return [.. own];
+        }
+
+        if (action.FailsGroup)
+        {
+            return [.. own, .. pinned];
+        }
+
+        if (action.Parsed.Action is FaultShortcut)
+        {
+            return pinned is [_] ? pinned : [Merge(pinned)];
+        }
+
+        var ids = FindAgentsById(action, step.Targets).ConvertAll(AgentOf);
+        return ids is [] ? pinned : [.. pinned, AgentFailureLines.Select(ids)];
+    }
+
+    private ActionArguments RenameArguments(
+        WrittenStep step, ParsedAction parsed, List<Selector> pinned)
+    {
         var arguments = new ActionArguments();
         foreach (var name in parsed.Arguments.Given)
         {
             // The draw of the original action has chosen the pinned targets already.
-            if (name == ActionNames.Mode.Name && pinned is not [] && parsed.Selectors is not [])
+            if (name == ActionNames.Mode.Name && step.HasOwnSelectors)
             {
                 continue;
             }
 
             var value = parsed.Arguments.Required(name);
-            if (name == Target && pinned is not [])
+            if (name == AddFault.Target && pinned is not [])
             {
                 value = $"{(pinned is [var only] ? only : Merge(pinned))}";
             }
-            else if (name == Target && Selector.TryParse(value, out var target, out _))
+            else if (name == AddFault.Target && Selector.TryParse(value, out var target, out _))
             {
                 var uncounted = new Targets(step);
                 value = $"{Rename(target!, uncounted)}"; // valid, so parsed
@@ -179,25 +224,6 @@ internal sealed class LastingNames
         }
 
         return arguments;
-    }
-
-    private List<Selector> SelectTasks(IReadOnlyList<TaskIdentity> tasks, Targets found)
-    {
-        var selectors = tasks.Select(task => SelectTask(task, found)).ToList();
-        if (selectors is [])
-        {
-            return [];
-        }
-
-        var empty = found.Step.Action.Facts.Agents.Except(tasks.Select(task => task.Agent));
-        Glob[] names = [.. empty.Select(agent => new Glob(AgentOf(agent)))];
-        if (names is not [])
-        {
-            found.Count += names.Length;
-            selectors.Add(new(TargetKind.Agent, [.. names], []));
-        }
-
-        return selectors;
     }
 
     private Selector SelectTask(TaskIdentity task, Targets found)
@@ -246,9 +272,12 @@ internal sealed class LastingNames
         var fields = own.Fields.Select(field => RenameField(field, TargetKind.Task, found));
         var selector = new Selector(TargetKind.Task, own.Names, [.. fields]);
         var action = found.Step.Action;
-        if (found.Count > 1 && action.Facts.Agents is [_])
+        var isFurther = action.Facts.Agents is [_]
+            ? found.Count > 1
+            : action.FailsAgents && found.Step.AwaitsJob;
+        if (isFurther)
         {
-            // The other jobs of an agent need not run at the same time again.
+            // The other jobs of the agents need not run at the same time again.
             return selector;
         }
 

@@ -3,23 +3,35 @@ using MesosMock.Simulation.Master;
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>Finds where the tasks ran when an agent with several of them failed.</summary>
-/// <param name="step">The failure of one agent.</param>
+/// <param name="failure">The failure of agents.</param>
+/// <param name="blamed">The task that matters most to its verdict.</param>
 /// <param name="framework">The framework under test.</param>
 /// <param name="jobs">Tells jobs from services.</param>
-internal sealed class PastPlacement(WrittenStep step, FrameworkView framework, PastJobs jobs)
+internal sealed class PastPlacement(
+    DoneAction failure, TaskIdentity blamed, FrameworkView framework, PastJobs jobs)
 {
     // Another run may make launches that are so close from one OFFERS event.
     private static readonly TimeSpan LaunchSpread = TimeSpan.FromSeconds(2);
 
-    private Instant FailedAt => step.Action.Entry.Time;
+    private Instant FailedAt => failure.Entry.Time;
 
-    private IReadOnlyList<TaskIdentity> Hit => step.Action.Facts.Tasks;
+    private IReadOnlyList<TaskIdentity> Hit => failure.Facts.Tasks;
+
+    /// <summary>The tasks of one agent that had several, if possible with the blamed one.</summary>
+    private List<TaskIdentity> Shared => field ??= Hit.GroupBy(task => task.Agent)
+        .Where(tasks => tasks.Count() > 1)
+        .OrderByDescending(tasks => tasks.Key == blamed.Agent)
+        .First()
+        .ToList();
 
     /// <param name="nameOf">The scenario's name for an agent's id.</param>
     public Placement Find(Func<string, string> nameOf)
     {
+        // A replacement may have been launched at the very time of the failure.
+        var hit = Hit.Select(task => (task.Id, task.LaunchedAt)).ToHashSet();
         var byIsJob = PastRun.AllTasksOf(framework)
-            .Where(task => task.LaunchedAt <= FailedAt)
+            .Where(task =>
+                task.LaunchedAt < FailedAt || hit.Contains((task.Id.Value, task.LaunchedAt)))
             .GroupBy(task => NamePattern.Of(task.Info.Name))
             .ToLookup(like => AreJobs(like.Key, like.First()));
         List<TaskView> ofJobs = [.. byIsJob[true].SelectMany(like => like)];
@@ -31,7 +43,7 @@ internal sealed class PastPlacement(WrittenStep step, FrameworkView framework, P
         var kept = jobsOfPair == 2
             ? ofJobs.Where(task => task.Replica >= fromJob && WasLive(task))
             : services;
-        var agents = kept.Select(task => task.AgentId.Value).Concat(step.Action.Facts.Agents);
+        var agents = kept.Select(task => task.AgentId.Value).Append(Shared[0].Agent);
 
         // Only their order tells real jobs from services while they run.
         var canTellApart = services.TrueForAll(task => task.Process is null)
@@ -45,8 +57,8 @@ internal sealed class PastPlacement(WrittenStep step, FrameworkView framework, P
     /// <summary>The pair is the blamed task, and if possible another one of its kind.</summary>
     private int CountJobsOfPair()
     {
-        var isJob = jobs.IsJob(step.Targets[0]);
-        if (Hit.Count(task => jobs.IsJob(task) == isJob) < 2)
+        var isJob = jobs.IsJob(Shared.Contains(blamed) ? blamed : Shared[0]);
+        if (Shared.Count(task => jobs.IsJob(task) == isJob) < 2)
         {
             return 1;
         }
@@ -64,7 +76,7 @@ internal sealed class PastPlacement(WrittenStep step, FrameworkView framework, P
     {
         var starts = tasks.GroupBy(task => task.Replica)
             .ToDictionary(job => job.Key, job => job.Min(task => task.LaunchedAt));
-        var oldest = Math.Max(1, Hit.Where(jobs.IsJob).Min(task => task.Replica));
+        var oldest = Math.Max(1, Shared.Where(jobs.IsJob).Min(task => task.Replica));
         return starts.TryGetValue(oldest, out var start)
             ? starts.Where(job => start - job.Value <= LaunchSpread).Min(job => job.Key)
             : oldest;

@@ -111,6 +111,17 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
 
     public string Line => Entry.Detail ?? "";
 
+    /// <summary>Whether the action has failed agents, or executors with several tasks.</summary>
+    public bool FailsAgents { get; } =
+        Parsed.FailsAgents() || (Parsed.IsCrash() && Facts.Agents is not []);
+
+    /// <summary>Whether the user meant whatever agents the selectors match, such as a rack.
+    /// </summary>
+    public bool FailsGroup => Parsed.Action.Info.FailsAgents && !Parsed.DrawsAgents()
+        && !Parsed.Selectors.All(selector => selector.IsExact);
+
+    public bool FailsAllAgents => FailsGroup && Parsed.Selectors.Any(one => one.Kind is null);
+
     public bool IsOfExpectation => Parsed.Action.Info.Noun == SetExpectation.Noun;
 
     /// <summary>The failure from another source that the action repeats; null if somebody ran the

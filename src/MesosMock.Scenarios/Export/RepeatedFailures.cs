@@ -16,6 +16,7 @@ internal sealed class RepeatedFailures
 
     private readonly ClusterView _view;
     private readonly StartState _start;
+    private readonly PastRun _run;
     private readonly List<DoneAction> _actions = [];
     private readonly HashSet<long> _replaced = [];
 
@@ -23,9 +24,10 @@ internal sealed class RepeatedFailures
     {
         _view = view;
         _start = start;
+        _run = run;
         var stories = scope.IsWholeRun
             ? view.Stories.Where(story => story.Source == StorySource.Operator)
-            : view.Stories.Where(story => scope.Includes(story.Sequence) && SetsOnlyRatios(story));
+            : view.Stories.Where(story => scope.Includes(story.Sequence) && IsOnlySource(story));
         var hits = stories.SelectMany(scope.HitsOf, (story, hit) => (story, hit))
             .OrderBy(pair => pair.hit.Sequence)
             .ToList();
@@ -49,10 +51,11 @@ internal sealed class RepeatedFailures
             && action.Parsed.Action.Info.HasStory && !Replaces(action));
         OnlyAwaitsFault = AwaitedFault is not null && _actions is [] && !hasOtherActions;
 
-        bool SetsOnlyRatios(ActionStory story) =>
-            run.Actions.FirstOrDefault(done => done.Entry.Sequence == story.Sequence)?.Parsed.Pairs
-                .All(pair => EmulationSettings.Find(pair.Key)?.Kind == EmulationSettingKind.Share)
-            ?? true;
+        // An action that also sets a delay or a switch must stay.
+        bool IsOnlySource(ActionStory story) =>
+            FindAction(story.Sequence) is not { Parsed: { Action: not AddFault } action }
+            || action.Pairs
+                .All(pair => EmulationSettings.Find(pair.Key)?.Kind == EmulationSettingKind.Share);
     }
 
     public IReadOnlyList<DoneAction> Actions => _actions;
@@ -66,8 +69,8 @@ internal sealed class RepeatedFailures
 
     public ClusterOptions Options => field ??= FindOptions();
 
-    /// <summary>Whether the export repeats the failures of this action's ratios, and not the
-    /// action.</summary>
+    /// <summary>Whether the export repeats the failures of this action's ratios or fault, and
+    /// not the action.</summary>
     public bool Replaces(DoneAction action) =>
         !action.IsRepeated && _replaced.Contains(action.Entry.Sequence);
 
@@ -108,7 +111,7 @@ internal sealed class RepeatedFailures
         if (ActionLines.Parse(line) is { } parsed)
         {
             var entry = new JournalEntry { Sequence = hit.Sequence, Time = time, Detail = line };
-            _actions.Add(new(entry, parsed, hit.Facts)
+            _actions.Add(new(entry, WithHealing(parsed, story, time), hit.Facts)
             {
                 Hit = hit,
                 Origin = story,
@@ -116,6 +119,23 @@ internal sealed class RepeatedFailures
             });
         }
     }
+
+    /// <summary>The scenario lacks the rule that the user has healed, so each of its failures heals
+    /// by itself at that time.</summary>
+    private ParsedAction WithHealing(ParsedAction failure, ActionStory story, Instant time)
+    {
+        if (failure.Action is not AddFault || story.Repair is not { } repair || repair.Time <= time
+            || FindAction(repair.Sequence)?.Parsed.Action is not (UndoAction or FaultAction))
+        {
+            return failure;
+        }
+
+        var length = DurationText.Format(repair.Time - time);
+        return failure with { Arguments = failure.Arguments.With(FaultDurations.For, length) };
+    }
+
+    private DoneAction? FindAction(long sequence) =>
+        _run.Actions.FirstOrDefault(done => done.Entry.Sequence == sequence);
 
     private ClusterOptions FindOptions()
     {

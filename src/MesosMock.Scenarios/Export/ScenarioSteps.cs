@@ -300,6 +300,10 @@ internal sealed class ScenarioSteps(
         var within = step switch
         {
             { Placement: not null } when step.Action.Facts.Tasks.Any(start.Jobs.IsJob) => JobLimit,
+
+            // The step may have to wait for the task of an earlier failure, or for a moved one.
+            { When: null, Together: { } together }
+                when step != First || together.AgentsWithTasks > 1 => RelaunchWithin,
             { When: null } => null,
             { AwaitsJob: true } => JobLimit,
             _ when step == First && SlowStartLimit is not null => SlowStartLimit,
@@ -318,9 +322,9 @@ internal sealed class ScenarioSteps(
         yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
             ("when", awaitsAge ? null : step.When),
-            ("within", awaitsAge && step.Placement is null ? null : within),
+            ("within", awaitsAge && step.Together is null ? null : within),
             ("do", line),
-            (StepReader.TogetherKey, step.Together is { } tasks ? $"{tasks}" : null),
+            (StepReader.TogetherKey, step.Together?.ToToml()),
             (StepReader.PlacementKey, step.Placement is { } placement ? TextOf(placement) : null),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id),
@@ -348,7 +352,7 @@ internal sealed class ScenarioSteps(
             return TimeSpan.Zero;
         }
 
-        return step.Placement is null
+        return step is { Placement: null, Together: null or { AgentsWithTasks: 1 } }
             ? start.Jobs.FindAge(step.Targets[0], step.Action.Entry.Time, isPlanned: false)
             : start.Jobs.FindSharedAge(step.Targets[0], step.Action);
     }

@@ -425,10 +425,14 @@ internal sealed class WrittenStep(DoneAction action)
     public IReadOnlyList<TaskIdentity> Targets { get; set; } = [];
 
     /// <inheritdoc cref="Step.Together"/>
-    public int? Together { get; set; }
+    public Together? Together { get; set; }
 
     /// <inheritdoc cref="Step.Placement"/>
     public Placement? Placement { get; set; }
+
+    /// <summary>Whether the step selects what the action has hit, and so needs no draw.</summary>
+    public bool HasOwnSelectors =>
+        action.Parsed.Selectors is not [] && (Targets is not [] || Together is not null);
 
     /// <summary>The condition that the exported step waits for before it runs; null for
     /// none.</summary>

@@ -11,7 +11,8 @@ internal static class ToldTable
         var written = steps.Steps.Where(step => step.Line is not null).ToList();
         var names = written.SelectMany(step => step.Action.Facts.Tasks)
             .ToLookup(task => task.Id, task => task.Name);
-        var works = written.SelectMany(step => FindRepeatable(step, view))
+        var byChance = written.SelectMany(FindHitByChance).ToHashSet();
+        var works = written.SelectMany(step => FindRepeatable(step, view, byChance))
             .DistinctBy(told => (told.Story, told.Place))
             .Where(told => scope.IsPartOfCause(told.Story, told.Failure.Replica))
             .Select(told => told.Failure)
@@ -40,7 +41,7 @@ internal static class ToldTable
     /// <summary>The failures of a step that do not depend on the moment or on the framework's pace.
     /// </summary>
     private static IEnumerable<(long Story, int Place, ToldFailure Failure)> FindRepeatable(
-        WrittenStep step, ClusterView view)
+        WrittenStep step, ClusterView view, HashSet<string> byChance)
     {
         var action = step.Action;
         var story = action.Origin
@@ -56,7 +57,7 @@ internal static class ToldTable
             .Select(told => told.Replica)
             .ToHashSet();
         var own = FindBroughtAbout(step);
-        var goesOn = !action.IsRepeated
+        var goesOn = action is { IsRepeated: false, FailsAgents: false }
             && (action.Facts.RuleAdded is not null || action.Parsed.Action is SetRatios);
         return story.Told.Select((told, place) => (story.Sequence, place, told))
             .Where(one => IsRepeatable(one.told, one.place));
@@ -70,11 +71,18 @@ internal static class ToldTable
             }
 
             var isHit = hit.Contains(told.Task) || (hit.Count == 0 && !action.IsRepeated);
+            var isSureService = told.IsService && !byChance.Contains(told.Task);
             var isBroughtAbout = own?.Contains(told.Task)
-                ?? (told.IsService || step.Targets.Any(task => task.Id == told.Task));
+                ?? (isSureService || step.Targets.Any(task => task.Id == told.Task));
             return isHit && (isBroughtAbout || givenUp.Contains(told.Replica));
         }
     }
+
+    /// <summary>A later step, such as a repair, need not reach these tasks either.</summary>
+    private static IEnumerable<string> FindHitByChance(WrittenStep step) =>
+        FindBroughtAbout(step) is { } own
+            ? step.Action.Facts.Tasks.Select(task => task.Id).Except(own)
+            : [];
 
     /// <summary>The tasks of an agent whose failure a step brings about wherever they run. Of jobs
     /// that is one, since others may be over next time.</summary>
@@ -83,7 +91,12 @@ internal static class ToldTable
     {
         var facts = step.Action.Facts;
         var targets = step.Targets.Select(task => task.Id).ToList();
-        if (step is { AwaitsJob: true, Together: not null })
+        if (targets is [])
+        {
+            return null;
+        }
+
+        if (step is { AwaitsJob: true, Action.FailsAgents: true })
         {
             return [targets[0]];
         }

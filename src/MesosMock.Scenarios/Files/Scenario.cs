@@ -127,9 +127,8 @@ internal sealed record Step(Verb Verb)
     /// <summary>How long the process stays down or paused.</summary>
     public TimeSpan Down { get; init; }
 
-    /// <summary>How many tasks the failure of an agent must hit at once; null for any number.
-    /// </summary>
-    public int? Together { get; init; }
+    /// <summary>What a failure of agents must hit at once; null for whatever it selects.</summary>
+    public Together? Together { get; init; }
 
     /// <summary>How two of those tasks come to share an agent; null if they need not.</summary>
     public Placement? Placement { get; init; }

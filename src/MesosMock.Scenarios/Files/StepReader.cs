@@ -14,6 +14,7 @@ internal sealed class StepReader(
     private const string StepKey = "step";
     private const string CountStart = "count(";
     private const double Median = 0.5;
+    private const int TogetherMax = 1_000_000;
 
     // A short recovery timeout must not shorten the time that the framework has to start.
     private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
@@ -49,9 +50,12 @@ internal sealed class StepReader(
 
     private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
     private static readonly OptionType<int> Rounds = OptionTypes.Integer(1, 1_000_000);
-    private static readonly OptionType<int> SeveralTasks = OptionTypes.Integer(2, 1_000_000);
+    private static readonly OptionType<int> TaskCount = OptionTypes.Integer(1, TogetherMax);
     private static readonly OptionType<int> JobNumber = OptionTypes.Integer(1, int.MaxValue);
     private static readonly OptionType<int> JobsOfPair = OptionTypes.Integer(0, 2);
+
+    private static readonly OptionType<IReadOnlyList<int>> TaskCounts = OptionTypes.List(
+        OptionTypes.Integer(0, TogetherMax), "the tasks of each agent, such as [2, 1]");
 
     private static readonly OptionType<IReadOnlyList<string>> AgentNames =
         OptionTypes.List(Word, "a list of agents, such as [\"S0\", \"S1\"]");
@@ -278,7 +282,7 @@ internal sealed class StepReader(
 
     private Step ReadTogether(ScenarioTable table, Step step)
     {
-        if (!table.TryRead(TogetherKey, SeveralTasks, out var tasks) || step.Lines is [])
+        if (ReadTaskCounts(table) is not { } together || step.Lines is [])
         {
             return step;
         }
@@ -286,19 +290,45 @@ internal sealed class StepReader(
         var action = step is { Lines: [var line], Every: null }
             ? ActionLines.Parse(Template.Fill(line, ValueOf))
             : null;
-        if (action?.Action.Info.Role != ActionRole.AgentFailure)
+        if (action is null || !(action.FailsAgents() || action.IsCrash()))
         {
             table.Report(
-                TogetherKey, "together needs one failure of an agent, such as agents kill");
+                TogetherKey,
+                "together needs one failure of an agent, such as agents kill, or tasks crash");
         }
-        else if (action.Arguments.Given.Contains(ActionNames.Mode.Name))
+        else if (action.DrawsAgents())
         {
-            table.Report(TogetherKey, "together chooses the agents, so it does not go with --mode");
+            table.Report(TogetherKey, "together chooses the agents, so it needs --mode all");
+        }
+        else if (table.Find(PlacementKey) is not null && !together.IsAnyShared)
+        {
+            table.Report(PlacementKey, "placement needs an agent with two tasks in together");
         }
 
-        return step with { Together = tasks, Placement = ReadPlacement(table, step) };
+        return step with { Together = together, Placement = ReadPlacement(table, step) };
 
         string ValueOf(string name) => file.Variables.GetValueOrDefault(name, Template.SampleValue);
+    }
+
+    private static Together? ReadTaskCounts(ScenarioTable table)
+    {
+        if (table.Find(TogetherKey) is not TomlArray)
+        {
+            return table.TryRead(TogetherKey, TaskCount, out var tasks) ? new([tasks]) : null;
+        }
+
+        if (!table.TryRead(TogetherKey, TaskCounts, out var counts))
+        {
+            return null;
+        }
+
+        if (counts.Sum(count => (long)count) is < 1 or > TogetherMax)
+        {
+            table.Report(TogetherKey, $"together needs 1 to {TogetherMax} tasks in all");
+            return null;
+        }
+
+        return new(counts);
     }
 
     private Placement? ReadPlacement(ScenarioTable parent, Step step)

@@ -12,14 +12,16 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     // A counter that gives each step with "every" its own random numbers.
     private ulong _periodicStepCount;
 
+    public FurtherAgents Further { get; } = new();
+
     public IEnumerable<bool> Do(Step step)
     {
         // The wait for "when", the wait for variables and the action lines are lazy sequences, so
         // each begins when the previous one has ended.
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
-        var lines = step.Together is not null
-            ? new JointFailures(run, this).Play(step)
+        var lines = step.Together is { } together
+            ? new JointFailure(run, this, step, together).Play()
             : RunLines(step, step.Lines);
         foreach (var turn in condition.Concat(variables).Concat(lines))
         {
@@ -168,7 +170,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             return;
         }
 
-        var target = parsed.Action is AddFault ? parsed.Arguments.Text("target") : null;
+        var target = parsed.Action is AddFault ? parsed.Arguments.Text(AddFault.Target) : null;
         var ofFault = Selector.TryParse(target ?? "", out var valid, out _) ? valid : null;
         foreach (var selector in parsed.Selectors.Append(ofFault).OfType<Selector>())
         {
@@ -255,6 +257,11 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         if (ActionLines.FindDanger(filled) is { } danger)
         {
             return Task.FromResult(LineOutcome.Refused(danger));
+        }
+
+        if (step.Together is null)
+        {
+            filled = Further.Extend(filled, run.Cluster.Simulator);
         }
 
         run.Stops.OnLine(filled);

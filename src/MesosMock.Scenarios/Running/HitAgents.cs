@@ -4,69 +4,143 @@ using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Running;
 
-/// <summary>The agents that a step with <c>together</c> hits. In the story one agent ran that many
-/// tasks, and the framework may have spread them this time.</summary>
-/// <param name="Line">The step's action for all these agents.</param>
-/// <param name="Count">The number of agents.</param>
-/// <param name="Tasks">How many of the framework's tasks they run.</param>
-/// <param name="IsAnyShared">Whether one of them runs two of those, as the step needs them.
-/// </param>
-/// <param name="HitsJob">Whether the action is about a job, which may be over soon.</param>
-internal sealed record HitAgents(string Line, int Count, int Tasks, bool IsAnyShared, bool HitsJob)
+/// <summary>The agents that a step with <c>together</c> would hit now. The framework may have
+/// placed its tasks differently than in the story.</summary>
+internal sealed class HitAgents
 {
+    private readonly ParsedAction _action;
+    private readonly Together _wanted;
+    private readonly Placement? _placement;
+    private readonly Simulator _simulator;
+    private readonly ILookup<Agent, ClusterTask> _tasks;
+    private readonly IReadOnlyList<Selector> _selectors;
+    private readonly List<Agent> _selected;
+    private readonly List<Agent> _agents;
+
+    public HitAgents(ParsedAction action, Together wanted, Placement? placement, ScenarioRun run)
+    {
+        _action = action;
+        _wanted = wanted;
+        _placement = placement;
+        _simulator = run.Cluster.Simulator;
+        _tasks = TaskForecast.Living(_simulator.AgentTable.All)
+            .Where(task => task.Framework.Info.Name == run.Subject.Name)
+            .ToLookup(task => task.Agent);
+        _selectors = AgentFailureLines.SelectorsOf(action);
+        _selected = [.. _selectors.SelectMany(_simulator.ActionTargets.Agents).Distinct()];
+        _agents = _selected.FindAll(CanFail);
+        IsAnySelectedDown = _agents.Count < _selected.Count;
+        if (_selected is not [])
+        {
+            AddFurther();
+        }
+    }
+
+    public IReadOnlyList<Agent> Agents => _agents;
+
+    /// <summary>The agents that the step selects as such, and not by their tasks.</summary>
+    public IEnumerable<Agent> Named => _selectors.Where(one => one.Kind == TargetKind.Agent)
+        .SelectMany(_simulator.ActionTargets.Agents);
+
+    public int Count => _agents.Count;
+
+    /// <summary>How many of the framework's tasks the agents run.</summary>
+    public int Tasks => _agents.Sum(CountTasks);
+
+    public int AgentsWithTasks => _agents.Count(_tasks.Contains);
+
+    /// <summary>Whether an agent runs two tasks, as the step needs them.</summary>
+    public bool IsAnyShared => _agents.Exists(IsShared);
+
+    /// <summary>Whether an earlier failure has taken an agent that the step selects.</summary>
+    public bool IsAnySelectedDown { get; }
+
+    /// <summary>Whether the step's own line says which agents it hits.</summary>
+    public bool KeepsLine => _agents is [] || (Count == 1 && _agents.SequenceEqual(_selected));
+
+    /// <summary>The step's action for all these agents.</summary>
+    public string Line => ActionFormatter.Of(_action.IsCrash()
+        ? _action with { Selectors = [.. _selectors, .. SelectExecutors()] }
+        : _action.WithAgents(_agents.Select(SelectorMatcher.ShortIdOf)));
+
     /// <summary>How many new agents make up for the further ones. Jobs can take turns on any agent
     /// that is left, and a new agent's offer might hide their bug.</summary>
-    public int Spares => HitsJob && LeavesAgent ? 0 : Count - 1;
+    public int Spares =>
+        _action.IsCrash() || (HitsJob && LeavesAgent) ? 0 : Math.Max(0, Count - _wanted.Agents);
 
-    private bool LeavesAgent { get; init; }
+    private bool HitsJob => _selectors.Any(one => one.Find(TargetField.ElseJob) is not null);
 
-    /// <summary>Takes the selected agents, one with two tasks, and then the fullest ones until they
-    /// run enough tasks.</summary>
-    /// <returns>Null if the action selects no agent.</returns>
-    public static HitAgents? Find(
-        ParsedAction action, Step step, string? framework, Simulator simulator)
+    private bool LeavesAgent =>
+        _simulator.AgentTable.All.Except(_agents).Any(agent => agent.IsOfferable);
+
+    /// <summary>A task that can leave the only agent with tasks; null for none. A service comes
+    /// first, since a job may have a retry limit, and the blamed task comes last.</summary>
+    public ClusterTask? FindTaskToMove()
     {
-        var agents =
-            action.Selectors.SelectMany(simulator.ActionTargets.Agents).Distinct().ToList();
-        if (agents is [])
+        if (_tasks.Where(own => AgentFault.CanFail(own.Key)).ToList() is not [var tasks]
+            || tasks.Count() < 2)
         {
             return null;
         }
 
-        // No new agent makes up for a lost volume.
-        var others = simulator.AgentTable.All.Except(agents)
-            .Where(agent => agent.IsReachable && !agent.Tasks.Any(TaskTraits.HasVolume))
-            .Where(agent => CountTasks(agent) > 0)
+        var ofTasks = _selectors.Where(selector => selector.Kind == TargetKind.Task).ToList();
+        return tasks.Where(task => !TaskTraits.HasVolume(task))
+            .OrderByDescending(_simulator.Observers.FinishedWork.IsService)
+            .ThenBy(task => ofTasks is [var blamed, ..] && blamed.Matches(task))
+            .ThenBy(task => ofTasks.Exists(selector => selector.Matches(task)))
+            .FirstOrDefault(LeavesPair);
+
+        bool LeavesPair(ClusterTask task) =>
+            _placement?.HasPair([.. tasks.Except([task])], _simulator) ?? true;
+    }
+
+    private IEnumerable<Selector> SelectExecutors() => _agents.SelectMany(agent => _tasks[agent])
+        .Where(TaskTraits.HasCustomExecutor)
+        .DistinctBy(task => task.Executor)
+        .Select(task => Selector.Of(SelectorWriter.Write(TargetKind.Task, [task.Id.Value])));
+
+    private bool CanFail(Agent agent) => _action.Action is TargetedAction<Agent> action
+        ? action.Refuse(agent, new(_simulator, _action, sequence: 0, cache: [])) is null
+        : AgentFault.CanFail(agent);
+
+    /// <summary>Adds an agent with two tasks, then the fullest ones until there are enough tasks,
+    /// and then empty ones until there are enough agents.</summary>
+    private void AddFurther()
+    {
+        // No new agent makes up for a lost volume, so only a failure of volumes takes more of them.
+        var mayHitVolumes = _agents.Exists(HasVolume);
+        var others = _simulator.AgentTable.All.Except(_selected)
+            .Where(agent => AgentFault.CanFail(agent) && (mayHitVolumes || !HasVolume(agent)))
             .OrderByDescending(CountTasks)
             .ToList();
-        if (!agents.Exists(IsShared) && others.Find(IsShared) is { } shared)
+        if (_wanted.IsAnyShared && !IsAnyShared && others.Find(IsShared) is { } shared)
         {
-            agents.Add(shared);
+            _agents.Add(shared);
             others.Remove(shared);
         }
 
-        foreach (var agent in others.TakeWhile(_ => agents.Sum(CountTasks) < step.Together))
+        var missingTasks = _wanted.Tasks - Tasks;
+        var missingAgents = _wanted.AgentsWithTasks - AgentsWithTasks;
+        foreach (var agent in others.Where(_tasks.Contains))
         {
-            agents.Add(agent);
+            if (missingTasks <= 0 && missingAgents <= 0)
+            {
+                break;
+            }
+
+            _agents.Add(agent);
+            missingTasks -= CountTasks(agent);
+            missingAgents--;
         }
 
-        var ids = agents.Select(agent => $"agent({SelectorMatcher.ShortIdOf(agent)})");
-        return new(
-            ActionFormatter.WithSelectors(action, ids),
-            agents.Count,
-            agents.Sum(CountTasks),
-            IsAnyShared: agents.Exists(IsShared),
-            HitsJob: action.Selectors.Any(one => one.Find(TargetField.ElseJob) is not null))
-        {
-            LeavesAgent = simulator.AgentTable.All.Except(agents).Any(agent => agent.IsOfferable),
-        };
+        var empty = others.Where(agent => agent.Tasks.Count == 0);
+        _agents.AddRange(empty.Take(_wanted.Agents - Count));
 
-        IEnumerable<ClusterTask> TasksOf(Agent agent) =>
-            TaskForecast.Living([agent]).Where(task => task.Framework.Info.Name == framework);
-
-        int CountTasks(Agent agent) => TasksOf(agent).Count();
-
-        bool IsShared(Agent agent) =>
-            step.Placement?.HasPair([.. TasksOf(agent)], simulator) ?? CountTasks(agent) > 1;
+        static bool HasVolume(Agent agent) => agent.Tasks.Any(TaskTraits.HasVolume);
     }
+
+    private int CountTasks(Agent agent) => _tasks[agent].Count();
+
+    private bool IsShared(Agent agent) =>
+        _placement?.HasPair([.. _tasks[agent]], _simulator) ?? CountTasks(agent) > 1;
 }

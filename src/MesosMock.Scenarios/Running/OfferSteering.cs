@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>Until a step with a <see cref="Placement"/>, the framework gets offers of only as many
 /// agents as its tasks had in the story. Two tasks then share an agent, whichever offers it takes.
 /// </summary>
-internal sealed class OfferSteering(ScenarioRun run)
+internal sealed class OfferSteering
 {
     // Steering begins so many jobs early, since one OFFERS event may start several.
     private const int Lead = 3;
@@ -14,14 +14,24 @@ internal sealed class OfferSteering(ScenarioRun run)
     // A framework that wants more agents than in the story gets them for the end of a wait.
     private static readonly TimeSpan LastChance = TimeSpan.FromSeconds(15);
 
-    private readonly List<Step> _pending =
-        [.. run.Scenario.AllSteps.Where(step => step.Placement is not null)];
+    private readonly ScenarioRun _run;
+    private readonly IEnumerator<Step> _laterSteps;
+
+    // The next step with a placement; null after the last one.
+    private Step? _step;
 
     // The indexes of the agents that are offered; null for all.
     private HashSet<int>? _offered;
     private Task _lastChange = Task.CompletedTask;
-    private Step? _released;
-    private Step? _demanding;
+    private bool _isReleased;
+    private bool _isDemanded;
+
+    public OfferSteering(ScenarioRun run)
+    {
+        _run = run;
+        _laterSteps = FindPlaced(run.Scenario.Steps).GetEnumerator();
+        TakeNextStep();
+    }
 
     /// <summary>Whether the cluster has yet to take the newest change.</summary>
     public bool IsChanging => !_lastChange.IsCompleted;
@@ -29,41 +39,40 @@ internal sealed class OfferSteering(ScenarioRun run)
     /// <summary>Whether the framework was seen to keep an offer for later.</summary>
     public bool HoldsOffers { get; private set; }
 
-    private Simulator Simulator => run.Cluster.Simulator;
+    private Simulator Simulator => _run.Cluster.Simulator;
 
-    private bool IsWaitRunningOut => run.CurrentWatch is { Step.Within: var limit } watch
-        && run.Now - watch.Began > limit - Durations.Min(LastChance, limit / 4);
+    private bool HasOffersToRescind => Simulator.Allocator.Steering.FindOffersToRescind().Any();
+
+    private bool IsWaitRunningOut => _run.CurrentWatch is { Step.Within: var limit } watch
+        && _run.Now - watch.Began > limit - Durations.Min(LastChance, limit / 4);
 
     /// <summary>The steering for a framework that starts before its scenario; null for none.
     /// </summary>
     public static Command? FindOpening(Scenario scenario, Simulator simulator)
     {
-        var placements = scenario.AllSteps.Select(step => step.Placement).OfType<Placement>();
-        if (placements.FirstOrDefault() is not { FromJob: <= Lead } placement)
+        if (FindPlaced(scenario.Steps).FirstOrDefault()?.Placement
+            is not { FromJob: <= Lead } placement)
         {
             return null;
         }
 
-        var agents = simulator.AgentTable.All.OrderByDescending(placement.Names)
-            .Take(placement.Agents.Count);
-        return new Command.SteerOffers([.. agents.Select(agent => agent.Index)]);
+        return new Command.SteerOffers([.. Choose(placement, simulator, rank: _ => default)]);
     }
 
     public void Advance()
     {
-        if (_pending is not [{ Placement: { } placement } step, ..]
-            || ReferenceEquals(step, _released) || IsChanging)
+        if (_step?.Placement is not { } placement || _isReleased || IsChanging)
         {
             return;
         }
 
-        HoldsOffers = HoldsOffers || run.Subject.Offers.Any(Simulator.Allocator.Steering.IsHeld);
+        HoldsOffers = HoldsOffers || _run.Subject.Offers.Any(Simulator.Allocator.Steering.IsHeld);
         if (_offered is not null && IsWaitRunningOut)
         {
-            Release(step);
+            Release();
         }
-        else if (_offered is not null || ReferenceEquals(step, _demanding)
-            || run.Subject.BegunWork + Lead >= placement.FromJob)
+        else if (_offered is not null || _isDemanded
+            || _run.Subject.BegunWork + Lead >= placement.FromJob)
         {
             Steer(placement);
         }
@@ -72,10 +81,10 @@ internal sealed class OfferSteering(ScenarioRun run)
     /// <summary>Offers all agents again, until the step is over or <see cref="Demand"/>.
     /// </summary>
     /// <returns>The agents that were not offered.</returns>
-    public List<Agent> Release(Step step)
+    public List<Agent> Release()
     {
         var withheld = Simulator.AgentTable.All.Where(IsWithheld).ToList();
-        _released = step;
+        _isReleased = true;
         OfferAll();
         return withheld;
     }
@@ -83,11 +92,34 @@ internal sealed class OfferSteering(ScenarioRun run)
     /// <summary>Steers from now on, since the step waits for its placement.</summary>
     public void Demand(Step step)
     {
-        _released = null;
-        _demanding = step;
+        if (ReferenceEquals(step, _step))
+        {
+            _isReleased = false;
+            _isDemanded = true;
+        }
     }
 
-    public void OnDone(Step step) => _pending.RemoveAll(other => ReferenceEquals(other, step));
+    /// <summary>Offers all agents but one, until <see cref="Release"/>. A later call rescinds the
+    /// offers of it that the framework has kept.</summary>
+    public void Withhold(Agent agent)
+    {
+        _isReleased = true;
+        HashSet<int> others =
+            [.. Simulator.AgentTable.All.Except([agent]).Select(other => other.Index)];
+        if (!IsChanging && (_offered?.SetEquals(others) is not true || HasOffersToRescind))
+        {
+            Change(others);
+        }
+    }
+
+    public void OnDone(Step step)
+    {
+        _isReleased = false;
+        if (ReferenceEquals(step, _step))
+        {
+            TakeNextStep();
+        }
+    }
 
     public void OfferAll()
     {
@@ -97,25 +129,50 @@ internal sealed class OfferSteering(ScenarioRun run)
         }
     }
 
-    private void Steer(Placement placement)
+    /// <summary>The steps with a placement as they will run, so once for each round.</summary>
+    private static IEnumerable<Step> FindPlaced(IEnumerable<Step> steps) =>
+        steps.SelectMany(step => step switch
+        {
+            { Placement: not null } => [step],
+            _ when FindPlaced(step.Steps).Any() =>
+                Enumerable.Range(0, step.Times ?? 1).SelectMany(_ => FindPlaced(step.Steps)),
+            _ => [],
+        });
+
+    /// <summary>The indexes of the agents to offer. One that has failed makes way for another.
+    /// </summary>
+    private static IEnumerable<int> Choose(
+        Placement placement, Simulator simulator, Func<Agent, (bool HasTask, bool IsOffered)> rank)
     {
-        // An agent that has failed makes way for another one.
-        var agents = Simulator.AgentTable.All;
-        var chosen = agents.Where(agent => agent is { IsReachable: true, IsOfferable: true })
-            .OrderByDescending(agent => TaskForecast.Living([agent]).Any(IsSteered))
-            .ThenBy(IsWithheld)
+        return simulator.AgentTable.All
+            .Where(agent => agent is { IsReachable: true, IsOfferable: true })
+            .OrderByDescending(rank)
             .ThenByDescending(placement.Names)
             .Take(placement.Agents.Count)
-            .Select(agent => agent.Index)
-            .ToHashSet();
-        var isKnown = _offered?.IsSupersetOf(chosen) is true;
-        if (!isKnown || Simulator.Allocator.Steering.FindOffersToRescind().Any())
+            .Select(agent => agent.Index);
+    }
+
+    private void TakeNextStep()
+    {
+        _step = _laterSteps.MoveNext() ? _laterSteps.Current : null;
+        _isDemanded = false;
+    }
+
+    private void Steer(Placement placement)
+    {
+        var chosen = Choose(placement, Simulator, RankOf).ToHashSet();
+        var isKnown = _offered?.IsSupersetOf(chosen) is true
+            && _offered.Count <= placement.Agents.Count;
+        if (!isKnown || HasOffersToRescind)
         {
             Change(chosen);
         }
 
+        (bool HasTask, bool IsOffered) RankOf(Agent agent) =>
+            (TaskForecast.Living([agent]).Any(IsSteered), !IsWithheld(agent));
+
         bool IsSteered(ClusterTask task) =>
-            task.Framework.Info.Name == run.Subject.Name && placement.GathersAt(task, Simulator);
+            task.Framework.Info.Name == _run.Subject.Name && placement.GathersAt(task, Simulator);
     }
 
     private bool IsWithheld(Agent agent) => _offered?.Contains(agent.Index) is false;
@@ -123,6 +180,6 @@ internal sealed class OfferSteering(ScenarioRun run)
     private void Change(HashSet<int>? offered)
     {
         _offered = offered;
-        _lastChange = run.Host.ApplyAsync(new Command.SteerOffers(offered?.Order().ToArray()));
+        _lastChange = _run.Host.ApplyAsync(new Command.SteerOffers(offered?.Order().ToArray()));
     }
 }

@@ -25,6 +25,7 @@ public enum PlacingFlaw
     CrashesAtSecondTaskOfAnAgent,
     RetriesOneJobAndOneServiceOfAnAgent,
     SendsNoReviveAtFailure,
+    RetriesTasksOfOneAgent,
 }
 
 /// <param name="Placing">How the framework uses offers.</param>
@@ -33,6 +34,30 @@ public enum PlacingFlaw
 internal sealed record PlacingDesign(Placing Placing, int Services, int[] Stages)
 {
     public const int Workers = 3;
+    public const int Endless = int.MaxValue;
+
+    /// <summary>Whether the tasks of an agent share one custom executor.</summary>
+    public bool SharesExecutors { get; init; }
+
+    /// <summary>A cluster with room to spread all tasks.</summary>
+    public static MasterServerOptions OptionsOf(string runTime, string tables = "")
+    {
+        var file = $$"""
+            seed = 1
+            step = [{ wait = "steady" }]
+            framework = { timeout = "60s", retries_jobs = true }
+            [cluster]
+            like_mesos = true
+            mesos.agent_count = 7
+            [[cluster.task_rule]]
+            match = "task(job-*)"
+            run_for = "{{runTime}}"
+            {{tables}}
+            """;
+        var loaded = ScenarioReader.Read("a.toml", file, ScenarioOverrides.None);
+        Assert.Empty(loaded.Problems);
+        return loaded.Scenario!.Server;
+    }
 
     public FrameworkTraits ToTraits(PlacingFlaw flaw, int seed) => new()
     {
@@ -52,6 +77,13 @@ internal sealed class PlacingFramework(
 {
     private static readonly string[] StageNames = ["map", "sort"];
     private static readonly Filters Hour = new() { RefuseSeconds = 3600 };
+
+    private static readonly ExecutorInfo Executor = new()
+    {
+        ExecutorId = new("worker"),
+        Command = new() { Value = "work" },
+        Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
+    };
 
     private readonly List<string> _waiting =
         [.. Enumerable.Range(0, kind.Design.Services).Select(number => $"web-{number}")];
@@ -153,7 +185,8 @@ internal sealed class PlacingFramework(
             TaskId = new($"{name}.{_launches}"),
             AgentId = offer.AgentId,
             Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
-            Command = new() { Value = $"run {name}" },
+            Command = kind.Design.SharesExecutors ? null : new() { Value = $"run {name}" },
+            Executor = kind.Design.SharesExecutors ? Executor : null,
         });
         return _live[^1];
     }
@@ -167,8 +200,13 @@ internal sealed class PlacingFramework(
             _live.Remove(task);
             if (hasFailed)
             {
-                Retry(task, isLost: status.State != TaskState.Failed);
+                Retry(task, isLost: status.State != TaskState.Failed || task.Executor is not null);
             }
+        }
+
+        if (status.State == TaskState.Running && !_live.Exists(one => one.TaskId == status.TaskId))
+        {
+            Send(CallType.Kill, call => call with { Kill = new() { TaskId = status.TaskId } });
         }
 
         if (status is { Uuid: { } uuid, AgentId: { } agent })
@@ -185,7 +223,10 @@ internal sealed class PlacingFramework(
         var countsKinds = kind.Flaw == PlacingFlaw.RetriesOneJobAndOneServiceOfAnAgent;
         var isSecond = isLost && !_losses.Add((task.AgentId, countsKinds && IsJob(task.Name)));
         ExitIf(isSecond && kind.Flaw == PlacingFlaw.CrashesAtSecondTaskOfAnAgent);
-        if (!isSecond || !(countsKinds || kind.Flaw == PlacingFlaw.RetriesOneTaskOfAnAgent))
+        var isDropped = kind.Flaw == PlacingFlaw.RetriesTasksOfOneAgent
+            ? isLost && _losses.Any(loss => loss.Agent != task.AgentId)
+            : isSecond && (countsKinds || kind.Flaw == PlacingFlaw.RetriesOneTaskOfAnAgent);
+        if (!isDropped)
         {
             _waiting.Add(task.Name);
         }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 using MesosMock.Tests.Grading;
+using static MesosMock.Tests.Stories.PlacingDesign;
 
 namespace MesosMock.Tests.Stories;
 
@@ -8,8 +9,6 @@ namespace MesosMock.Tests.Stories;
 /// them. A seed draws the work, the use of offers, the bug and the moment.</summary>
 public sealed class SharedAgentLawTests
 {
-    private const int Endless = int.MaxValue;
-
     [Fact]
     public Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
         AssertLawAsync(first: 1, count: 6);
@@ -66,6 +65,46 @@ public sealed class SharedAgentLawTests
 
         Assert.Equal(Verdict.Unclear, result.Verdict);
         Assert.StartsWith("no two tasks ran at step 2", result.AbortReason);
+    }
+
+    [Fact]
+    public async Task A_placement_holds_in_each_round_of_a_repeat()
+    {
+        const string Text = """
+            step = [
+              { wait = "steady" },
+              { repeat = 4, step = [
+                { do = "agents gone task(web-0)", together = 2, placement.agents = ["S0"] },
+                { expect = "steady", within = "60s" },
+              ] },
+            ]
+            cluster.mesos.agent_count = 20
+            """;
+        var design = new PlacingDesign(Placing.OneAtATime, Services: 2, Stages: []);
+
+        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
+
+        Assert.True(result.Verdict == Verdict.Pass, Describe(result));
+    }
+
+    [Fact]
+    public async Task A_step_for_two_agents_moves_a_task_if_one_has_all_and_says_so()
+    {
+        const string Text = """
+            step = [
+              { wait = "steady" },
+              { do = "agents gone task(web-0)", together = [2, 1], placement.agents = ["S0"] },
+              { expect = "event(FAILURE) == 2" },
+              { expect = "steady", within = "60s" },
+            ]
+            cluster.mesos.agent_count = 3
+            """;
+        var design = new PlacingDesign(Placing.OnHeldOffers, Services: 3, Stages: []);
+
+        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
+
+        Assert.Equal(Verdict.Pass, result.Verdict);
+        Assert.Contains("first moved web-1", Assert.Single(result.Steps[1].Details));
     }
 
     [Fact]
@@ -139,7 +178,7 @@ public sealed class SharedAgentLawTests
 
             // A held offer, or the offer after a job's end, makes up for a REVIVE.
             var needsRevive = placing != Placing.OnHeldOffers && design.Stages is [];
-            var flaws = Enum.GetValues<PlacingFlaw>()[1..];
+            var flaws = Enum.GetValues<PlacingFlaw>()[1..^1];
             var flaw = Draw(needsRevive ? flaws : flaws[..^1]);
             var earlier = design.Services > 0 ? Draw(null, "tasks force task(web-0) FAILED") : null;
             var from = design.Stages.Length == 2 ? stages[0] * 6 : random.Next(3, 90);
@@ -201,22 +240,6 @@ public sealed class SharedAgentLawTests
 
             return run;
         }
-    }
-
-    private static MasterServerOptions OptionsOf(string runTime)
-    {
-        var file = $$"""
-            seed = 1
-            step = [{ wait = "steady" }]
-            framework = { timeout = "60s", retries_jobs = true }
-            [cluster]
-            like_mesos = true
-            mesos.agent_count = 7
-            [[cluster.task_rule]]
-            match = "task(job-*)"
-            run_for = "{{runTime}}"
-            """;
-        return ScenarioReader.Read("a.toml", file, ScenarioOverrides.None).Scenario!.Server;
     }
 
     private static Agent? FindShared(HandRun run) => run.Cluster.Simulator.AgentTable.All

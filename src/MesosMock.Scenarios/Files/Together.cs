@@ -1,0 +1,20 @@
+namespace MesosMock.Scenarios.Files;
+
+/// <summary>What one failure of agents has hit in a story, and so must hit in its scenario.
+/// </summary>
+/// <param name="TasksByAgent">The number of tasks on each of the agents.</param>
+internal sealed record Together(IReadOnlyList<int> TasksByAgent)
+{
+    public int Agents => TasksByAgent.Count;
+
+    public int Tasks { get; } = TasksByAgent.Sum();
+
+    /// <summary>With fewer tasks, a run says nothing about the story.</summary>
+    public int TasksMin => Math.Min(Tasks, 2);
+
+    public int AgentsWithTasks { get; } = TasksByAgent.Count(tasks => tasks > 0);
+
+    public bool IsAnyShared { get; } = TasksByAgent.Any(tasks => tasks > 1);
+
+    public string ToToml() => Agents == 1 ? $"{Tasks}" : $"[{string.Join(", ", TasksByAgent)}]";
+}

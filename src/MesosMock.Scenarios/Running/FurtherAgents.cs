@@ -1,0 +1,47 @@
+using MesosMock.Simulation;
+using MesosMock.Simulation.Master;
+using MesosMock.Simulation.Selectors;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>The agents that steps with <c>together</c> have hit beside those that they select by
+/// id. They ran tasks of those agents in the story, so later actions go to them, too.</summary>
+internal sealed class FurtherAgents
+{
+    private readonly Dictionary<Agent, IReadOnlyList<Agent>> _byNamed = [];
+
+    public void Add(HitAgents hit)
+    {
+        var further = hit.Agents.Except(hit.Named).ToList();
+        foreach (var agent in hit.Named)
+        {
+            _byNamed[agent] = further;
+        }
+    }
+
+    /// <summary>Adds the further agents to an action on the named ones.</summary>
+    /// <param name="line">A line without variables.</param>
+    /// <param name="simulator">The cluster.</param>
+    public string Extend(string line, Simulator simulator)
+    {
+        if (_byNamed.Count == 0
+            || ActionLines.Parse(line) is not { Action: TargetedAction<Agent> } action)
+        {
+            return line;
+        }
+
+        var further = action.Selectors.Where(selector => selector.Kind == TargetKind.Agent)
+            .SelectMany(simulator.ActionTargets.Agents)
+            .Select(agent => _byNamed.GetValueOrDefault(agent, []))
+            .Distinct()
+            .SelectMany(agents => agents.Select(SelectorMatcher.ShortIdOf))
+            .ToList();
+        if (further is [])
+        {
+            return line;
+        }
+
+        Selector[] selectors = [.. action.Selectors, AgentFailureLines.Select(further)];
+        return ActionFormatter.Of(action with { Selectors = selectors });
+    }
+}
