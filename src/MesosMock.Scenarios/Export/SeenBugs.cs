@@ -163,7 +163,7 @@ internal sealed class SeenBugs
 
         if (reasons.Count > 0)
         {
-            var list = string.Join("; ", reasons);
+            var list = string.Join("; ", reasons.Distinct());
             return [$"What went wrong when this was recorded: {list}."];
         }
 
