@@ -304,7 +304,10 @@ internal abstract class TargetedAction<T>(
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
-        if (isPicked || Info.FailsAgents || context.Line.Selectors.All(one => one.IsExact))
+        var selectors = context.Line.Selectors;
+        var dependsOnPlacement = Info.FailsAgents || (Kind == TargetKind.Task
+            && selectors.Any(selector => selector.Find(TargetField.Agent) is not null));
+        if (isPicked || dependsOnPlacement || selectors.All(selector => selector.IsExact))
         {
             facts = Identify(facts, targets, context.Simulator);
         }
