@@ -52,10 +52,12 @@ internal sealed class RepeatedFailures
         OnlyAwaitsFault = AwaitedFault is not null && _actions is [] && !hasOtherActions;
 
         // An action that also sets a delay or a switch must stay.
-        bool IsOnlySource(ActionStory story) =>
-            FindAction(story.Sequence) is not { Parsed: { Action: not AddFault } action }
-            || action.Pairs
+        bool IsOnlySource(ActionStory story)
+        {
+            var action = FindAction(story.Sequence)?.Parsed;
+            return action is null or { Action: AddFault } || action.Pairs
                 .All(pair => EmulationSettings.Find(pair.Key)?.Kind == EmulationSettingKind.Share);
+        }
     }
 
     public IReadOnlyList<DoneAction> Actions => _actions;
@@ -124,17 +126,39 @@ internal sealed class RepeatedFailures
     /// by itself at that time.</summary>
     private ParsedAction WithHealing(ParsedAction failure, ActionStory story, Instant time)
     {
-        if (failure.Action is not AddFault || story.Repair is not { } repair || repair.Time <= time
-            || FindAction(repair.Sequence)?.Parsed.Action is not (UndoAction or FaultAction))
+        if (failure.Action is not AddFault || FindHealing(story, time) is not { } healedAt)
         {
             return failure;
         }
 
-        var length = DurationText.Format(repair.Time - time);
+        var length = DurationText.Format(healedAt - time);
         return failure with { Arguments = failure.Arguments.With(FaultDurations.For, length) };
     }
 
-    private DoneAction? FindAction(long sequence) =>
+    /// <summary>When the rule that a story's action has added or fired was healed next.</summary>
+    private Instant? FindHealing(ActionStory story, Instant after)
+    {
+        if (RuleOf(FindAction(story.Sequence)) is not { } rule)
+        {
+            return null;
+        }
+
+        var ofRule = _run.Actions.Where(action => RuleOf(action) == rule).ToList();
+        var undos = _view.Stories
+            .Where(other => ofRule.Exists(action => action.Entry.Sequence == other.Sequence))
+            .Select(other => FindAction(other.Repair?.Sequence))
+            .Where(repair => repair?.Parsed.Action is UndoAction);
+        return undos.Concat(ofRule.Where(action => action.Name == "fault heal"))
+            .Select(action => action?.Entry.Time)
+            .Where(time => time > after)
+            .Min();
+
+        static int? RuleOf(DoneAction? action) => action?.Parsed is { Action: FaultAction } line
+            ? line.Arguments.Integer("n")
+            : action?.Facts.RuleAdded;
+    }
+
+    private DoneAction? FindAction(long? sequence) =>
         _run.Actions.FirstOrDefault(done => done.Entry.Sequence == sequence);
 
     private ClusterOptions FindOptions()
@@ -142,9 +166,10 @@ internal sealed class RepeatedFailures
         var options = _view.Options;
         var live = LiveOptions.Of(options);
 
-        // An operator's call is like an action of the user, beside which the configuration stays.
-        var hasLeftSources = _actions.Exists(
-            action => action.Origin is { Source: not StorySource.Operator });
+        // An operator's call or a user's fault is like an action, so the configuration stays.
+        var hasLeftSources = _actions.Exists(action => action
+            is { Origin.Source: StorySource.Configuration }
+            or { Origin.Source: not StorySource.Operator, Hit.Fault: null });
         if (hasLeftSources)
         {
             live = ConfiguredFailures.WithoutRatiosAndRules(live);

@@ -15,7 +15,7 @@ internal static class AgentFailureLines
     /// <summary>Whether a draw picks some of the selected agents.</summary>
     public static bool DrawsAgents(this ParsedAction action) =>
         AddFault.FindOptions(action) is { } rule
-            ? rule.Mode != $"{TargetMode.All}"
+            ? TargetMode.TryParse(rule.Mode, out var mode) && mode != TargetMode.All
             : action.Mode != TargetMode.All;
 
     public static IReadOnlyList<Selector> SelectorsOf(ParsedAction action)
@@ -44,6 +44,11 @@ internal static class AgentFailureLines
         var arguments = action.Arguments
             .With(AddFault.Target, $"{agents}")
             .With(ActionNames.Mode.Name, $"{TargetMode.All}");
+        if (rule.Probability < 1)
+        {
+            arguments = arguments.With("probability", "1");
+        }
+
         var isOfShare = FaultCatalogue.Find(rule.Fault)?.CountsTargetsBy is not null;
         return action with
         {
