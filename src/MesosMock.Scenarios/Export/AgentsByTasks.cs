@@ -9,6 +9,9 @@ internal sealed class AgentsByTasks
     // The most tasks that stand for one agent. The framework may spread them next time.
     private const int TasksMax = 8;
 
+    // A framework may still be busy with one failure when another comes so soon.
+    private static readonly TimeSpan OverlapTime = TimeSpan.FromSeconds(5);
+
     private readonly int _agentCount;
     private readonly StartState _start;
     private readonly IReadOnlySet<int> _replicas;
@@ -16,7 +19,7 @@ internal sealed class AgentsByTasks
     // The agents that keep their ids: a step needs the same agent while it has no task to name it.
     private readonly HashSet<string> _fixed = [];
     private readonly Dictionary<long, DoneAction> _repaired = [];
-    private readonly Dictionary<long, DoneAction> _failuresOfUser;
+    private readonly List<DoneAction> _failures;
 
     /// <param name="actions">The exported actions, the oldest first.</param>
     /// <param name="agents">The size of the cluster, in which one agent must be left.</param>
@@ -29,10 +32,7 @@ internal sealed class AgentsByTasks
         _agentCount = agents;
         _start = start;
         var onAgents = actions.Where(action => action.Facts.Agents is not []).ToList();
-        _failuresOfUser = onAgents
-            .Where(action => action is { FailsAgents: true, IsRepeated: false })
-            .Where(action => action.Facts.Tasks is not [])
-            .ToDictionary(action => action.Entry.Sequence);
+        _failures = onAgents.FindAll(one => one is { FailsAgents: true, Facts.Tasks: not [] });
         Fix(onAgents.Where(action => !action.FailsGroup && !action.Parsed.IsCrash()));
     }
 
@@ -43,7 +43,7 @@ internal sealed class AgentsByTasks
         story is not null
         && (FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak)
         && (action is { IsRepeated: false } or { Story: not null }
-            || action.Facts.Tasks.Any(task => story.OpenTasks.Contains(task.Id)));
+            || action.Facts.Tasks.Any(task => RateBlame(task, story) > 0));
 
     /// <summary>The failure that a repair of its agents ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -69,12 +69,10 @@ internal sealed class AgentsByTasks
         }
 
         // A kept selector or id may miss the blamed work, so the step names that, too.
-        var open = story?.OpenTasks ?? [];
         var fixedAgents = FindFixed(action).ToHashSet();
         var addsBlamed = action.FailsAgents && IsBlamed(action, story);
         var byAgent = action.Facts.Tasks.GroupBy(task => task.Agent)
-            .OrderByDescending(tasks => tasks.Any(task => open.Contains(task.Id)))
-            .ThenByDescending(tasks => tasks.Any(task => IsNamed(task, story)))
+            .OrderByDescending(tasks => tasks.Max(task => RateBlame(task, story)))
             .Where((tasks, place) => (addsBlamed && place == 0) || !IsKept(tasks.Key));
         return [.. byAgent.SelectMany(tasks => ChooseOfAgent([.. tasks], action, story))];
 
@@ -95,12 +93,13 @@ internal sealed class AgentsByTasks
             return null;
         }
 
+        var overlaps = OverlapsOtherAgent(action, story);
         var isOfJob = chosen.Any(_start.Jobs.IsJob);
         var byAgent = action.Facts.Tasks.ToLookup(task => task.Agent);
         var counts = action.Facts.Agents.Select(agent => Count([.. byAgent[agent]]));
         var together = new Together([.. counts.OrderDescending()]);
         var namesItsTask = together is { Agents: 1, Tasks: 1 } && chosen is [_]
-            && !action.FailsGroup && FindFixed(action) is [] && !OverlapsOtherAgent(action, story);
+            && !action.FailsGroup && FindFixed(action) is [] && !overlaps;
         return together.Tasks == 0 || namesItsTask ? null : together;
 
         // Jobs ran side by side by chance, unless harm has followed.
@@ -108,7 +107,8 @@ internal sealed class AgentsByTasks
         {
             var services = tasks.Count(task => !_start.Jobs.IsJob(task));
             var withJobs = isOfJob ? tasks.Count : Math.Min(tasks.Count, 2);
-            return isBlamed ? Math.Max(services, withJobs) : services;
+            var least = overlaps ? Math.Min(tasks.Count, 1) : 0;
+            return Math.Max(services, isBlamed ? withJobs : least);
         }
     }
 
@@ -118,6 +118,11 @@ internal sealed class AgentsByTasks
     private static bool IsNamed(TaskIdentity task, ActionStory? story) =>
         FindProblem(story) is { Tasks: var named }
         && (named.Contains(task.Id) || named.Contains(task.Name));
+
+    /// <summary>A task that the verdict names counts more than one without a replacement, which may
+    /// have finished after all.</summary>
+    private static int RateBlame(TaskIdentity task, ActionStory? story) =>
+        (IsNamed(task, story) ? 2 : 0) + (story?.OpenTasks.Contains(task.Id) is true ? 1 : 0);
 
     private void Fix(IEnumerable<DoneAction> actions)
     {
@@ -157,20 +162,25 @@ internal sealed class AgentsByTasks
 
     /// <summary>Whether another agent was failed meanwhile. Next time, it may be the same one.
     /// </summary>
-    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story) =>
-        !action.IsRepeated && (story?.Overlaps ?? [])
-            .Select(sequence => _failuresOfUser.GetValueOrDefault(sequence))
-            .Any(other => other?.Facts.Agents.Except(action.Facts.Agents).Any() is true);
+    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story)
+    {
+        return _failures.Where(Overlaps)
+            .Any(other => other.Facts.Agents.Except(action.Facts.Agents).Any());
+
+        // The failures of one ratio or fault share a story.
+        bool Overlaps(DoneAction other) => action.IsRepeated || other.IsRepeated
+            ? (action.Entry.Time - other.Entry.Time).Duration() < OverlapTime
+            : story?.Overlaps.Contains(other.Entry.Sequence) is true;
+    }
 
     /// <summary>The task that the verdict blames comes first. One run cannot show that the other
     /// services had no part in it, so they follow, unless they are too many.</summary>
     private List<TaskIdentity> ChooseOfAgent(
         List<TaskIdentity> tasks, DoneAction action, ActionStory? story)
     {
-        var open = story?.OpenTasks ?? [];
         var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
-        var blamed = tasks.Find(task => open.Contains(task.Id))
-            ?? tasks.Find(task => IsNamed(task, story))
+        var blamed = tasks.Where(task => RateBlame(task, story) > 0)
+            .MaxBy(task => RateBlame(task, story))
             ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
         var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];
 

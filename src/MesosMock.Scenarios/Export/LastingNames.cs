@@ -58,8 +58,8 @@ internal sealed class LastingNames
     /// <param name="story">The action's story; null if it is not known.</param>
     public void Write(WrittenStep step, ActionStory? story)
     {
-        var action = step.Action;
-        var tasks = _agents.Choose(action, story);
+        var action = WithoutOtherFrameworks(step.Action);
+        var tasks = _agents.Choose(action.Facts.Tasks is [] ? step.Action : action, story);
         step.Together = _agents.FindTogether(action, story, tasks);
         var hasOneSelector = action.Parsed.Action is FaultShortcut or AddFault;
         step.Targets = hasOneSelector ? FitIntoOneSelector(tasks, step) : tasks;
@@ -144,6 +144,18 @@ internal sealed class LastingNames
                 same.Key, Key: null, [.. same.SelectMany(globs => globs).Distinct()]));
         var names = selectors.SelectMany(selector => selector.Names).Distinct();
         return new(TargetKind.Task, [.. names], [.. fields]);
+    }
+
+    /// <summary>The tasks of other frameworks were on the failed agents by chance.</summary>
+    private DoneAction WithoutOtherFrameworks(DoneAction action)
+    {
+        var facts = action.Facts;
+        return action.FailsAgents
+            ? action with { Facts = facts with { Tasks = [.. facts.Tasks.Where(IsOwn)] } }
+            : action;
+
+        bool IsOwn(TaskIdentity task) => Selector.Of(task.Selector).Find(TargetField.Framework)
+            is not { Globs: [var name] } || name.Text == Framework;
     }
 
     /// <summary>The tasks for the one target of a fault; none if that must name its agents.

@@ -318,7 +318,8 @@ internal sealed class ScenarioSteps(
         }
 
         // A repeated failure may find its task gone. [told] then says whether that matters.
-        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
+        var isOptional = (step is { Action.IsRepeated: true, When: not null } && step != First)
+            || MayFindAgentDown(step);
         yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
             ("when", awaitsAge ? null : step.When),
@@ -342,6 +343,12 @@ internal sealed class ScenarioSteps(
             yield return Comment($"  seen: {story.End}");
         }
     }
+
+    /// <summary>An agent that was empty may have the tasks of an earlier step next time.</summary>
+    private bool MayFindAgentDown(WrittenStep step) =>
+        step is { Id: null, Action: { FailsAgents: true, Facts: { Agents: not [], Tasks: [] } } }
+        && steps.Steps.TakeWhile(earlier => earlier != step)
+            .Any(earlier => earlier is { Action.FailsAgents: true, Targets: not [] });
 
     /// <summary>Later failures keep their distance, so the first one must meet its job at the same
     /// age.</summary>

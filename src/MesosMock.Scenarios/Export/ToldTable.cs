@@ -74,7 +74,8 @@ internal static class ToldTable
             var isSureService = told.IsService && !byChance.Contains(told.Task);
             var isBroughtAbout = own?.Contains(told.Task)
                 ?? (isSureService || step.Targets.Any(task => task.Id == told.Task));
-            return isHit && (isBroughtAbout || givenUp.Contains(told.Replica));
+            var mayBeElsewhere = step.Together is not null && byChance.Contains(told.Task);
+            return isHit && (isBroughtAbout || (givenUp.Contains(told.Replica) && !mayBeElsewhere));
         }
     }
 

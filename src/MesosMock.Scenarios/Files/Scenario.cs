@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Files;
 
@@ -35,8 +36,17 @@ internal sealed record Scenario
     public bool NeedsProcess =>
         AllSteps.Any(step => step.NeedsProcess) || Assumptions.Job?.ExitCode is not null;
 
+    /// <summary>The most tasks that one piece of work has lost in the story; null without
+    /// <c>[told]</c>.</summary>
+    public int? LossesMax => Told.Values.Max(states => (int?)CountLosses(states));
+
     /// <summary>All steps in file order, including nested steps.</summary>
     public IEnumerable<Step> AllSteps => Flatten(Steps);
+
+    // An unreachable task that returns, or is marked gone, is still one loss.
+    private static int CountLosses(TaskState[] states) => states.Count(state => state.IsFailure())
+        - states.Zip(states.Skip(1))
+            .Count(pair => pair is (TaskState.Unreachable, TaskState.GoneByOperator));
 
     private static IEnumerable<Step> Flatten(IEnumerable<Step> steps) =>
         steps.SelectMany(step => Flatten(step.Steps).Prepend(step));

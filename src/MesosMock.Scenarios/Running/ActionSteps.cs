@@ -17,8 +17,9 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     public IEnumerable<bool> Do(Step step)
     {
         // The wait for "when", the wait for variables and the action lines are lazy sequences, so
-        // each begins when the previous one has ended.
-        var condition = step.Expression is null ? [] : waits.Await(step);
+        // each begins when the previous one has ended. A wait for lost tasks would pull apart two
+        // failures that were close.
+        var condition = step.Expression is null || run.HasLostTasks(step) ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
         var lines = step.Together is { } together
             ? new JointFailure(run, this, step, together).Play()

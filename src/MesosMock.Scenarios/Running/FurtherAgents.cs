@@ -5,7 +5,8 @@ using MesosMock.Simulation.Selectors;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The agents that steps with <c>together</c> have hit beside those that they select by
-/// id. They ran tasks of those agents in the story, so later actions go to them, too.</summary>
+/// id. They ran tasks of those agents in the story, so later actions go to them, too, until they
+/// are back.</summary>
 internal sealed class FurtherAgents
 {
     private readonly Dictionary<Agent, IReadOnlyList<Agent>> _byNamed = [];
@@ -34,7 +35,9 @@ internal sealed class FurtherAgents
             .SelectMany(simulator.ActionTargets.Agents)
             .Select(agent => _byNamed.GetValueOrDefault(agent, []))
             .Distinct()
-            .SelectMany(agents => agents.Select(SelectorMatcher.ShortIdOf))
+            .SelectMany(agents => agents)
+            .Where(agent => agent is not { IsReachable: true, IsOfferable: true })
+            .Select(SelectorMatcher.ShortIdOf)
             .ToList();
         if (further is [])
         {

@@ -17,20 +17,20 @@ internal sealed class HitAgents
     private readonly List<Agent> _selected;
     private readonly List<Agent> _agents;
 
-    public HitAgents(ParsedAction action, Together wanted, Placement? placement, ScenarioRun run)
+    public HitAgents(ParsedAction action, Together wanted, Step step, ScenarioRun run)
     {
         _action = action;
         _wanted = wanted;
-        _placement = placement;
+        _placement = step.Placement;
         _simulator = run.Cluster.Simulator;
         _tasks = TaskForecast.Living(_simulator.AgentTable.All)
             .Where(task => task.Framework.Info.Name == run.Subject.Name)
             .ToLookup(task => task.Agent);
         _selectors = AgentFailureLines.SelectorsOf(action);
         _selected = [.. _selectors.SelectMany(_simulator.ActionTargets.Agents).Distinct()];
-        _agents = _selected.FindAll(CanFail);
-        IsAnySelectedDown = _agents.Count < _selected.Count;
-        if (_selected is not [])
+        _agents = _selected.FindAll(GetCanFail());
+        IsAnySelectedDown = _agents.Count < _selected.Count || run.HasLostTasks(step);
+        if (_agents is not [] || IsAnySelectedDown)
         {
             AddFurther();
         }
@@ -41,6 +41,12 @@ internal sealed class HitAgents
     /// <summary>The agents that the step selects as such, and not by their tasks.</summary>
     public IEnumerable<Agent> Named => _selectors.Where(one => one.Kind == TargetKind.Agent)
         .SelectMany(_simulator.ActionTargets.Agents);
+
+    /// <summary>All healthy agents with tasks of the framework, whether they are hit or not.
+    /// </summary>
+    public IEnumerable<Agent> Busy => _tasks.Select(tasks => tasks.Key).Where(AgentFault.CanFail);
+
+    public IEnumerable<ClusterTask> HitTasks => _agents.SelectMany(agent => _tasks[agent]);
 
     public int Count => _agents.Count;
 
@@ -73,16 +79,16 @@ internal sealed class HitAgents
     private bool LeavesAgent =>
         _simulator.AgentTable.All.Except(_agents).Any(agent => agent.IsOfferable);
 
-    /// <summary>A task that can leave the only agent with tasks; null for none. A service comes
-    /// first, since a job may have a retry limit, and the blamed task comes last.</summary>
+    /// <summary>A task that can leave an agent with several; null for none. A service comes first,
+    /// since a job may have a retry limit, and the blamed task comes last.</summary>
     public ClusterTask? FindTaskToMove()
     {
-        if (_tasks.Where(own => AgentFault.CanFail(own.Key)).ToList() is not [var tasks]
-            || tasks.Count() < 2)
+        if (!_simulator.AgentTable.All.Except(Busy).Any(agent => agent.IsOfferable))
         {
             return null;
         }
 
+        var tasks = Busy.Where(agent => CountTasks(agent) > 1).SelectMany(agent => _tasks[agent]);
         var ofTasks = _selectors.Where(selector => selector.Kind == TargetKind.Task).ToList();
         return tasks.Where(task => !TaskTraits.HasVolume(task))
             .OrderByDescending(_simulator.Observers.FinishedWork.IsService)
@@ -90,18 +96,55 @@ internal sealed class HitAgents
             .ThenBy(task => ofTasks.Exists(selector => selector.Matches(task)))
             .FirstOrDefault(LeavesPair);
 
-        bool LeavesPair(ClusterTask task) =>
-            _placement?.HasPair([.. tasks.Except([task])], _simulator) ?? true;
+        bool LeavesPair(ClusterTask task) => _placement is null
+            || Busy.Any(agent => _placement.HasPair([.. _tasks[agent].Except([task])], _simulator));
     }
 
-    private IEnumerable<Selector> SelectExecutors() => _agents.SelectMany(agent => _tasks[agent])
+    /// <summary>A service that can join another one, and that one's agent; null for none.</summary>
+    public (ClusterTask Task, Agent To)? FindServiceToJoin()
+    {
+        var services = Busy.SelectMany(agent => _tasks[agent])
+            .Where(_simulator.Observers.FinishedWork.IsService)
+            .Where(task => !TaskTraits.HasVolume(task))
+            .OrderByDescending(task => _agents.Contains(task.Agent))
+            .ToList();
+        return services is [var first, var second, ..] ? (second, first.Agent) : null;
+    }
+
+    public bool HasPairOf(Placement placement) =>
+        _agents.Exists(agent => placement.HasPair([.. _tasks[agent]], _simulator));
+
+    /// <summary>Whether a later failure names only other tasks, and these agents run one of them.
+    /// It has then hit another agent in the story.</summary>
+    public bool TakesTaskOf(ParsedAction later)
+    {
+        var tasks = FindNamedTasks(AgentFailureLines.SelectorsOf(later)).ToList();
+        return tasks.Exists(task => _agents.Contains(task.Agent))
+            && !tasks.Intersect(FindNamedTasks(_selectors)).Any();
+    }
+
+    private IEnumerable<ClusterTask> FindNamedTasks(IEnumerable<Selector> selectors) => selectors
+        .Where(selector => selector.Kind == TargetKind.Task)
+        .SelectMany(_simulator.ActionTargets.Tasks);
+
+    private IEnumerable<Selector> SelectExecutors() => HitTasks
         .Where(TaskTraits.HasCustomExecutor)
         .DistinctBy(task => task.Executor)
         .Select(task => Selector.Of(SelectorWriter.Write(TargetKind.Task, [task.Id.Value])));
 
-    private bool CanFail(Agent agent) => _action.Action is TargetedAction<Agent> action
-        ? action.Refuse(agent, new(_simulator, _action, sequence: 0, cache: [])) is null
-        : AgentFault.CanFail(agent);
+    private Predicate<Agent> GetCanFail()
+    {
+        if (_action.Action is TargetedAction<Agent> action)
+        {
+            var context = new ActionContext(_simulator, _action, sequence: 0, cache: []);
+            return agent => action.Refuse(agent, context) is null;
+        }
+
+        var definition = FaultCatalogue.Find(AddFault.FindOptions(_action)?.Fault ?? "");
+        return definition?.Create?.Invoke() is IActiveFault fault
+            ? agent => fault.CanAct(FaultSubject.Of(agent))
+            : AgentFault.CanFail;
+    }
 
     /// <summary>Adds an agent with two tasks, then the fullest ones until there are enough tasks,
     /// and then empty ones until there are enough agents.</summary>
@@ -109,9 +152,13 @@ internal sealed class HitAgents
     {
         // No new agent makes up for a lost volume, so only a failure of volumes takes more of them.
         var mayHitVolumes = _agents.Exists(HasVolume);
+
+        // A second failure of an agent that is down follows the first one to its further agents.
+        var canFail = _agents.TrueForAll(AgentFault.CanFail) ? AgentFault.CanFail : GetCanFail();
         var others = _simulator.AgentTable.All.Except(_selected)
-            .Where(agent => AgentFault.CanFail(agent) && (mayHitVolumes || !HasVolume(agent)))
-            .OrderByDescending(CountTasks)
+            .Where(agent => canFail(agent) && (mayHitVolumes || !HasVolume(agent)))
+            .OrderBy(AgentFault.CanFail)
+            .ThenByDescending(CountTasks)
             .ToList();
         if (_wanted.IsAnyShared && !IsAnyShared && others.Find(IsShared) is { } shared)
         {

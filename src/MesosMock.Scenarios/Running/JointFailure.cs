@@ -13,19 +13,24 @@ namespace MesosMock.Scenarios.Running;
 /// <param name="wanted">Its <c>together</c>.</param>
 internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step step, Together wanted)
 {
+    // Each move takes the time of a launch, and is a failure that the story did not have.
+    private const int MovesMax = 3;
+
     // A framework that has seemed to hold offers may only have been slow then.
     private static readonly TimeSpan QuickAnswer = TimeSpan.FromMilliseconds(250);
 
+    // Null if the step needs no pair, or the step before has failed one in its place.
+    private readonly Placement? _placement =
+        ReferenceEquals(step, run.StepWithLostPair) ? null : step.Placement;
+
     private TimeSpan _until;
-    private bool _hasMovedTask;
+    private int _moves;
     private bool _hasFoundAgentDown;
 
     private Simulator Simulator => run.Cluster.Simulator;
 
-    /// <summary>Whether this step, or it and the next one, need tasks on two agents.</summary>
-    private bool NeedsTwoAgents => wanted.AgentsWithTasks > 1
-        || run.Scenario.AllSteps.SkipWhile(other => !ReferenceEquals(other, step)).Skip(1)
-            .FirstOrDefault() is { Together: not null, IsOptional: false };
+    private Step? Next =>
+        run.Scenario.AllSteps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1);
 
     /// <summary>Fails as many agents as it takes to hit a number of tasks. New agents first make up
     /// for the further ones, so that the framework keeps the room that it had in the story.
@@ -41,6 +46,8 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         var line = step.Lines[0];
         var hit = Find();
         NoteShortfall(hit);
+        NoteExtraFailures(hit);
+        TellNextStep(hit);
         if (_hasFoundAgentDown && hit is not { Count: > 0 })
         {
             // The next steps judge whether the framework should have replaced those tasks.
@@ -82,69 +89,122 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     {
         do
         {
-            while (MustWait() || FindTaskToMove() is not null)
+            while (FindPreparation() is { } turns)
             {
-                run.Steering.Demand(step);
-                foreach (var turn in FindTaskToMove() is { } task ? Move(task) : [true])
+                foreach (var turn in turns)
                 {
                     yield return turn;
                 }
             }
 
             // A job may end meanwhile, and then the steering goes on.
-            foreach (var turn in step.Placement is null && !_hasMovedTask ? [] : OfferAllAgents())
+            foreach (var turn in step.Placement is null && _moves == 0 ? [] : OfferAllAgents())
             {
                 yield return turn;
             }
         }
-        while (MustWait());
+        while (MustWait(Find()));
+    }
+
+    /// <returns>What must happen next before the failure; null for nothing.</returns>
+    private IEnumerable<bool>? FindPreparation()
+    {
+        var hit = Find();
+        if (PlanMove(hit) is { } move)
+        {
+            return Move(move.Task, [.. move.Withheld]);
+        }
+
+        return MustWait(hit) ? WaitOneTurn(hit) : null;
+    }
+
+    private IEnumerable<bool> WaitOneTurn(HitAgents? hit)
+    {
+        _hasFoundAgentDown |= hit is { IsAnySelectedDown: true };
+        if (step.Placement is not null)
+        {
+            run.Steering.Demand();
+        }
+        else if (LacksSecondAgent(hit))
+        {
+            // The placement of a later step may allow only one agent.
+            run.Steering.Release();
+        }
+
+        yield return true;
     }
 
     /// <returns>Null if the step hits no agent now.</returns>
     private HitAgents? Find()
     {
-        var action = ActionLines.Parse(run.Variables.Fill(step.Lines[0]));
-        var hit = action is null ? null : new HitAgents(action, wanted, step.Placement, run);
+        var action = Parse(step);
+        var hit = action is null ? null : new HitAgents(action, wanted, step, run);
         return hit is { Count: > 0 } or { IsAnySelectedDown: true } ? hit : null;
     }
 
-    private bool MustWait()
+    private bool MustWait(HitAgents? hit)
     {
-        var hit = Find();
-        var lacksPair = step.Placement is not null && hit is not { IsAnyShared: true };
-        _hasFoundAgentDown |= hit is { IsAnySelectedDown: true };
-        var awaitsReplacement = _hasFoundAgentDown && (hit?.Tasks ?? 0) < wanted.TasksMin;
+        var lacksPair = _placement is not null && hit is not { IsAnyShared: true };
+        var wasAgentDown = _hasFoundAgentDown || hit is { IsAnySelectedDown: true };
+        var awaitsReplacement = wasAgentDown && (hit?.Tasks ?? 0) < wanted.TasksMin;
         return (lacksPair || awaitsReplacement || LacksSecondAgent(hit)) && MayWait(_until);
     }
 
     private bool LacksSecondAgent(HitAgents? hit) =>
         wanted.AgentsWithTasks > 1 && hit is { AgentsWithTasks: < 2 };
 
-    private ClusterTask? FindTaskToMove() =>
-        !_hasMovedTask && NeedsTwoAgents && MayWait(_until) ? Find()?.FindTaskToMove() : null;
+    /// <returns>A task, and the agents to which it must not go; null for no move.</returns>
+    private (ClusterTask Task, IEnumerable<Agent> Withheld)? PlanMove(HitAgents? hit)
+    {
+        if (hit is null || _moves == MovesMax || !MayWait(_until))
+        {
+            return null;
+        }
 
-    /// <summary>No choice of offers keeps a framework from putting all its tasks on one agent. So
-    /// it loses one of them while that agent is not offered.</summary>
-    private IEnumerable<bool> Move(ClusterTask task)
+        var needed = Math.Max(wanted.AgentsWithTasks, TakesTaskOfNext(hit) ? 2 : 1);
+        if (hit.Busy.Count() < needed && hit.FindTaskToMove() is { } task)
+        {
+            return (task, hit.Busy);
+        }
+
+        // An earlier step may have spread the services. A real task may yet be a job.
+        var isOfServices = _placement is { Jobs: 0 }
+            || (_placement is { Jobs: null } && !Simulator.Options.RunsTasks);
+        var lacksServices = isOfServices && !hit.IsAnyShared;
+        return lacksServices && run.FirstDo is not null && hit.FindServiceToJoin() is { } join
+            ? (join.Task, Simulator.AgentTable.All.Except([join.To]))
+            : null;
+    }
+
+    private bool TakesTaskOfNext(HitAgents hit) =>
+        Next is { Together: not null } next && Parse(next) is { } later && hit.TakesTaskOf(later);
+
+    private ParsedAction? Parse(Step failure) =>
+        ActionLines.Parse(run.Variables.Fill(failure.Lines[0]));
+
+    /// <summary>No offer moves a task that runs. So the framework loses it while the wrong agents
+    /// are not offered.</summary>
+    private IEnumerable<bool> Move(ClusterTask task, HashSet<Agent> withheld)
     {
         var from = task.Agent;
         do
         {
-            run.Steering.Withhold(from);
+            run.Steering.Withhold(withheld);
             yield return true;
         }
-        while ((run.Steering.IsChanging || run.Subject.Offers.Any(IsOfAgent)) && MayWait(_until));
+        while ((run.Steering.IsChanging || run.Subject.Offers.Any(IsWithheld)) && MayWait(_until));
 
-        if (FindTaskToMove() != task)
+        if (PlanMove(Find())?.Task != task)
         {
             run.Steering.OfferAll();
             yield break;
         }
 
-        _hasMovedTask = true;
-        run.Notes.Add(
-            $"one agent ran all tasks, so it first moved {ShortId.Words(task.Id.Value)} "
-            + "to another one with TASK_LOST");
+        _moves++;
+        var before = task.Framework.Tasks.ToHashSet();
+        var areServices = from.Tasks.All(Simulator.Observers.FinishedWork.IsService);
+        var name = NameOf(task);
+        run.Notes.Add($"it first sent TASK_LOST to move {name} to another agent");
         var line = $"tasks force {SelectorWriter.Write(TargetKind.Task, [task.Id.Value])} LOST";
         foreach (var turn in actions.RunLines(step, [Template.Escape(line)]))
         {
@@ -156,15 +216,13 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
             yield return true;
         }
 
-        bool IsOfAgent(Simulation.Master.Offer offer) => offer.Agent == from;
+        bool IsWithheld(Simulation.Master.Offer offer) => withheld.Contains(offer.Agent);
 
-        bool HaveOthersEnded() => !TaskForecast.Living([from]).Any();
+        bool HaveOthersEnded() => !areServices && !TaskForecast.Living([from]).Any();
 
         // The other jobs may be over before a new one runs.
-        bool HasArrived(ClusterTask other) => other.Agent != from && other.Agent.IsReachable
-            && (other.State == TaskState.Running || !from.Tasks.All(IsService));
-
-        bool IsService(ClusterTask other) => Simulator.Observers.FinishedWork.IsService(other);
+        bool HasArrived(ClusterTask other) =>
+            !before.Contains(other) && (other.State == TaskState.Running || !areServices);
     }
 
     private IEnumerable<bool> OfferAllAgents()
@@ -184,7 +242,7 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     private void NoteShortfall(HitAgents? hit)
     {
         var tasks = wanted.Tasks;
-        if (step.Placement is { } placement && hit is not { IsAnyShared: true })
+        if (_placement is { } placement && hit is not { IsAnyShared: true })
         {
             run.Shortfall ??= Explain(placement);
         }
@@ -200,11 +258,57 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         {
             run.Notes.Unverified.Add($"that it survives {tasks} lost tasks (only {hit.Tasks} ran)");
         }
+        else if (hit?.AgentsWithTasks < wanted.AgentsWithTasks)
+        {
+            run.Notes.Unverified.Add($"that it survives {wanted.AgentsWithTasks} lost agents with "
+                + $"tasks (only {hit.AgentsWithTasks} had any)");
+        }
         else if (wanted.IsAnyShared && hit is { IsAnyShared: false })
         {
             run.Notes.Unverified.Add("that it survives an agent with several tasks (none had two)");
         }
     }
+
+    private void TellNextStep(HitAgents? hit)
+    {
+        run.StepWithLostTasks = null;
+        run.StepWithLostPair = null;
+        if (hit is null || !TakesTaskOfNext(hit))
+        {
+            return;
+        }
+
+        run.StepWithLostTasks = Next;
+        if (Next is { Placement: { } placement } next && hit.HasPairOf(placement)
+            && KindOf(next) == KindOf(step))
+        {
+            run.StepWithLostPair = next;
+        }
+
+        string? KindOf(Step failure) => Parse(failure) is { } action
+            ? AddFault.FindOptions(action)?.Fault ?? action.Action.Info.Name
+            : null;
+    }
+
+    /// <summary>A framework with a retry limit may give up such work.</summary>
+    private void NoteExtraFailures(HitAgents? hit)
+    {
+        if (hit is null || run.Scenario.LossesMax is not { } inStory)
+        {
+            return;
+        }
+
+        var earlier = Simulator.Observers.Stories.Told.After(run.StartEntry)
+            .Where(told => told.Framework == run.Subject.Name && told.State.IsFailure())
+            .ToLookup(told => told.Replica);
+        if (hit.HitTasks.FirstOrDefault(one => earlier[one.Replica].Count() >= inStory) is { } task)
+        {
+            run.Notes.Add($"{NameOf(task)} now fails more often than any work in [told]");
+        }
+    }
+
+    private static string NameOf(ClusterTask task) =>
+        ShortId.Words(task.Info.Name is "" ? task.Id.Value : task.Info.Name);
 
     private string Explain(Placement placement) =>
         $"no agent ran {placement.PairText} at step {step.Number}; "

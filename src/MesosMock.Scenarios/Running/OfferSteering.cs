@@ -90,22 +90,19 @@ internal sealed class OfferSteering
     }
 
     /// <summary>Steers from now on, since the step waits for its placement.</summary>
-    public void Demand(Step step)
+    public void Demand()
     {
-        if (ReferenceEquals(step, _step))
-        {
-            _isReleased = false;
-            _isDemanded = true;
-        }
+        _isReleased = false;
+        _isDemanded = true;
     }
 
-    /// <summary>Offers all agents but one, until <see cref="Release"/>. A later call rescinds the
-    /// offers of it that the framework has kept.</summary>
-    public void Withhold(Agent agent)
+    /// <summary>Offers all agents but some, until <see cref="Release"/>. A later call rescinds the
+    /// offers of those that the framework has kept.</summary>
+    public void Withhold(IEnumerable<Agent> agents)
     {
         _isReleased = true;
         HashSet<int> others =
-            [.. Simulator.AgentTable.All.Except([agent]).Select(other => other.Index)];
+            [.. Simulator.AgentTable.All.Except(agents).Select(other => other.Index)];
         if (!IsChanging && (_offered?.SetEquals(others) is not true || HasOffersToRescind))
         {
             Change(others);

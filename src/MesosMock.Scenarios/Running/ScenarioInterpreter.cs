@@ -127,12 +127,12 @@ internal sealed class ScenarioInterpreter
     private string? FindExtraTry()
     {
         var scenario = _run.Scenario;
-        if (scenario.Told.Count == 0 || scenario.AllSteps.All(step => step.Together is null))
+        if (scenario.LossesMax is not { } triesMax
+            || scenario.AllSteps.All(step => step.Together is null))
         {
             return null;
         }
 
-        var triesMax = scenario.Told.Values.Max(states => states.Length);
         var givenUp = scenario.AllSteps.Select(step => _run.Results.Find(step)?.Judgement.Weakness)
             .FirstOrDefault(one => one is { Kind: ProblemKind.JobGivenUp } && one.Found > triesMax);
         return givenUp is null

@@ -37,6 +37,14 @@ internal sealed class ScenarioRun(
     /// <summary>Why the run cannot pass, although it may still fail; null if it can.</summary>
     public string? Shortfall { get; set; }
 
+    /// <summary>The step whose tasks the step before it has failed by chance; null for none.
+    /// </summary>
+    public Step? StepWithLostTasks { get; set; }
+
+    /// <summary>That step, if two tasks of one agent were failed just as it would fail them; else
+    /// null.</summary>
+    public Step? StepWithLostPair { get; set; }
+
     public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
 
     public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
@@ -197,6 +205,8 @@ internal sealed class ScenarioRun(
         End(why);
         Result = Result! with { HasNoFramework = true }; // just ended
     }
+
+    public bool HasLostTasks(Step step) => ReferenceEquals(step, StepWithLostTasks);
 
     public void End(string? abortReason = null)
     {

@@ -10,9 +10,6 @@ public sealed class AgentFailureLawTests
 {
     private const string Configured = "[[cluster.fault]]";
 
-    private const string Healed =
-        "agents partition agent({A},{B}) --detect 1s; agents heal agent({A},{B})";
-
     // {A} is the fullest agent, {B} the next one, and {Z} an empty one.
     private static readonly string[] OfOneAgent =
     [
@@ -37,7 +34,8 @@ public sealed class AgentFailureLawTests
         "fault add agent.gone-by-operator --armed=false; fault fire 1",
         "fault add agent.partition-return --every 2s --max 1 detect=1s return_after=never; undo",
         "tasks crash task(agent={A}) --mode one",
-        "ratio set agent_gone=0.3 --for 70s",
+        "tasks crash task(agent={A})",
+        "agents kill agent({A}) --detect 60s; fault add agent.gone-by-operator target=agent({A})",
         $"{Configured}\nfault = 'agent.gone-by-operator'\nat = '32s'",
         $"{Configured}\nfault = 'agent.gone-by-operator'\narmed = false; fault fire 1",
         "fault add agent.gone-by-operator --armed=false; wait; fault fire 1",
@@ -49,15 +47,39 @@ public sealed class AgentFailureLawTests
         "agents kill agent({A}*,{B}*,{Z}*) --detect 1s",
         "agents kill all --mode 50% --detect 1s",
         "agents partition all --detect 1s --return-after 10s",
-        Healed,
+        "agents partition agent({A},{B}) --detect 1s; agents heal agent({A},{B})",
         "agents partition agent({A},{B}) --detect 1s; agents heal agent({A})",
         "agents kill agent({A}) --detect 8s; agents kill agent({B}) --detect 4s",
         "agents kill agent({B}) --detect 8s; agents kill agent({A}) --detect 4s",
+        "agents gone agent({B}); agents gone agent({A})",
+        "ratio set agent_gone=0.3 --for 70s",
+        "fault add agent.gone-by-operator --every 1s --max 3",
         "fault add agents.mass-loss percent=0.5 rate=0.1s return=never",
         $"{Configured}\nfault = 'agent.gone-by-operator'\nat = '32s'\nmode = '3'",
     ];
 
     public static TheoryData<string> Failures => [.. OfSeveralAgents, .. OfOneAgent];
+
+    public static TheoryData<string, int> RareStories => new()
+    {
+        // The story has told of a task that was hit by chance.
+        { Find("heal agent({A},{B})"), 25 },
+        { Find("agent.restart"), 115 },
+
+        // The first step takes or spreads the pair of the second.
+        { Find("agents gone agent({B})"), 101 },
+        { Find("agents gone agent({B})"), 122 },
+        { Find("agent({A}) --detect 8s"), 125 },
+        { Find("--detect 60s"), 101 },
+        { Find("--every 1s"), 215 },
+
+        // A moved job is dropped, and [told] has a return.
+        { Find("heal agent({A})"), 202 },
+
+        // The verdict names a task other than the open ones.
+        { Find("--every 1s"), 123 },
+        { Find("return_after=20s"), 102 },
+    };
 
     [Fact]
     public Task The_export_of_two_killed_agents_is_red_only_with_the_bug() =>
@@ -80,9 +102,11 @@ public sealed class AgentFailureLawTests
         Assert.All(actions.Concat(faults), name => Assert.Contains(name, lines));
     }
 
-    [Fact]
-    public Task The_export_of_a_repair_demands_no_return_of_a_task_that_was_hit_by_chance() =>
-        AssertLawAsync(Healed, seeds: 1, first: 25);
+    [Theory]
+    [MemberData(nameof(RareStories))]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task The_export_of_a_rare_story_is_red_only_with_the_bug(string failure, int seed) =>
+        AssertLawAsync(failure, seeds: 1, first: seed);
 
     private static async Task AssertLawAsync(string failure, int seeds, int first = 1)
     {
@@ -142,6 +166,9 @@ public sealed class AgentFailureLawTests
         {
             Bug = failure.Contains("restart") ? Bug.IgnoresLossByRestart : Bug.None,
         };
+
+    private static string Find(string part) =>
+        OfSeveralAgents.Concat(OfOneAgent).Single(failure => failure.Contains(part));
 
     private static string Describe(ScenarioResult result) =>
         $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";

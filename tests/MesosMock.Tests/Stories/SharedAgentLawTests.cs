@@ -104,7 +104,7 @@ public sealed class SharedAgentLawTests
         var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
 
         Assert.Equal(Verdict.Pass, result.Verdict);
-        Assert.Contains("first moved web-1", Assert.Single(result.Steps[1].Details));
+        Assert.Contains("TASK_LOST to move web-1", Assert.Single(result.Steps[1].Details));
     }
 
     [Fact]
