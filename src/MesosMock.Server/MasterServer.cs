@@ -15,6 +15,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     public const int ConnectionsMax = 65_536;
 
+    // Another process may take a free port between its choice and the start of its agent.
+    private const int StartsMax = 3;
+
     private readonly WebServers _web;
     private readonly EndpointServices _services;
     private readonly ClusterConsole _console;
@@ -124,64 +127,13 @@ public sealed class MasterServer : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(time);
-        var opened = new StartupResources();
-        await using var closing = opened.ConfigureAwait(false);
-        if (options.IsSuccessor)
+        MasterServer? server = null;
+        for (var i = 1; server is null; i++)
         {
-            await AwaitFreePortAsync(options).ConfigureAwait(false);
+            var mayRetry = i < StartsMax;
+            server = await StartOnceAsync(options, loggers, time, mayRetry).ConfigureAwait(false);
         }
 
-        var sockets = BindMasters(options, opened);
-
-        // A bound socket has an address.
-        var endPoints = Array.ConvertAll(sockets, socket => (IPEndPoint)socket.LocalEndPoint!);
-        if (options.Cluster.RunsTasks)
-        {
-            options = RealTaskSetup.Complete(options);
-        }
-
-        options = options with { Cluster = Complete(options, endPoints) };
-        var stopping = opened.Add(new CancellationTokenSource());
-        var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
-        var loop = services.Loop;
-        var agents = services.Loop.Agents;
-        var web = opened.Add(new WebServers(services, loggers));
-
-        // The cluster loop's first turn opens the agents' sockets.
-        loop.Tick();
-        if (agents?.Problem is { } problem)
-        {
-            throw new IOException(problem);
-        }
-
-        foreach (var part in options.Inherited)
-        {
-            await loop.PostAsync(new Command.Inherit(part)).ConfigureAwait(false);
-        }
-
-        foreach (var (index, socket) in sockets.Index())
-        {
-            var own = services.OfMaster(index + 1, endPoints[index].Port);
-            var gate = new MasterGate(own);
-            var application = new MasterApplication(EndpointTable.Create(own), own.Pages, gate);
-            await web.StartMasterAsync(socket, application).ConfigureAwait(false);
-        }
-
-        // From here on the server owns the opened resources, and a failed start disposes the
-        // server.
-        opened.Release();
-        var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
-        await server.StartOtherListenersAsync().ConfigureAwait(false);
-        var controlEndPoint = server.ControlEndPoint ?? server.EndPoint;
-        server.IsControlOpen = options.IsControlEnabled
-            && !services.ControlAccess.IsRequired
-            && !IPAddress.IsLoopback(controlEndPoint.Address);
-        if (!options.BeginsRecordLater)
-        {
-            server.BeginRecord();
-        }
-
-        opened.Release();
         return server;
     }
 
@@ -291,6 +243,72 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>Starts the record file, overwriting an older one. Call this once startup can no
     /// longer fail.</summary>
     internal void BeginRecord() => _log?.Begin();
+
+    /// <returns>Null if the start should be tried again with other ports for the agents.</returns>
+    private static async Task<MasterServer?> StartOnceAsync(
+        MasterServerOptions options, ILoggerFactory loggers, TimeProvider time, bool mayRetry)
+    {
+        var opened = new StartupResources();
+        await using var closing = opened.ConfigureAwait(false);
+        if (options.IsSuccessor)
+        {
+            await AwaitFreePortAsync(options).ConfigureAwait(false);
+        }
+
+        var sockets = BindMasters(options, opened);
+
+        // A bound socket has an address.
+        var endPoints = Array.ConvertAll(sockets, socket => (IPEndPoint)socket.LocalEndPoint!);
+        if (options.Cluster.RunsTasks)
+        {
+            options = RealTaskSetup.Complete(options);
+        }
+
+        var picksAgentPorts = options.Cluster.AgentPort == 0;
+        options = options with { Cluster = Complete(options, endPoints) };
+        var stopping = opened.Add(new CancellationTokenSource());
+        var (services, log) = Assemble(options, loggers, time, opened, stopping.Token);
+        var loop = services.Loop;
+        var agents = services.Loop.Agents;
+        var web = opened.Add(new WebServers(services, loggers));
+
+        // The cluster loop's first turn opens the agents' sockets.
+        loop.Tick();
+        if (agents?.Problem is { } problem)
+        {
+            return mayRetry && picksAgentPorts ? null : throw new IOException(problem);
+        }
+
+        foreach (var part in options.Inherited)
+        {
+            await loop.PostAsync(new Command.Inherit(part)).ConfigureAwait(false);
+        }
+
+        foreach (var (index, socket) in sockets.Index())
+        {
+            var own = services.OfMaster(index + 1, endPoints[index].Port);
+            var gate = new MasterGate(own);
+            var application = new MasterApplication(EndpointTable.Create(own), own.Pages, gate);
+            await web.StartMasterAsync(socket, application).ConfigureAwait(false);
+        }
+
+        // From here on the server owns the opened resources, and a failed start disposes the
+        // server.
+        opened.Release();
+        var server = opened.Add(new MasterServer(endPoints, web, services, log, stopping));
+        await server.StartOtherListenersAsync().ConfigureAwait(false);
+        var controlEndPoint = server.ControlEndPoint ?? server.EndPoint;
+        server.IsControlOpen = options.IsControlEnabled
+            && !services.ControlAccess.IsRequired
+            && !IPAddress.IsLoopback(controlEndPoint.Address);
+        if (!options.BeginsRecordLater)
+        {
+            server.BeginRecord();
+        }
+
+        opened.Release();
+        return server;
+    }
 
     /// <summary>Waits until the previous server's port is free: a child process that is just
     /// starting may still hold a copy of its socket.</summary>
