@@ -304,10 +304,7 @@ internal abstract class TargetedAction<T>(
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
-        var selectors = context.Line.Selectors;
-        var dependsOnPlacement = Info.FailsAgents || (Kind == TargetKind.Task
-            && selectors.Any(selector => selector.Find(TargetField.Agent) is not null));
-        if (isPicked || dependsOnPlacement || selectors.All(selector => selector.IsExact))
+        if (isPicked || Info.FailsAgents || context.Line.Selectors.All(one => one.IsExact))
         {
             facts = Identify(facts, targets, context.Simulator);
         }

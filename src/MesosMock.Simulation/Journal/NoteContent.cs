@@ -67,8 +67,8 @@ internal sealed record ActionFacts
     /// <summary>The short id of the action's agent; null unless it targeted exactly one.</summary>
     public string? Agent { get; init; }
 
-    /// <summary>The tasks that the action has named or drawn, or those on such agents, or those
-    /// that it has hit by their agents; empty for other open selectors, and for very many targets.
+    /// <summary>The tasks that the action has named or drawn, or those on such agents, or on any
+    /// agents that it has failed; empty for other open selectors, and for very many targets.
     /// </summary>
     public Repeated<TaskIdentity> Tasks { get; init; }
 

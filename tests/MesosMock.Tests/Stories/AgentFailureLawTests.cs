@@ -34,7 +34,6 @@ public sealed class AgentFailureLawTests
         "fault add agent.gone-by-operator --armed=false; fault fire 1",
         "fault add agent.partition-return --every 2s --max 1 detect=1s return_after=never; undo",
         "tasks crash task(agent={A}) --mode one",
-        "tasks crash task(agent={A})",
         "agents kill agent({A}) --detect 60s; fault add agent.gone-by-operator target=agent({A})",
         $"{Configured}\nfault = 'agent.gone-by-operator'\nat = '32s'",
         $"{Configured}\nfault = 'agent.gone-by-operator'\narmed = false; fault fire 1",
