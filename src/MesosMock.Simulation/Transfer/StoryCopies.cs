@@ -57,7 +57,10 @@ internal static class StoryCopies
         codec.Number(source?.Replica),
         codec.Text(source?.Task),
         codec.Number(source?.State),
-        codec.Flag(source?.IsService));
+        codec.Flag(source?.IsService))
+    {
+        Agent = codec.TextOrNull(source?.Agent),
+    };
 
     private static StoryHit CopyHit(ViewCodec codec, StoryHit? source) => new(
         codec.Number(source?.Sequence),

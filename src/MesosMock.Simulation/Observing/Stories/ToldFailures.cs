@@ -10,13 +10,17 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="State">The state that the framework was told.</param>
 /// <param name="IsService">Whether the task was meant to keep running.</param>
 internal sealed record ToldFailure(
-    string Framework, int Replica, string Task, TaskState State, bool IsService);
+    string Framework, int Replica, string Task, TaskState State, bool IsService)
+{
+    /// <summary>The short id of the task's agent; null from an older mock.</summary>
+    public string? Agent { get; init; }
+}
 
 /// <summary>The newest failures that frameworks were told of, by which a test is compared with the
 /// story that it repeats.</summary>
 internal sealed class ToldFailures(Simulator simulator)
 {
-    private const int CountMax = 2_000;
+    public const int CountMax = 2_000;
 
     // A resent update is no further failure, but a task that has the id of an older one may be.
     private readonly LinkedDictionary<(ToldFailure, Instant LaunchedAt), Item> _items = new();
@@ -79,7 +83,10 @@ internal sealed class ToldFailures(Simulator simulator)
             return;
         }
 
-        var failure = new ToldFailure(task.Framework.Info.Name, task.Replica, id, state, isService);
+        var failure = new ToldFailure(task.Framework.Info.Name, task.Replica, id, state, isService)
+        {
+            Agent = SelectorMatcher.ShortIdOf(task.Agent),
+        };
         var key = (failure, task.LaunchedAt);
         _items.TryAdd(key, new(failure, task.LaunchedAt, entry.Sequence, cause?.Head.Sequence));
         if (_items.Count > CountMax && _items.First is { } oldest)
