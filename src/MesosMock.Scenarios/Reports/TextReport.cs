@@ -98,7 +98,7 @@ internal static class TextReport
         return lines;
     }
 
-    /// <summary>The verdict, with the first failure or what was learned of the framework.</summary>
+    /// <summary>The verdict, with its cause or what was learned of the framework.</summary>
     public static string Summarize(ScenarioResult result)
     {
         var word = ScenarioResult.WordOf(result.Verdict);
@@ -110,7 +110,13 @@ internal static class TextReport
             return $"{text}; {failed.Reason ?? failed.Text}";
         }
 
-        if (framework is { Replicas: int replicas and > 0, HasStatedHealth: false })
+        var weak = result.Steps.FirstOrDefault(step => step.Verdict == Verdict.Weak);
+        if (result.Verdict == Verdict.Weak && weak is not null)
+        {
+            text += $"; {weak.Reason ?? string.Join(": ", [weak.Text, .. weak.Details.Take(1)])}";
+        }
+        else if (result.Verdict == Verdict.Pass
+            && framework is { Replicas: int replicas and > 0, HasStatedHealth: false })
         {
             var tasks = Counts.Of(replicas, "task");
 
