@@ -52,7 +52,7 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         // A "do" step whose "when" condition holds gets its verdict later, after its lines.
         var continuesWithLines = step.Verb == Verb.Do && watch.Verdict == Verdict.Pass;
-        if (step.IsOptional && watch.Verdict != Verdict.Pass)
+        if (step.IsOptional && watch.Verdict is not (Verdict.Pass or Verdict.Fail))
         {
             var expression = run.Variables.Fill(step.Expression ?? "");
             run.Notes.AddFailure($"it did not wait any longer for {expression}");

@@ -188,7 +188,10 @@ internal sealed class Watch(
     {
         var subject = run.Subject;
         var problem = _ownPolls is null ? subject.Problem ?? decision.Judgement.Problem : null;
-        var isLaterAction = step is { Verb: Verb.Do, IsOptional: false } && run.FirstDo is not null;
+
+        // The optional steps of an export would each wait in vain, until the scenario times out.
+        var isLaterAction = step.Verb == Verb.Do && run.FirstDo is not null
+            && (!step.IsOptional || run.Scenario.Told.Count > 0);
         var unmet = new UnmetStep(problem, decision.Judgement.Doubt)
         {
             IsDecidedByExit = isDecidedByExit,
