@@ -16,8 +16,11 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
     [
         "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
-        FrameworkDesign.Table, ToldKey, "step",
+        FrameworkDesign.Table, ToldKey, FailureCounts.Key, "step",
     ];
+
+    private static readonly OptionType<int> FailureCount =
+        OptionTypes.Integer(1, ToldFailures.CountMax);
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");
@@ -97,6 +100,7 @@ internal static class ScenarioReader
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
         var told = ReadTold(file, root.Table(ToldKey));
+        var failed = ReadFailed(file, root.Table(FailureCounts.Key));
         var stepReader = new StepReader(
             file,
             hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
@@ -117,6 +121,7 @@ internal static class ScenarioReader
                 Variables = file.Variables,
                 Steps = steps,
                 Told = told,
+                Failed = failed,
                 Assumptions = job is null
                     ? assumptions
                     : assumptions with { Kind = FrameworkKind.Batch, Job = job },
@@ -226,6 +231,24 @@ internal static class ScenarioReader
         }
 
         return told;
+    }
+
+    private static FailureCounts ReadFailed(ScenarioFile file, TomlTable? given)
+    {
+        if (given is null)
+        {
+            return default;
+        }
+
+        var table = new ScenarioTable(file, given, $"{FailureCounts.Key}: ");
+        table.RefuseOthersThan(
+            [FailureCounts.OnOneAgentKey, FailureCounts.OfOneWorkKey, FailureCounts.AgentsKey]);
+        return new(
+            ReadCount(FailureCounts.OnOneAgentKey),
+            ReadCount(FailureCounts.OfOneWorkKey),
+            ReadCount(FailureCounts.AgentsKey));
+
+        int ReadCount(string key) => table.TryRead(key, FailureCount, out var count) ? count : 0;
     }
 
     private static JobOutcome ReadJob(ScenarioTable table)

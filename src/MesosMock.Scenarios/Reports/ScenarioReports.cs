@@ -34,6 +34,7 @@ internal sealed class ScenarioReports(
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);
+        json.WriteStrings("unverified", result.Unverified);
         json.Write(result.Evidence);
         json.WriteStartObject("framework");
         json.WriteString("name", result.Framework.Name);

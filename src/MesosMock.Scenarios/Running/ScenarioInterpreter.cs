@@ -141,14 +141,10 @@ internal sealed class ScenarioInterpreter
     }
 
     /// <returns>Why a pass would not be about the scenario's story; null if it would.</returns>
-    private string? CompareWithStory()
-    {
-        var told = _run.Cluster.Simulator.Observers.Stories.Told.After(_run.StartEntry)
-            .Where(failure => failure.Framework == _run.Subject.Name);
-        return ToldFailures.FindDifference(_run.Scenario.Told, told) is { } difference
+    private string? CompareWithStory() =>
+        ToldFailures.FindDifference(_run.Scenario.Told, _run.Told) is { } difference
             ? $"the framework has not met the same failures: {difference}"
             : null;
-    }
 
     private IEnumerable<bool> Play(IEnumerable<Step> steps)
     {

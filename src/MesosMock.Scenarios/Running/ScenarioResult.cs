@@ -49,7 +49,11 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The file with the framework's whole output; null for none.</summary>
     public string? LogFile { get; init; }
 
-    public Judgement Judgement => StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null);
+    public FailureCounts Failed { get; init; }
+
+    public Judgement Judgement => StepVerdict.WithUnverified(
+        StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null),
+        Scenario.Failed.FindUnverified(Failed));
 
     public Verdict Verdict => Judgement.Verdict;
 

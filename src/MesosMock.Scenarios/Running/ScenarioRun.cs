@@ -45,6 +45,15 @@ internal sealed class ScenarioRun(
     /// null.</summary>
     public Step? StepWithLostPair { get; set; }
 
+    /// <summary>The short ids of the agents on which the latest action on tasks has ended some.
+    /// </summary>
+    public IReadOnlySet<string> AgentsOfEndedTasks { get; set; } = new HashSet<string>();
+
+    /// <summary>The failures that the framework was told of in this scenario.</summary>
+    public IEnumerable<ToldFailure> Told => Cluster.Simulator.Observers.Stories.Told
+        .After(StartEntry)
+        .Where(failure => failure.Framework == Subject.Name);
+
     public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
 
     public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
@@ -223,6 +232,7 @@ internal sealed class ScenarioRun(
         Result = result with
         {
             AbortReason = abortReason,
+            Failed = FailureCounts.Of(Told),
             Duration = Now,
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),

@@ -56,6 +56,12 @@ internal static class StepVerdict
         };
     }
 
+    /// <summary>Adds clauses, unless the run may have ended before its failures.</summary>
+    public static Judgement WithUnverified(Judgement judgement, IEnumerable<string> clauses) =>
+        judgement.Verdict is Verdict.Pass or Verdict.Weak
+            ? judgement with { Unverified = [.. judgement.Unverified, .. clauses] }
+            : judgement;
+
     /// <summary>A replay whose steps neither cause nor await a failure has tested only the
     /// framework's start.</summary>
     public static Judgement OfReplay(Judgement judgement, bool leavesFailuresToChance) =>
