@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
@@ -26,24 +27,31 @@ internal sealed class AgentsByTasks
     /// <param name="replicas">The replicas that the export is about.</param>
     /// <param name="start">Knows the jobs.</param>
     public AgentsByTasks(
-        IEnumerable<DoneAction> actions, int agents, IReadOnlySet<int> replicas, StartState start)
+        List<DoneAction> actions, int agents, IReadOnlySet<int> replicas, StartState start)
     {
         _replicas = replicas;
         _agentCount = agents;
         _start = start;
         var onAgents = actions.Where(action => action.Facts.Agents is not []).ToList();
-        _failures = onAgents.FindAll(one => one is { FailsAgents: true, Facts.Tasks: not [] });
-        Fix(onAgents.Where(action => !action.FailsGroup && !action.Parsed.IsCrash()));
+        _failures = [.. actions.Where(one => one is { FailsTasks: true, Facts.Tasks: not [] })];
+        LinkByAgent(onAgents.Where(action => !action.FailsGroup && !action.Parsed.EndsTasks));
     }
+
+    public static bool HasHarm(ActionStory story) =>
+        FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak;
 
     /// <summary>Whether harm has followed a step, which may have needed two tasks on one agent. Of
     /// the many failures of a fault, the last one counts, and those whose work is not mended.
     /// </summary>
-    public static bool IsBlamed(DoneAction action, ActionStory? story) =>
+    public static bool IsBlamed(DoneAction action, [NotNullWhen(true)] ActionStory? story) =>
         story is not null
-        && (FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak)
+        && HasHarm(story)
         && (action is { IsRepeated: false } or { Story: not null }
             || action.Facts.Tasks.Any(task => RateBlame(task, story) > 0));
+
+    /// <summary>The task that matters most to a story's verdict.</summary>
+    public static TaskIdentity FindBlamed(IEnumerable<TaskIdentity> tasks, ActionStory? story) =>
+        tasks.OrderByDescending(task => RateBlame(task, story)).First();
 
     /// <summary>The failure that a repair of its agents ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -56,7 +64,7 @@ internal sealed class AgentsByTasks
 
     /// <summary>The agents of an action that other steps name by their ids.</summary>
     public List<string> FindFixed(DoneAction action) =>
-        action.Parsed.IsCrash() ? [] : [.. action.Facts.Agents.Where(_fixed.Contains)];
+        action.Parsed.EndsTasks ? [] : [.. action.Facts.Agents.Where(_fixed.Contains)];
 
     /// <summary>The tasks that stand for an action's targets, the blamed one first.</summary>
     /// <param name="action">The action.</param>
@@ -65,12 +73,12 @@ internal sealed class AgentsByTasks
     {
         if (action.Facts.Agents is [])
         {
-            return action.Facts.Tasks;
+            return action.FailsGroup ? ChooseOfGroup(action, story) : action.Facts.Tasks;
         }
 
         // A kept selector or id may miss the blamed work, so the step names that, too.
         var fixedAgents = FindFixed(action).ToHashSet();
-        var addsBlamed = action.FailsAgents && IsBlamed(action, story);
+        var addsBlamed = action.HitsByAgent && IsBlamed(action, story);
         var byAgent = action.Facts.Tasks.GroupBy(task => task.Agent)
             .OrderByDescending(tasks => tasks.Max(task => RateBlame(task, story)))
             .Where((tasks, place) => (addsBlamed && place == 0) || !IsKept(tasks.Key));
@@ -83,23 +91,32 @@ internal sealed class AgentsByTasks
     /// <param name="action">The step's action.</param>
     /// <param name="story">Its story; null if it is not known.</param>
     /// <param name="chosen">The result of <see cref="Choose"/>.</param>
+    /// <param name="isPlaced">Whether the step has a placement.</param>
     /// <returns>Null if the step's line is enough.</returns>
     public Together? FindTogether(
-        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen)
+        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen, bool isPlaced)
     {
         var isBlamed = IsBlamed(action, story);
-        if (!action.FailsAgents || (action.FailsAllAgents && !isBlamed))
+        if (!action.FailsTasks || (action.FailsAll && !isBlamed))
         {
             return null;
         }
 
-        var overlaps = OverlapsOtherAgent(action, story);
+        var overlaps = action.Facts.Tasks is not [] && OverlapsOtherAgent(action, story, isBlamed);
+        if (!action.HitsByAgent)
+        {
+            // The line finds the same tasks, so only the harm can depend on their agents.
+            var ofAgents = action.Facts.Tasks.CountBy(task => task.Agent).Select(one => one.Value);
+            var mayMatter = isPlaced || overlaps || (isBlamed && action.Facts.Tasks.Count > 1);
+            return mayMatter ? new([.. ofAgents.OrderDescending()]) : null;
+        }
+
         var isOfJob = chosen.Any(_start.Jobs.IsJob);
         var byAgent = action.Facts.Tasks.ToLookup(task => task.Agent);
         var counts = action.Facts.Agents.Select(agent => Count([.. byAgent[agent]]));
         var together = new Together([.. counts.OrderDescending()]);
         var namesItsTask = together is { Agents: 1, Tasks: 1 } && chosen is [_]
-            && !action.FailsGroup && FindFixed(action) is [] && !overlaps;
+            && !action.FailsGroup && FindFixed(action) is [] && !overlaps && !isPlaced;
         return together.Tasks == 0 || namesItsTask ? null : together;
 
         // Jobs ran side by side by chance, unless harm has followed.
@@ -124,7 +141,8 @@ internal sealed class AgentsByTasks
     private static int RateBlame(TaskIdentity task, ActionStory? story) =>
         (IsNamed(task, story) ? 2 : 0) + (story?.OpenTasks.Contains(task.Id) is true ? 1 : 0);
 
-    private void Fix(IEnumerable<DoneAction> actions)
+    /// <summary>Finds the failure of each repair, and the agents that keep their ids.</summary>
+    private void LinkByAgent(IEnumerable<DoneAction> actions)
     {
         Dictionary<string, DoneAction> newest = [];
         HashSet<string> ofSeveralSteps = [];
@@ -160,17 +178,36 @@ internal sealed class AgentsByTasks
                 : null;
     }
 
-    /// <summary>Whether another agent was failed meanwhile. Next time, it may be the same one.
-    /// </summary>
-    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story)
+    /// <summary>Whether tasks of another agent were failed meanwhile. Next time, it may be the same
+    /// one.</summary>
+    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story, bool isBlamed)
     {
-        return _failures.Where(Overlaps)
-            .Any(other => other.Facts.Agents.Except(action.Facts.Agents).Any());
+        return _failures.Where(MayMatter).Where(Overlaps)
+            .Any(other => AgentsOf(other).Except(AgentsOf(action)).Any());
+
+        static IEnumerable<string> AgentsOf(DoneAction failure) =>
+            failure.Facts.Agents.Concat(failure.Facts.Tasks.Select(task => task.Agent));
+
+        bool MayMatter(DoneAction other) => (action.HitsByAgent && other.HitsByAgent)
+            || (isBlamed && !action.IsRepeated && !other.IsRepeated);
 
         // The failures of one ratio or fault share a story.
         bool Overlaps(DoneAction other) => action.IsRepeated || other.IsRepeated
             ? (action.Entry.Time - other.Entry.Time).Duration() < OverlapTime
             : story?.Overlaps.Contains(other.Entry.Sequence) is true;
+    }
+
+    /// <summary>The selector of a group finds its services again, but a blamed job must be awaited.
+    /// </summary>
+    private TaskIdentity[] ChooseOfGroup(DoneAction action, ActionStory? story)
+    {
+        if (action.Facts.Tasks is [] || !IsBlamed(action, story))
+        {
+            return [];
+        }
+
+        var blamed = FindBlamed(action.Facts.Tasks, story);
+        return _start.Jobs.IsJob(blamed) ? [blamed] : [];
     }
 
     /// <summary>The task that the verdict blames comes first. One run cannot show that the other
@@ -186,11 +223,11 @@ internal sealed class AgentsByTasks
 
         // Any job of the agent may have made the framework exit.
         var isExit = FindProblem(story) is { Damage: Damage.Dead };
-        var jobs = tasks.FindAll(task => action.FailsAgents && (isExit || IsNamed(task, story)));
+        var jobs = tasks.FindAll(task => action.HitsByAgent && (isExit || IsNamed(task, story)));
         var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
 
         // Only a step with "together" makes up for the agents that it hits.
-        var countMax = action.FailsAgents ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
+        var countMax = action.HitsByAgent ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
         return all.Count <= countMax ? all : [main];
     }
 }

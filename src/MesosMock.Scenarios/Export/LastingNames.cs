@@ -20,18 +20,25 @@ internal sealed class LastingNames
     private readonly Instant _firstActionAt;
     private readonly long? _subscriptionSequence;
 
+    // Null without a framework.
+    private readonly FailedPairs? _pairs;
+
+    // Whether a step so far may hit tasks that it does not name.
+    private bool _followsJointFailure;
+
     /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="start">The state from which the scenario starts.</param>
-    /// <param name="firstActionAt">The time of the first action that becomes a step.</param>
+    /// <param name="exported">The actions that become steps, the oldest first.</param>
     /// <param name="agents">Chooses the tasks that stand for agents.</param>
     public LastingNames(
         PastRun run,
         ClusterView view,
         StartState start,
-        Instant firstActionAt,
+        IReadOnlyList<DoneAction> exported,
         AgentsByTasks agents)
     {
+        var firstActionAt = exported is [var first, ..] ? first.Entry.Time : default;
         _agents = agents;
         _start = start;
         _view = view;
@@ -45,6 +52,7 @@ internal sealed class LastingNames
             .ToList();
         var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
         Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
+        _pairs = Tested is null ? null : new(exported, Tested);
         _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
@@ -59,21 +67,19 @@ internal sealed class LastingNames
     public void Write(WrittenStep step, ActionStory? story)
     {
         var action = WithoutOtherFrameworks(step.Action);
-        var tasks = _agents.Choose(action.Facts.Tasks is [] ? step.Action : action, story);
-        step.Together = _agents.FindTogether(action, story, tasks);
+        var hasOwnAgents = action is { HitsByAgent: true, Facts.Tasks: not [] };
+        var tasks = _agents.Choose(hasOwnAgents ? action : step.Action, story);
+        step.Placement = FindPlacement(action, story, tasks);
+        step.Together = _agents.FindTogether(action, story, tasks, step.Placement is not null);
         var hasOneSelector = action.Parsed.Action is FaultShortcut or AddFault;
         step.Targets = hasOneSelector ? FitIntoOneSelector(tasks, step) : tasks;
-        if (step.Together is { IsAnyShared: true } && Tested is not null
-            && AgentsByTasks.IsBlamed(action, story))
-        {
-            step.Placement = new PastPlacement(action, tasks[0], Tested, _start.Jobs).Find(AgentOf);
-        }
 
         var found = new Targets(step);
         var pinned = step.Targets.Select(task => SelectTask(task, found)).ToList();
+        _followsJointFailure |= step.Together is not null;
 
         // The seed may draw other agents, or these may be empty next time.
-        var parsed = action is { FailsAgents: true, Parsed.Action: AddFault, IsRepeated: false }
+        var parsed = action is { HitsByAgent: true, Parsed.Action: AddFault, IsRepeated: false }
             && action.Facts.Agents is not []
                 ? action.Parsed.WithAgents(action.Facts.Agents)
                 : action.Parsed;
@@ -146,11 +152,24 @@ internal sealed class LastingNames
         return new(TargetKind.Task, [.. names], [.. fields]);
     }
 
-    /// <summary>The tasks of other frameworks were on the failed agents by chance.</summary>
+    private Placement? FindPlacement(
+        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen)
+    {
+        if (!action.FailsTasks || Tested is null || !AgentsByTasks.IsBlamed(action, story)
+            || _pairs?.Find(action, story) is not { } pair)
+        {
+            return null;
+        }
+
+        var blamed = AgentsByTasks.FindBlamed(chosen.Concat(action.Facts.Tasks), story);
+        return new PastPlacement(pair, blamed, Tested, _start.Jobs).Find(AgentOf);
+    }
+
+    /// <summary>The tasks of other frameworks shared the agents by chance.</summary>
     private DoneAction WithoutOtherFrameworks(DoneAction action)
     {
         var facts = action.Facts;
-        return action.FailsAgents
+        return action.FailsTasks
             ? action with { Facts = facts with { Tasks = [.. facts.Tasks.Where(IsOwn)] } }
             : action;
 
@@ -189,7 +208,7 @@ internal sealed class LastingNames
         var step = found.Step;
         var action = step.Action;
         var own = action.Parsed.Selectors.Select(selector => Rename(selector, found));
-        if (!step.HasOwnSelectors || action.FailsAllAgents)
+        if (!step.HasOwnSelectors || action.FailsAll)
         {
             return [.. own];
         }
@@ -253,11 +272,12 @@ internal sealed class LastingNames
 
         // A task that was launched during the story may start later when the scenario runs.
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
+        var mayBeTaken = _followsJointFailure && action.Parsed.EndsTasks;
         if (action.HitsStart)
         {
             AwaitStart(With(selector, Starting), found);
         }
-        else if (wasLaunchedLater || !_start.AwaitsSteady || action.IsRepeated)
+        else if (wasLaunchedLater || mayBeTaken || !_start.AwaitsSteady || action.IsRepeated)
         {
             var running = With(selector, Running);
             found.Await(TextOf(task.HasRun ? running : selector));
@@ -286,7 +306,7 @@ internal sealed class LastingNames
         var action = found.Step.Action;
         var isFurther = action.Facts.Agents is [_]
             ? found.Count > 1
-            : action.FailsAgents && found.Step.AwaitsJob;
+            : action.HitsByAgent && found.Step.AwaitsJob;
         if (isFurther)
         {
             // The other jobs of the agents need not run at the same time again.

@@ -57,7 +57,7 @@ internal sealed class PastJobs
     {
         var own = Selector.Of(task.Selector);
         var owner = own.Fields.Where(field => field.Field == TargetField.Framework);
-        var mayLast = own.Names is not [] && IsPlain(task.Name);
+        var mayLast = own.Names is not [] && Glob.IsPlain(task.Name);
         var isShared = TasksLike(task)
             .Any(other => other.Info.Name == task.Name && other.Replica != task.Replica);
         Glob[] name = mayLast ? [new(task.Name)] : [];
@@ -99,7 +99,7 @@ internal sealed class PastJobs
         var count = Math.Clamp(OtherNamesLengthMax / (task.Name.Length + 1), 1, OtherNamesMax);
         var names = comparable.OrderBy(other => Math.Abs(other.Replica - task.Replica))
             .Select(other => other.Info.Name)
-            .Where(name => name != task.Name && IsPlain(name));
+            .Where(name => name != task.Name && Glob.IsPlain(name));
         return [.. names.Distinct().Take(count).Order(StringComparer.Ordinal)];
 
         // An export may leave out an earlier failure, whose retry has moved a counter on.
@@ -149,10 +149,6 @@ internal sealed class PastJobs
         var newest = starts.Where(start => start <= time).DefaultIfEmpty().Max();
         return HasFinished ? _tasks.Count(task => FindFinish(task) <= newest) : 0;
     }
-
-    /// <summary>Whether a name selects only itself.</summary>
-    private static bool IsPlain(string name) =>
-        name is not "" && Glob.FindProblem(name) is null && !new Glob(name).IsOpen;
 
     private static bool IsFinished(TaskView task) => task.State == TaskState.Finished;
 

@@ -2,20 +2,20 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Finds where the tasks ran when an agent with several of them failed.</summary>
-/// <param name="failure">The failure of agents.</param>
+/// <summary>Finds where the tasks ran when two of one agent failed.</summary>
+/// <param name="failure">The failed tasks.</param>
 /// <param name="blamed">The task that matters most to its verdict.</param>
 /// <param name="framework">The framework under test.</param>
 /// <param name="jobs">Tells jobs from services.</param>
 internal sealed class PastPlacement(
-    DoneAction failure, TaskIdentity blamed, FrameworkView framework, PastJobs jobs)
+    FailedPair failure, TaskIdentity blamed, FrameworkView framework, PastJobs jobs)
 {
     // Another run may make launches that are so close from one OFFERS event.
     private static readonly TimeSpan LaunchSpread = TimeSpan.FromSeconds(2);
 
-    private Instant FailedAt => failure.Entry.Time;
+    private Instant FailedAt => failure.Time;
 
-    private IReadOnlyList<TaskIdentity> Hit => failure.Facts.Tasks;
+    private IReadOnlyList<TaskIdentity> Hit => failure.Tasks;
 
     /// <summary>The tasks of one agent that had several, if possible with the blamed one.</summary>
     private List<TaskIdentity> Shared => field ??= Hit.GroupBy(task => task.Agent)
@@ -28,7 +28,9 @@ internal sealed class PastPlacement(
     public Placement Find(Func<string, string> nameOf)
     {
         // A replacement may have been launched at the very time of the failure.
-        var hit = Hit.Select(task => (task.Id, task.LaunchedAt)).ToHashSet();
+        var hit = Hit.Where(task => task.LaunchedAt == FailedAt)
+            .Select(task => (task.Id, task.LaunchedAt))
+            .ToHashSet();
         var byIsJob = PastRun.AllTasksOf(framework)
             .Where(task =>
                 task.LaunchedAt < FailedAt || hit.Contains((task.Id.Value, task.LaunchedAt)))
@@ -43,12 +45,19 @@ internal sealed class PastPlacement(
         var kept = jobsOfPair == 2
             ? ofJobs.Where(task => task.Replica >= fromJob && WasLive(task))
             : services;
-        var agents = kept.Select(task => task.AgentId.Value).Append(Shared[0].Agent);
+        var used = kept.Select(task => task.AgentId.Value).ToList();
+        var agents = used.Prepend(Shared[0].Agent).Select(nameOf).Distinct();
+
+        // If the second task came later, it takes one agent less to make two share one in time.
+        if (jobsOfPair != 1 && Shared.Exists(task => task.LaunchedAt > FailedAt))
+        {
+            agents = agents.Take(Math.Max(used.Count - 1, Hit.CountBy(task => task.Agent).Count()));
+        }
 
         // Only their order tells real jobs from services while they run.
         var canTellApart = services.TrueForAll(task => task.Process is null)
             || services.TrueForAll(task => jobsOfPair == 0 || task.Replica < fromJob);
-        return new([.. agents.Select(nameOf).Distinct().Order(StringComparer.Ordinal)], fromJob)
+        return new([.. agents.Order(StringComparer.Ordinal)], fromJob)
         {
             Jobs = services is not [] && ofJobs is not [] && canTellApart ? jobsOfPair : null,
         };

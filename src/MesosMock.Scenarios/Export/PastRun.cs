@@ -111,16 +111,21 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
 
     public string Line => Entry.Detail ?? "";
 
-    /// <summary>Whether the action has failed agents, or executors with several tasks.</summary>
-    public bool FailsAgents { get; } =
-        Parsed.FailsAgents() || (Parsed.IsCrash() && Facts.Agents is not []);
+    /// <summary>Whether the action has failed agents, or whatever tasks ran on some agents or
+    /// executors.</summary>
+    public bool HitsByAgent { get; } =
+        Parsed.FailsAgents() || (Parsed.EndsTasks && Facts.Agents is not []);
 
-    /// <summary>Whether the user meant whatever agents the selectors match, such as a rack.
-    /// </summary>
-    public bool FailsGroup => Parsed.Action.Info.FailsAgents && !Parsed.DrawsAgents()
+    /// <summary>Whether the step of this action can have <c>together</c>.</summary>
+    public bool FailsTasks => HitsByAgent || Parsed.EndsTasks;
+
+    /// <summary>Whether the user meant whatever the selectors match, such as a rack.</summary>
+    public bool FailsGroup =>
+        Parsed is { Action.Info.FailsAgents: true } or { EndsTasks: true, EndsTasksOfAgents: false }
+        && !Parsed.DrawsTargets()
         && !Parsed.Selectors.All(selector => selector.IsExact);
 
-    public bool FailsAllAgents => FailsGroup && Parsed.Selectors.Any(one => one.Kind is null);
+    public bool FailsAll => FailsGroup && Parsed.Selectors.Any(one => one.Kind is null);
 
     public bool IsOfExpectation => Parsed.Action.Info.Noun == SetExpectation.Noun;
 

@@ -32,6 +32,10 @@ internal sealed class ScenarioSteps(
     /// <inheritdoc cref="PastRun.IsIdle"/>
     public bool IsIdle { get; init; }
 
+    /// <summary>How long steps may wait for tasks that a bug has lost at an earlier step.</summary>
+    public TimeSpan WaitsAfterHarm =>
+        JobTimeUsual * steps.Steps.Count(step => step.Together is not null && step != First);
+
     /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private string Healthy =>
         IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : Steady;
@@ -303,7 +307,8 @@ internal sealed class ScenarioSteps(
 
             // The step may have to wait for the task of an earlier failure, or for a moved one.
             { When: null, Together: { } together }
-                when step != First || together.AgentsWithTasks > 1 => RelaunchWithin,
+                when step != First || together.AgentsWithTasks > 1 || step.Action.Parsed.EndsTasks
+                => RelaunchWithin,
             { When: null } => null,
             { AwaitsJob: true } => JobLimit,
             _ when step == First && SlowStartLimit is not null => SlowStartLimit,
@@ -346,9 +351,9 @@ internal sealed class ScenarioSteps(
 
     /// <summary>An agent that was empty may have the tasks of an earlier step next time.</summary>
     private bool MayFindAgentDown(WrittenStep step) =>
-        step is { Id: null, Action: { FailsAgents: true, Facts: { Agents: not [], Tasks: [] } } }
+        step is { Id: null, Action: { HitsByAgent: true, Facts: { Agents: not [], Tasks: [] } } }
         && steps.Steps.TakeWhile(earlier => earlier != step)
-            .Any(earlier => earlier is { Action.FailsAgents: true, Targets: not [] });
+            .Any(earlier => earlier is { Action.HitsByAgent: true, Targets: not [] });
 
     /// <summary>Later failures keep their distance, so the first one must meet its job at the same
     /// age.</summary>

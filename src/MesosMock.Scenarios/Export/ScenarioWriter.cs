@@ -104,7 +104,7 @@ internal static class ScenarioWriter
         }
 
         var writer = new ScenarioSteps(steps, bugs, repeated, start, view) { IsIdle = run.IsIdle };
-        var pauses = start.Time + steps.RealTime + bugs.RealTime;
+        var pauses = start.Time + steps.RealTime + bugs.RealTime + writer.WaitsAfterHarm;
         string[] lines =
         [
             .. notes.Select(Comment),
@@ -114,6 +114,7 @@ internal static class ScenarioWriter
             "step = [",
             .. writer.Write().Select(line => $"  {line}"),
             "]",
+            .. ToldTable.FailedLinesOf(steps, scope, view),
             .. ToldTable.LinesOf(steps, scope, view),
             .. ClusterTables.LinesOf(view, WithRunTimes(repeated.Options, start, view)),
         ];

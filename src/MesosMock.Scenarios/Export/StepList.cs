@@ -70,10 +70,10 @@ internal sealed class StepList
             .OrderBy(action => action.Entry.Time)
             .ThenBy(action => action.Entry.Sequence)
             .ToList();
-        var firstAt = actions.Find(IsExported)?.Entry.Time ?? default;
+        var exported = actions.FindAll(IsExported);
         var agents = view.Options.Agents.Sum(group => group.Count);
-        _agents = new AgentsByTasks(actions.Where(IsExported), agents, scope.Replicas, start);
-        _names = new LastingNames(run, view, start, firstAt, _agents);
+        _agents = new AgentsByTasks(exported, agents, scope.Replicas, start);
+        _names = new LastingNames(run, view, start, exported, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {
@@ -383,7 +383,10 @@ internal sealed class StepList
         }
 
         Instant[] ends = [_recoveredAt, _lastPlannedChange];
-        var mayShorten = (action.IsRepeated || _followsPreparation) && !keepsJobTimes;
+
+        // An export of all actions keeps sources of failures that follow the clock.
+        var mayShorten = (action.IsRepeated || _followsPreparation)
+            && !keepsJobTimes && !_scope.IsWholeRun;
 
         // A job may be over soon.
         var isOfJob = action.IsRepeated

@@ -2,10 +2,34 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>Writes the <c>[told]</c> of a scenario: the failures that the framework was told of in
-/// the exported stories.</summary>
+/// <summary>Writes the <c>[told]</c> and <c>failed</c> of a scenario: the failures that the
+/// framework was told of in the exported stories.</summary>
 internal static class ToldTable
 {
+    // A fix often changes higher counts, and few bugs need them.
+    private const int OfOneWorkMax = 3;
+    private const int AgentsMax = 2;
+
+    /// <summary>Writes <c>failed</c>, if harm has followed more than one failure.</summary>
+    public static string[] FailedLinesOf(StepList steps, ExportScope scope, ClusterView view)
+    {
+        var stories = view.Stories.Where(story => scope.Includes(story.Sequence)).ToList();
+        var told = from story in stories.Take(stories.FindLastIndex(AgentsByTasks.HasHarm) + 1)
+                   from failure in story.Told
+                   where failure.Framework == steps.Framework?.Info.Name
+                   where scope.IsPartOfCause(story.Sequence, failure.Replica)
+                   select failure;
+        var all = FailureCounts.Of(told);
+        var counts = all with
+        {
+            OfOneWork = Math.Min(all.OfOneWork, OfOneWorkMax),
+            Agents = Math.Min(all.Agents, AgentsMax),
+        };
+        return counts.ToTomlLine() is { } line
+            ? ["", "# The story had at least these failures. A pass with fewer says so.", line]
+            : [];
+    }
+
     public static IEnumerable<string> LinesOf(StepList steps, ExportScope scope, ClusterView view)
     {
         var written = steps.Steps.Where(step => step.Line is not null).ToList();
@@ -57,7 +81,7 @@ internal static class ToldTable
             .Select(told => told.Replica)
             .ToHashSet();
         var own = FindBroughtAbout(step);
-        var goesOn = action is { IsRepeated: false, FailsAgents: false }
+        var goesOn = action is { IsRepeated: false, HitsByAgent: false }
             && (action.Facts.RuleAdded is not null || action.Parsed.Action is SetRatios);
         return story.Told.Select((told, place) => (story.Sequence, place, told))
             .Where(one => IsRepeatable(one.told, one.place));
@@ -85,19 +109,25 @@ internal static class ToldTable
             ? step.Action.Facts.Tasks.Select(task => task.Id).Except(own)
             : [];
 
-    /// <summary>The tasks of an agent whose failure a step brings about wherever they run. Of jobs
+    /// <summary>The tasks whose failure a step brings about wherever they run. Of jobs
     /// that is one, since others may be over next time.</summary>
     /// <returns>Null if the step has no such control, so that it demands all services.</returns>
     private static List<string>? FindBroughtAbout(WrittenStep step)
     {
         var facts = step.Action.Facts;
         var targets = step.Targets.Select(task => task.Id).ToList();
+        if (step is { Together: not null, Action: { FailsGroup: true, HitsByAgent: false } })
+        {
+            var services = facts.Tasks.Where(task => task.IsService && !step.AwaitsJob);
+            return [.. targets, .. services.Select(task => task.Id)];
+        }
+
         if (targets is [])
         {
             return null;
         }
 
-        if (step is { AwaitsJob: true, Action.FailsAgents: true })
+        if (step is { AwaitsJob: true, Action.HitsByAgent: true })
         {
             return [targets[0]];
         }

@@ -8,12 +8,8 @@ internal static class AgentFailureLines
     public static bool FailsAgents(this ParsedAction action) => action.Action.Info.FailsAgents
         || (AddFault.FindOptions(action) is { } rule && AgentFault.FiresAtOnce(rule));
 
-    /// <summary>Whether a line may end an executor, and so several tasks of one agent.</summary>
-    public static bool IsCrash(this ParsedAction action) =>
-        action.Action.Info.Name == "tasks crash";
-
-    /// <summary>Whether a draw picks some of the selected agents.</summary>
-    public static bool DrawsAgents(this ParsedAction action) =>
+    /// <summary>Whether a draw picks some of the selected targets.</summary>
+    public static bool DrawsTargets(this ParsedAction action) =>
         AddFault.FindOptions(action) is { } rule
             ? TargetMode.TryParse(rule.Mode, out var mode) && mode != TargetMode.All
             : action.Mode != TargetMode.All;

@@ -4,7 +4,7 @@ using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>Where the tasks of a story ran when an agent with several of them failed.</summary>
+/// <summary>Where the tasks of a story ran when two of one agent failed.</summary>
 /// <param name="Agents">The short ids or host names of their agents.</param>
 /// <param name="FromJob">The number of the first job that is kept on those.</param>
 internal sealed record Placement(IReadOnlyList<string> Agents, int FromJob)

@@ -30,6 +30,9 @@ internal sealed record Scenario
     public IReadOnlyDictionary<string, TaskState[]> Told { get; init; } =
         new Dictionary<string, TaskState[]>();
 
+    /// <summary>The table <c>failed</c>: what that story had at least.</summary>
+    public FailureCounts Failed { get; init; }
+
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 

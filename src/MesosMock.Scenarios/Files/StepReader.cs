@@ -290,19 +290,15 @@ internal sealed class StepReader(
         var action = step is { Lines: [var line], Every: null }
             ? ActionLines.Parse(Template.Fill(line, ValueOf))
             : null;
-        if (action is null || !(action.FailsAgents() || action.IsCrash()))
+        if (action is null || !(action.FailsAgents() || action.EndsTasks))
         {
             table.Report(
                 TogetherKey,
-                "together needs one failure of an agent, such as agents kill, or tasks crash");
+                "together needs one failure of agents or tasks, such as agents kill or tasks kill");
         }
-        else if (action.DrawsAgents())
+        else if (action.DrawsTargets())
         {
-            table.Report(TogetherKey, "together chooses the agents, so it needs --mode all");
-        }
-        else if (table.Find(PlacementKey) is not null && !together.IsAnyShared)
-        {
-            table.Report(PlacementKey, "placement needs an agent with two tasks in together");
+            table.Report(TogetherKey, "together chooses the targets, so it needs --mode all");
         }
 
         return step with { Together = together, Placement = ReadPlacement(table, step) };

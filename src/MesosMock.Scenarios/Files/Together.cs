@@ -1,7 +1,6 @@
 namespace MesosMock.Scenarios.Files;
 
-/// <summary>What one failure of agents has hit in a story, and so must hit in its scenario.
-/// </summary>
+/// <summary>What one failure has hit in a story, and so must hit in its scenario.</summary>
 /// <param name="TasksByAgent">The number of tasks on each of the agents.</param>
 internal sealed record Together(IReadOnlyList<int> TasksByAgent)
 {

@@ -35,6 +35,12 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
 
         run.NewestDo = sequence;
+        if (ActionLines.Parse(run.Variables.Fill(step.Lines[^1])) is { EndsTasks: true })
+        {
+            var ended = run.Notes.Facts[^1].Tasks;
+            run.AgentsOfEndedTasks = ended.Select(task => task.Agent).ToHashSet();
+        }
+
         if (step.Id is { } id)
         {
             run.Mark(id, sequence);

@@ -1,7 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Running;
 
@@ -19,22 +18,25 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     // A framework that has seemed to hold offers may only have been slow then.
     private static readonly TimeSpan QuickAnswer = TimeSpan.FromMilliseconds(250);
 
-    // Null if the step needs no pair, or the step before has failed one in its place.
+    // The placement that the step waits for. Null if it has hit no pair at once in the story, or
+    // the step before has failed one in its place.
     private readonly Placement? _placement =
-        ReferenceEquals(step, run.StepWithLostPair) ? null : step.Placement;
+        !wanted.IsAnyShared || ReferenceEquals(step, run.StepWithLostPair) ? null : step.Placement;
 
     private TimeSpan _until;
     private int _moves;
-    private bool _hasFoundAgentDown;
+    private bool _hasFoundTargetDown;
 
     private Simulator Simulator => run.Cluster.Simulator;
 
     private Step? Next =>
         run.Scenario.AllSteps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1);
 
-    /// <summary>Fails as many agents as it takes to hit a number of tasks. New agents first make up
-    /// for the further ones, so that the framework keeps the room that it had in the story.
-    /// </summary>
+    /// <summary>The action of the next step; null unless that has <c>together</c>.</summary>
+    private ParsedAction? NextFailure => Next is { Together: not null } next ? Parse(next) : null;
+
+    /// <summary>Fails as many tasks as the story did. New agents first make up for further failed
+    /// ones, so that the framework keeps the room that it had in the story.</summary>
     public IEnumerable<bool> Play()
     {
         _until = run.Now + step.Within;
@@ -48,7 +50,7 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         NoteShortfall(hit);
         NoteExtraFailures(hit);
         TellNextStep(hit);
-        if (_hasFoundAgentDown && hit is not { Count: > 0 })
+        if (_hasFoundTargetDown && hit is not { IsEmpty: false })
         {
             // The next steps judge whether the framework should have replaced those tasks.
             run.Shortfall ??= $"an earlier failure left no task for step {step.Number}";
@@ -57,27 +59,30 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
             yield break;
         }
 
-        if (hit is null && step is { Placement: { } placement, IsOptional: false })
+        if (hit is null && _placement is { } placement && !step.IsOptional)
         {
-            string[] details = [Explain(placement), "the step selects no agent now"];
+            string[] details = [Explain(placement), "the step selects nothing now"];
             run.Conclude(step, Verdicts.Broken, details, run.NewestDo);
             yield break;
         }
 
-        if (hit is { KeepsLine: false })
+        var agents = hit as HitAgents;
+        if (hit?.Line is { } wider)
         {
             actions.NoteSubstitutes(line);
-            actions.Further.Add(hit);
-            line = Template.Escape(hit.Line);
+            line = Template.Escape(wider);
+            if (agents is not null)
+            {
+                actions.Further.Add(agents);
+            }
         }
 
-        if (hit?.Count > wanted.Agents)
+        if (hit?.Note is { } note)
         {
-            run.Notes.Add(
-                $"the tasks were spread, so it hit {hit.Count} agents, and added {hit.Spares}");
+            run.Notes.Add(note);
         }
 
-        foreach (var turn in AddAgents(hit?.Spares ?? 0).Concat(actions.RunLines(step, [line])))
+        foreach (var turn in AddAgents(agents?.Spares ?? 0).Concat(actions.RunLines(step, [line])))
         {
             yield return turn;
         }
@@ -118,9 +123,9 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         return MustWait(hit) ? WaitOneTurn(hit) : null;
     }
 
-    private IEnumerable<bool> WaitOneTurn(HitAgents? hit)
+    private IEnumerable<bool> WaitOneTurn(JointHit? hit)
     {
-        _hasFoundAgentDown |= hit is { IsAnySelectedDown: true };
+        _hasFoundTargetDown |= hit is { IsAnySelectedDown: true };
         if (step.Placement is not null)
         {
             run.Steering.Demand();
@@ -134,50 +139,57 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         yield return true;
     }
 
-    /// <returns>Null if the step hits no agent now.</returns>
-    private HitAgents? Find()
+    /// <returns>Null if the step hits nothing now.</returns>
+    private JointHit? Find()
     {
-        var action = Parse(step);
-        var hit = action is null ? null : new HitAgents(action, wanted, step, run);
-        return hit is { Count: > 0 } or { IsAnySelectedDown: true } ? hit : null;
+        JointHit? hit = Parse(step) switch
+        {
+            null => null,
+            { EndsTasks: true } action => new HitTasks(action, wanted, step, run, NextFailure),
+            var action => new HitAgents(action, wanted, step, run),
+        };
+        return hit is { IsEmpty: false } or { IsAnySelectedDown: true } ? hit : null;
     }
 
-    private bool MustWait(HitAgents? hit)
+    private bool MustWait(JointHit? hit)
     {
         var lacksPair = _placement is not null && hit is not { IsAnyShared: true };
-        var wasAgentDown = _hasFoundAgentDown || hit is { IsAnySelectedDown: true };
-        var awaitsReplacement = wasAgentDown && (hit?.Tasks ?? 0) < wanted.TasksMin;
+        var wasTargetDown = _hasFoundTargetDown || hit is { IsAnySelectedDown: true };
+        var awaitsReplacement = wasTargetDown && (hit?.TaskCount ?? 0) < wanted.TasksMin;
         return (lacksPair || awaitsReplacement || LacksSecondAgent(hit)) && MayWait(_until);
     }
 
-    private bool LacksSecondAgent(HitAgents? hit) =>
+    private bool LacksSecondAgent(JointHit? hit) =>
         wanted.AgentsWithTasks > 1 && hit is { AgentsWithTasks: < 2 };
 
     /// <returns>A task, and the agents to which it must not go; null for no move.</returns>
-    private (ClusterTask Task, IEnumerable<Agent> Withheld)? PlanMove(HitAgents? hit)
+    private (ClusterTask Task, IEnumerable<Agent> Withheld)? PlanMove(JointHit? hit)
     {
         if (hit is null || _moves == MovesMax || !MayWait(_until))
         {
             return null;
         }
 
-        var needed = Math.Max(wanted.AgentsWithTasks, TakesTaskOfNext(hit) ? 2 : 1);
+        var needed = Math.Max(hit.AgentsWanted, hit is HitAgents && TakesTaskOfNext(hit) ? 2 : 1);
         if (hit.Busy.Count() < needed && hit.FindTaskToMove() is { } task)
         {
             return (task, hit.Busy);
         }
 
-        // An earlier step may have spread the services. A real task may yet be a job.
-        var isOfServices = _placement is { Jobs: 0 }
-            || (_placement is { Jobs: null } && !Simulator.Options.RunsTasks);
+        // An earlier step may have spread the services, or those of one agent are other work. A
+        // real task may yet be a job, unless the step ends it as a service.
+        var mayStayApart = run.FirstDo is not null || hit is HitTasks;
+        var mayBeJobs = Simulator.Options.RunsTasks && hit is not HitTasks { NamesJob: false };
+        var isOfServices =
+            _placement is { Jobs: 0 } || (_placement is { Jobs: null } && !mayBeJobs);
         var lacksServices = isOfServices && !hit.IsAnyShared;
-        return lacksServices && run.FirstDo is not null && hit.FindServiceToJoin() is { } join
+        return lacksServices && mayStayApart && hit.FindServiceToJoin() is { } join
             ? (join.Task, Simulator.AgentTable.All.Except([join.To]))
             : null;
     }
 
-    private bool TakesTaskOfNext(HitAgents hit) =>
-        Next is { Together: not null } next && Parse(next) is { } later && hit.TakesTaskOf(later);
+    private bool TakesTaskOfNext(JointHit hit) =>
+        NextFailure is { } later && hit.TakesTaskOf(later);
 
     private ParsedAction? Parse(Step failure) =>
         ActionLines.Parse(run.Variables.Fill(failure.Lines[0]));
@@ -203,9 +215,9 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         _moves++;
         var before = task.Framework.Tasks.ToHashSet();
         var areServices = from.Tasks.All(Simulator.Observers.FinishedWork.IsService);
-        var name = NameOf(task);
+        var name = JointHit.NameOf(task);
         run.Notes.Add($"it first sent TASK_LOST to move {name} to another agent");
-        var line = $"tasks force {SelectorWriter.Write(TargetKind.Task, [task.Id.Value])} LOST";
+        var line = $"tasks force {JointHit.Select(task).ToStringWithParentheses()} LOST";
         foreach (var turn in actions.RunLines(step, [Template.Escape(line)]))
         {
             yield return turn;
@@ -239,14 +251,14 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         }
     }
 
-    private void NoteShortfall(HitAgents? hit)
+    private void NoteShortfall(JointHit? hit)
     {
         var tasks = wanted.Tasks;
         if (_placement is { } placement && hit is not { IsAnyShared: true })
         {
             run.Shortfall ??= Explain(placement);
         }
-        else if (tasks > 1 && hit is { Tasks: < 2 })
+        else if (tasks > 1 && hit is { TaskCount: < 2 })
         {
             run.Shortfall ??= $"no two tasks ran at step {step.Number}, so none failed together";
         }
@@ -254,11 +266,12 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         {
             run.Shortfall ??= $"no two agents ran tasks at step {step.Number}";
         }
-        else if (hit?.Tasks < tasks)
+        else if (hit?.TaskCount < tasks)
         {
-            run.Notes.Unverified.Add($"that it survives {tasks} lost tasks (only {hit.Tasks} ran)");
+            run.Notes.Unverified.Add(
+                $"that it survives {tasks} lost tasks (only {hit.TaskCount} ran)");
         }
-        else if (hit?.AgentsWithTasks < wanted.AgentsWithTasks)
+        else if (hit is HitAgents && hit.AgentsWithTasks < hit.AgentsWanted)
         {
             run.Notes.Unverified.Add($"that it survives {wanted.AgentsWithTasks} lost agents with "
                 + $"tasks (only {hit.AgentsWithTasks} had any)");
@@ -269,7 +282,7 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         }
     }
 
-    private void TellNextStep(HitAgents? hit)
+    private void TellNextStep(JointHit? hit)
     {
         run.StepWithLostTasks = null;
         run.StepWithLostPair = null;
@@ -291,24 +304,20 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     }
 
     /// <summary>A framework with a retry limit may give up such work.</summary>
-    private void NoteExtraFailures(HitAgents? hit)
+    private void NoteExtraFailures(JointHit? hit)
     {
         if (hit is null || run.Scenario.LossesMax is not { } inStory)
         {
             return;
         }
 
-        var earlier = Simulator.Observers.Stories.Told.After(run.StartEntry)
-            .Where(told => told.Framework == run.Subject.Name && told.State.IsFailure())
-            .ToLookup(told => told.Replica);
-        if (hit.HitTasks.FirstOrDefault(one => earlier[one.Replica].Count() >= inStory) is { } task)
+        var earlier = run.Told.Where(told => told.State.IsFailure()).ToLookup(told => told.Replica);
+        if (hit.Tasks.FirstOrDefault(one => earlier[one.Replica].Count() >= inStory) is { } task)
         {
-            run.Notes.Add($"{NameOf(task)} now fails more often than any work in [told]");
+            run.Notes.Add(
+                $"{JointHit.NameOf(task)} now fails more often than any work in [told]");
         }
     }
-
-    private static string NameOf(ClusterTask task) =>
-        ShortId.Words(task.Info.Name is "" ? task.Id.Value : task.Info.Name);
 
     private string Explain(Placement placement) =>
         $"no agent ran {placement.PairText} at step {step.Number}; "

@@ -281,10 +281,6 @@ internal abstract class TargetedAction<T>(
     /// <summary>The action that undoes this action for the same targets; null for none.</summary>
     public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
 
-    /// <inheritdoc cref="ActionFacts.WithTargets"/>
-    public Func<ActionFacts, IReadOnlyList<T>, Simulator, ActionFacts> Identify { get; init; } =
-        (facts, targets, simulator) => facts.WithTargets(targets, simulator);
-
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
     /// <summary>A target's stable name for random selection. Ids of offers and frameworks would not
@@ -304,9 +300,10 @@ internal abstract class TargetedAction<T>(
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets);
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
-        if (isPicked || Info.FailsAgents || context.Line.Selectors.All(one => one.IsExact))
+        var mayFailTogether = Info.FailsAgents || context.Line.EndsTasks;
+        if (isPicked || mayFailTogether || context.Line.Selectors.All(one => one.IsExact))
         {
-            facts = Identify(facts, targets, context.Simulator);
+            facts = Identify(facts, targets, context);
         }
 
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
@@ -349,6 +346,11 @@ internal abstract class TargetedAction<T>(
 
     /// <summary>Collects the facts about the targets, before the action changes them.</summary>
     protected virtual ActionFacts CollectFacts(IReadOnlyList<T> targets) => ActionFacts.None;
+
+    /// <inheritdoc cref="ActionFacts.WithTargets"/>
+    protected virtual ActionFacts Identify(
+        ActionFacts facts, IReadOnlyList<T> targets, ActionContext context) =>
+        facts.WithTargets(targets, context.Simulator);
 
     /// <summary>The name that selects this target in an action line.</summary>
     protected virtual string SelectorNameOf(T target) => nameOf(target);

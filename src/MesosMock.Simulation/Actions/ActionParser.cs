@@ -435,4 +435,15 @@ internal sealed record ParsedAction(
     IReadOnlyList<Selector> Selectors,
     TargetMode Mode,
     ActionArguments Arguments,
-    IReadOnlyList<KeyValuePair<string, string>> Pairs);
+    IReadOnlyList<KeyValuePair<string, string>> Pairs)
+{
+    /// <summary>Whether the line makes its tasks fail, and leaves their agents alone.</summary>
+    public bool EndsTasks => Action is TaskAction action && action.Ends(Arguments);
+
+    /// <summary>Whether the line ends the tasks that happen to run on certain agents.</summary>
+    public bool EndsTasksOfAgents => EndsTasks && Selectors.Any(selector =>
+        selector.Kind == TargetKind.Agent || selector.Fields.Any(one => IsOfAgent(one.Field)));
+
+    private static bool IsOfAgent(TargetField field) =>
+        field is TargetField.Agent or TargetField.Host or TargetField.Rack or TargetField.Attribute;
+}

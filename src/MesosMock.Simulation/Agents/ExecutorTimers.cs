@@ -68,17 +68,14 @@ internal sealed class PlannedExit(Executor executor, int? status) : Timer
 
     public override void Fire(Simulator simulator)
     {
-        if (executor.LiveTasks is [var task, ..])
-        {
-            simulator.FailureSources.BeforeExit(task, status);
-        }
-
         if (status is { } given)
         {
+            simulator.FailureSources.BeforeExit(executor, given);
             simulator.Executors.End(executor, given);
         }
         else
         {
+            executor.LiveTasks.ForEach(simulator.FailureSources.BeforeRegistrationTimeout);
             KillForRegistrationTimeout(simulator);
         }
     }

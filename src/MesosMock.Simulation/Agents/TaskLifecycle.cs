@@ -388,7 +388,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
         if (task.RegistersTooLate)
         {
-            simulator.FailureSources.BeforeExit(task, status: null);
+            simulator.FailureSources.BeforeRegistrationTimeout(task);
             End(task, simulator.Reasons.StatusOf(
                 task, TaskState.Failed, TaskStatusReason.ExecutorRegistrationTimeout));
             return;

@@ -38,6 +38,10 @@ public sealed record Glob(string Text)
     /// <inheritdoc/>
     public override string ToString() => Text;
 
+    /// <summary>Whether a name selects only itself.</summary>
+    internal static bool IsPlain(string name) =>
+        name is not "" && FindProblem(name) is null && !new Glob(name).IsOpen;
+
     /// <summary>Why a glob pattern is invalid; null if it is valid.</summary>
     internal static string? FindProblem(string text) =>
         text.Length > StarredLengthMax && text.AsSpan().TrimEnd('*').Contains('*')

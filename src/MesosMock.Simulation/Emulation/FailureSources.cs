@@ -84,17 +84,22 @@ internal sealed class FailureSources(Simulator simulator)
         });
     }
 
-    /// <summary>An executor is about to exit or to be killed as its rule says.</summary>
-    /// <param name="task">A task of the executor.</param>
-    /// <param name="status">Its wait status; null if it has not registered in time.</param>
-    public void BeforeExit(ClusterTask task, int? status)
+    /// <summary>An executor is about to exit as its rule says.</summary>
+    /// <param name="executor">The executor.</param>
+    /// <param name="status">Its wait status.</param>
+    public void BeforeExit(Executor executor, int status)
     {
-        // A wait status has the exit status in its second byte.
-        var line = status is { } given
-            ? $"tasks crash {SelectorOf(task)} --exit-status {given >> 8}"
-            : $"tasks force {SelectorOf(task)} FAILED --reason EXECUTOR_REGISTRATION_TIMEOUT";
-        Tell(new(line, [task]));
+        if (executor.LiveTasks is [var task, ..])
+        {
+            // A wait status has the exit status in its second byte.
+            var line = $"tasks crash {SelectorOf(task)} --exit-status {status >> 8}";
+            Tell(new(line, [.. executor.LiveTasks]));
+        }
     }
+
+    /// <summary>A task is about to fail, since its executor has not registered in time.</summary>
+    public void BeforeRegistrationTimeout(ClusterTask task) => Tell(new(
+        $"tasks force {SelectorOf(task)} FAILED --reason EXECUTOR_REGISTRATION_TIMEOUT", [task]));
 
     /// <param name="agent">The agent that a ratio is about to fail.</param>
     /// <param name="ratio">The ratio's name.</param>

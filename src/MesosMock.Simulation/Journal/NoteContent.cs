@@ -67,12 +67,13 @@ internal sealed record ActionFacts
     /// <summary>The short id of the action's agent; null unless it targeted exactly one.</summary>
     public string? Agent { get; init; }
 
-    /// <summary>The tasks that the action has named or drawn, or those on such agents, or on any
-    /// agents that it has failed; empty for other open selectors, and for very many targets.
+    /// <summary>The tasks that the action has named, drawn or ended, or those on the agents that it
+    /// has named, drawn or failed; empty for other open selectors, and for very many targets.
     /// </summary>
     public Repeated<TaskIdentity> Tasks { get; init; }
 
-    /// <summary>The short ids of those agents.</summary>
+    /// <summary>The short ids of those agents; empty if the action would have hit the same tasks
+    /// on any agent.</summary>
     public Repeated<string> Agents { get; init; }
 
     /// <summary>Adds how another run finds the targets. Call it before the action changes them.
@@ -92,6 +93,9 @@ internal sealed record ActionFacts
             Agents = [.. agents.Select(SelectorMatcher.ShortIdOf)],
         };
     }
+
+    public ActionFacts WithAgentsOfTasks() =>
+        this with { Agents = [.. Tasks.Select(task => task.Agent).Distinct()] };
 }
 
 /// <summary>What has happened to an agent, in words that follow the agent's name.</summary>

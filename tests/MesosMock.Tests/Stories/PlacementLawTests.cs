@@ -77,15 +77,15 @@ public sealed class PlacementLawTests
     }
 
     [Theory]
-    [InlineData("do = 'master failover', together = 2", "needs one failure of an agent")]
-    [InlineData("do = ['agents kill all', 'heal'], together = 2", "needs one failure of an agent")]
+    [InlineData("do = 'master failover', together = 2", "needs one failure of agents")]
+    [InlineData("do = ['agents kill all', 'heal'], together = 2", "needs one failure of agents")]
     [InlineData("do = 'agents kill agent({agent})', together = 0", "together")]
     [InlineData("do = 'agents kill all --mode one', together = 2", "needs --mode all")]
     [InlineData("do = 'fault add agent.restart', together = 2", "needs --mode all")]
     [InlineData("do = 'fault add agent.restart --at 1s', together = 2", "needs one failure")]
     [InlineData("do = 'agents kill all', together = [0, 0]", "needs 1 to")]
     [InlineData("do = 'agents kill all', together = [2, 'many']", "together")]
-    [InlineData("do = 'agents kill all', together = [1, 1], placement.agents = ['S0']", "two")]
+    [InlineData("do = 'tasks force all RUNNING', together = 2", "needs one failure")]
     [InlineData("do = 'agents kill all', placement.agents = ['S0']", "placement needs together")]
     [InlineData("do = 'agents kill all', together = 2, placement.agents = []", "at least one")]
     [InlineData("do = 'agents kill all', together = 2, placement.agent = ['S0']", "did you mean")]

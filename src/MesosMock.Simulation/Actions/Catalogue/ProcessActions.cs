@@ -31,7 +31,8 @@ internal static class ProcessActions
         })
         {
             Refuse = RefuseCrash,
-            Identify = IdentifyCrashed,
+            Ends = _ => true,
+            EndsExecutor = true,
             Describe = (_, _) => "crashed",
             Act = (task, context) =>
                 Crash(task, context.Arguments.OptionalInteger(ExitStatus), context.Simulator),
@@ -146,23 +147,6 @@ internal static class ProcessActions
         }
 
         return effect;
-    }
-
-    /// <summary>A custom executor takes all its tasks with it, as their agent would.</summary>
-    private static ActionFacts IdentifyCrashed(
-        ActionFacts facts, IReadOnlyList<ClusterTask> tasks, Simulator simulator)
-    {
-        var executors = tasks.Select(task => task.Executor)
-            .Where(executor => executor is { IsDefault: false })
-            .ToHashSet();
-        var agents = tasks.Select(task => task.Agent).Distinct().ToList();
-        var shared = TaskForecast.Living(agents)
-            .Where(task => executors.Contains(task.Executor))
-            .ToList();
-        var all = facts.WithTargets([.. tasks.Union(shared)], simulator);
-        return shared.Count > executors.Count && all.Tasks is not []
-            ? all with { Agents = [.. agents.Select(SelectorMatcher.ShortIdOf)] }
-            : all;
     }
 
     private static void Crash(ClusterTask task, int? exitStatus, Simulator simulator)

@@ -58,6 +58,7 @@ internal sealed class TaskAction(ActionInfo info)
         })
         {
             Refuse = RefuseForce,
+            Ends = given => given.State(State).IsFailure() && !given.Flag(Illegal),
             Forecast = ForecastForce,
             ActOnAll = Force,
         },
@@ -76,6 +77,7 @@ internal sealed class TaskAction(ActionInfo info)
         })
         {
             Refuse = (task, _) => RefuseIfOver(task) ?? RefuseIfAwaited(task) ?? RefuseKill(task),
+            Ends = _ => true,
             Forecast = (tasks, _) => ForecastKill(tasks),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
@@ -103,6 +105,29 @@ internal sealed class TaskAction(ActionInfo info)
             Act = SendMessage,
         },
     ];
+
+    /// <inheritdoc cref="ParsedAction.EndsTasks"/>
+    public Predicate<ActionArguments> Ends { get; init; } = _ => false;
+
+    /// <summary>Whether the action ends a custom executor, and so all its tasks.</summary>
+    public bool EndsExecutor { get; init; }
+
+    /// <summary>The tasks that the action takes along with its targets.</summary>
+    public IEnumerable<ClusterTask> FindTakenAlong(IEnumerable<ClusterTask> targets) => targets
+        .Select(task => task.Executor)
+        .OfType<Executor>()
+        .Where(executor => EndsExecutor && executor is { IsDefault: false, LiveTasks.Count: > 1 })
+        .Distinct()
+        .SelectMany(executor => executor.LiveTasks);
+
+    protected override ActionFacts Identify(
+        ActionFacts facts, IReadOnlyList<ClusterTask> targets, ActionContext context)
+    {
+        var takenAlong = FindTakenAlong(targets).ToList();
+        var all = facts.WithTargets([.. targets.Union(takenAlong)], context.Simulator);
+        var dependsOnPlacement = takenAlong is not [] || context.Line.EndsTasksOfAgents;
+        return dependsOnPlacement ? all.WithAgentsOfTasks() : all;
+    }
 
     private static string? RefuseForce(ClusterTask task, ActionContext context)
     {
