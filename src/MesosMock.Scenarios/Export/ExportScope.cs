@@ -32,6 +32,21 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
             (told.Framework, told.Replica);
     }
 
+    /// <summary>Whether the scenario may repeat a story's failures one by one. An export of all
+    /// actions leaves them to the seed, unless placement has decided which tasks they hit.
+    /// </summary>
+    public bool Repeats(ActionStory story)
+    {
+        if (!IsWholeRun)
+        {
+            return Includes(story.Sequence);
+        }
+
+        var dependsOnPlacement = story.Hits.Any(hit => hit.Line is not null
+            && hit.Facts is { Agents: not [] } or { Tasks.Count: > 1 });
+        return story.Source == StorySource.Operator || (dependsOnPlacement && !story.HasMoreHits);
+    }
+
     /// <summary>The single failures of an exported story that the scenario repeats.</summary>
     public IEnumerable<StoryHit> HitsOf(ActionStory story) =>
         Stories is [] || Stories.Contains(story) || story.Source == StorySource.Operator

@@ -17,6 +17,7 @@ internal sealed class RepeatedFailures
     private readonly ClusterView _view;
     private readonly StartState _start;
     private readonly PastRun _run;
+    private readonly bool _isWholeRun;
     private readonly List<DoneAction> _actions = [];
     private readonly HashSet<long> _replaced = [];
 
@@ -25,9 +26,8 @@ internal sealed class RepeatedFailures
         _view = view;
         _start = start;
         _run = run;
-        var stories = scope.IsWholeRun
-            ? view.Stories.Where(story => story.Source == StorySource.Operator)
-            : view.Stories.Where(story => scope.Includes(story.Sequence) && IsOnlySource(story));
+        _isWholeRun = scope.IsWholeRun;
+        var stories = view.Stories.Where(story => scope.Repeats(story) && IsOnlySource(story));
         var hits = stories.SelectMany(scope.HitsOf, (story, hit) => (story, hit))
             .OrderBy(pair => pair.hit.Sequence)
             .ToList();
@@ -51,12 +51,19 @@ internal sealed class RepeatedFailures
             && action.Parsed.Action.Info.HasStory && !Replaces(action));
         OnlyAwaitsFault = AwaitedFault is not null && _actions is [] && !hasOtherActions;
 
-        // An action that also sets a delay or a switch must stay.
+        // An action that also sets a delay or a switch of tasks must stay. In an export of all
+        // actions, so must a ratio of tasks, since it may override one that stays.
         bool IsOnlySource(ActionStory story)
         {
             var action = FindAction(story.Sequence)?.Parsed;
-            return action is null or { Action: AddFault } || action.Pairs
-                .All(pair => EmulationSettings.Find(pair.Key)?.Kind == EmulationSettingKind.Share);
+            if (action is null or { Action: AddFault })
+            {
+                return true;
+            }
+
+            return action.Pairs.Select(pair => EmulationSettings.Find(pair.Key)).All(key =>
+                key is { IsOfAgents: true }
+                || (key is { Kind: EmulationSettingKind.Share } && !_isWholeRun));
         }
     }
 
@@ -113,7 +120,9 @@ internal sealed class RepeatedFailures
         if (ActionLines.Parse(line) is { } parsed)
         {
             var entry = new JournalEntry { Sequence = hit.Sequence, Time = time, Detail = line };
-            _actions.Add(new(entry, WithHealing(parsed, story, time), hit.Facts)
+            var isOfExecutor = parsed.EndsTasks && hit.Facts.Tasks.Count > 1;
+            var facts = isOfExecutor ? hit.Facts.WithAgentsOfTasks() : hit.Facts;
+            _actions.Add(new(entry, WithHealing(parsed, story, time), facts)
             {
                 Hit = hit,
                 Origin = story,
@@ -170,7 +179,9 @@ internal sealed class RepeatedFailures
         var hasLeftSources = _actions.Exists(action => action
             is { Origin.Source: StorySource.Configuration }
             or { Origin.Source: not StorySource.Operator, Hit.Fault: null });
-        if (hasLeftSources)
+        var repeatsOwnRatios = _actions.Exists(action =>
+            action is { Origin.Source: StorySource.Configuration, Hit.Fault: null });
+        if (_isWholeRun ? repeatsOwnRatios : hasLeftSources)
         {
             live = ConfiguredFailures.WithoutRatiosAndRules(live);
         }
@@ -178,7 +189,7 @@ internal sealed class RepeatedFailures
         if (hasLeftSources || AwaitedFault is not null)
         {
             // A fault keeps its number, from which its draws follow.
-            var kept = AwaitedFault is null ? [] : live.Faults.Select(Limit);
+            var kept = AwaitedFault is null && !_isWholeRun ? [] : live.Faults.Select(Limit);
             live = live with { Faults = [.. kept] };
         }
 

@@ -10,7 +10,7 @@ internal sealed class StartState
     {
         _view = view;
         var stories = view.Stories.Where(story => scope.Includes(story.Sequence)
-            && !(scope.IsWholeRun && story.Source == StorySource.Configuration)).ToList();
+            && (story.Source != StorySource.Configuration || scope.Repeats(story))).ToList();
         var withWork = stories.FindAll(story => story.Work is not null);
         if (FindMain(withWork) is { Work: { } work } first)
         {
