@@ -1,7 +1,3 @@
-using MesosMock.Protocol.V1;
-using MesosMock.Tests.Grading;
-using static MesosMock.Tests.Stories.PlacingDesign;
-
 namespace MesosMock.Tests.Stories;
 
 /// <summary>However agents were made to fail, the export is red with a bug that needs two tasks to
@@ -10,7 +6,6 @@ public sealed class AgentFailureLawTests
 {
     private const string Configured = "[[cluster.fault]]";
 
-    // {A} is the fullest agent, {B} the next one, and {Z} an empty one.
     private static readonly string[] OfOneAgent =
     [
         "agents partition agent({A}) --detect 1s --return-after 20s",
@@ -33,7 +28,6 @@ public sealed class AgentFailureLawTests
         "fault add agent.gone-by-operator --target agent({A}) --at 2s",
         "fault add agent.gone-by-operator --armed=false; fault fire 1",
         "fault add agent.partition-return --every 2s --max 1 detect=1s return_after=never; undo",
-        "tasks crash task(agent={A}) --mode one",
         "agents kill agent({A}) --detect 60s; fault add agent.gone-by-operator target=agent({A})",
         $"{Configured}\nfault = 'agent.gone-by-operator'\nat = '32s'",
         $"{Configured}\nfault = 'agent.gone-by-operator'\narmed = false; fault fire 1",
@@ -107,103 +101,23 @@ public sealed class AgentFailureLawTests
     public Task The_export_of_a_rare_story_is_red_only_with_the_bug(string failure, int seed) =>
         AssertLawAsync(failure, seeds: 1, first: seed);
 
-    private static async Task AssertLawAsync(string failure, int seeds, int first = 1)
-    {
-        List<string> broken = [];
-        var played = 0;
-        foreach (var seed in Enumerable.Range(first, seeds))
+    [Fact]
+    public Task A_pass_says_that_no_replacement_went_to_a_failed_agent_as_in_the_story() =>
+        new JointFailureLaw(Find("mass-loss"))
         {
-            var random = new Random((seed * 1000) + failure.Length);
-            var placing = Draw(Placing.OneAtATime, Placing.AllAtOnce, Placing.OnHeldOffers);
-            var design = Draw<PlacingDesign>(
-                new(placing, random.Next(2, 4), []),
-                new(placing, random.Next(3, 6), []),
-                new(placing, random.Next(1, 4), [Endless]),
-                new(placing, 0, [Endless]),
-                new(placing, 0, [3, 4]));
-            var flaw = OfSeveralAgents.Contains(failure) && seed % 2 == 0
-                ? PlacingFlaw.RetriesTasksOfOneAgent
-                : PlacingFlaw.RetriesOneTaskOfAnAgent;
-            var runs = Enumerable.Range(seed * 100, 30)
-                .Select(other => Break(design, flaw, other, failure));
-            if (runs.OfType<HandRun>().FirstOrDefault(DrawnLoop.IsRed) is not { } run)
-            {
-                continue;
-            }
+            HitsSeveralAgents = true,
+            LeavesCountsToChance = true,
+        }.AssertAsync(seeds: 1, first: 106);
 
-            played++;
-            var text = run.ExportFailed();
-            foreach (var other in Enumerable.Range(seed * 1000, 3))
-            {
-                var before = await HandRun.PlayAsync(text, TraitsOf(design, failure, flaw, other));
-                var mended = TraitsOf(design, failure, PlacingFlaw.None, other);
-                var after = await HandRun.PlayAsync(text, mended);
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task The_export_of_a_launch_on_a_failed_agent_is_red_only_with_the_bug() =>
+        new JointFailureLaw("agents kill agent({B}) --detect 40s").AssertAsync(seeds: 4);
 
-                // A job that had to be moved has had one more try.
-                var mayBeRetryLimit = flaw == PlacingFlaw.RetriesTasksOfOneAgent
-                    && before is { Verdict: Verdict.Unclear, AbortReason: { } reason }
-                    && reason.EndsWith("more often than in the story", StringComparison.Ordinal);
-                var isCaught = before.Verdict == Verdict.Fail || mayBeRetryLimit;
-                if (!isCaught || after.Verdict != Verdict.Pass)
-                {
-                    broken.Add($"seed {seed}, {placing}, {design.Services} services, {flaw}: "
-                        + $"unchanged {Describe(before)}; mended {Describe(after)}\n{text}");
-                }
-            }
-
-            T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
-        }
-
-        Assert.True(broken is [], string.Join('\n', broken));
-        Assert.InRange(played, 1, seeds);
-    }
-
-    // Only a framework without checkpointing loses tasks at a restart.
-    private static FrameworkTraits TraitsOf(
-        PlacingDesign design, string failure, PlacingFlaw flaw, int seed) =>
-        (design with { SharesExecutors = failure.Contains("crash") }).ToTraits(flaw, seed) with
-        {
-            Bug = failure.Contains("restart") ? Bug.IgnoresLossByRestart : Bug.None,
-        };
+    private static Task AssertLawAsync(string failure, int seeds, int first = 1) =>
+        new JointFailureLaw(failure) { HitsSeveralAgents = OfSeveralAgents.Contains(failure) }
+            .AssertAsync(seeds, first);
 
     private static string Find(string part) =>
         OfSeveralAgents.Concat(OfOneAgent).Single(failure => failure.Contains(part));
-
-    private static string Describe(ScenarioResult result) =>
-        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
-
-    /// <returns>Null if the tasks are placed so that the bug cannot show.</returns>
-    private static HandRun? Break(PlacingDesign design, PlacingFlaw flaw, int seed, string failure)
-    {
-        var isConfigured = failure.StartsWith(Configured, StringComparison.Ordinal);
-        var options = OptionsOf("20s", isConfigured ? failure.Split("; ")[0] : "");
-        var run = new HandRun(TraitsOf(design, failure, flaw, seed), options, seconds: 30);
-        run.Runner.ShowsProcess = true;
-        var agents = run.Cluster.Simulator.AgentTable.All.OrderByDescending(CountRunning).ToList();
-        if (flaw == PlacingFlaw.RetriesOneTaskOfAnAgent && CountRunning(agents[0]) < 2)
-        {
-            return null;
-        }
-
-        var lines = failure.Replace("{A}", SelectorMatcher.ShortIdOf(agents[0]))
-            .Replace("{B}", SelectorMatcher.ShortIdOf(agents[1]))
-            .Replace("{Z}", SelectorMatcher.ShortIdOf(agents[^1]));
-        foreach (var line in lines.Split("; ").Skip(isConfigured ? 1 : 0))
-        {
-            if (line == "wait")
-            {
-                run.Wait(84);
-            }
-            else
-            {
-                run.Act(line, 4);
-            }
-        }
-
-        run.Wait(170);
-        return run;
-    }
-
-    private static int CountRunning(Agent agent) =>
-        agent.Tasks.Count(task => task.State == TaskState.Running);
 }

@@ -36,8 +36,17 @@ internal sealed record PlacingDesign(Placing Placing, int Services, int[] Stages
     public const int Workers = 3;
     public const int Endless = int.MaxValue;
 
+    private static readonly string[] UnlikeNames = ["api", "store", "queue", "mail", "proxy"];
+
     /// <summary>Whether the tasks of an agent share one custom executor.</summary>
     public bool SharesExecutors { get; init; }
+
+    /// <summary>Whether each service has a name of its own, and not a number.</summary>
+    public bool HasUnlikeServices { get; init; }
+
+    public IEnumerable<string> ServiceNames => HasUnlikeServices
+        ? UnlikeNames.Take(Services)
+        : Enumerable.Range(0, Services).Select(number => $"web-{number}");
 
     /// <summary>A cluster with room to spread all tasks.</summary>
     public static MasterServerOptions OptionsOf(string runTime, string tables = "")
@@ -85,8 +94,7 @@ internal sealed class PlacingFramework(
         Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
     };
 
-    private readonly List<string> _waiting =
-        [.. Enumerable.Range(0, kind.Design.Services).Select(number => $"web-{number}")];
+    private readonly List<string> _waiting = [.. kind.Design.ServiceNames];
 
     private readonly List<TaskInfo> _live = [];
     private readonly List<WireOffer> _offers = [];
