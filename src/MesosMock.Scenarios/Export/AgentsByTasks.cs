@@ -107,7 +107,8 @@ internal sealed class AgentsByTasks
         {
             // The line finds the same tasks, so only the harm can depend on their agents.
             var ofAgents = action.Facts.Tasks.CountBy(task => task.Agent).Select(one => one.Value);
-            var mayMatter = isPlaced || overlaps || (isBlamed && action.Facts.Tasks.Count > 1);
+            var mayMatter = isPlaced || overlaps
+                || (isBlamed && (action.Facts.Tasks.Count > 1 || IsFirstOfPair(action, story)));
             return mayMatter ? new([.. ofAgents.OrderDescending()]) : null;
         }
 
@@ -196,6 +197,16 @@ internal sealed class AgentsByTasks
             ? (action.Entry.Time - other.Entry.Time).Duration() < OverlapTime
             : story?.Overlaps.Contains(other.Entry.Sequence) is true;
     }
+
+    /// <summary>Whether the next failure has taken a second task of this one's agent.</summary>
+    private bool IsFirstOfPair(DoneAction action, ActionStory? story) =>
+        action is { IsRepeated: false, Facts.Tasks: [var task] }
+        && _failures.Find(other => other.Entry.Sequence > action.Entry.Sequence)
+            is { IsRepeated: false, Facts.Tasks: [var second] } next
+        && story?.Overlaps.Contains(next.Entry.Sequence) is true
+        && second.Agent == task.Agent
+        && second.Id != task.Id
+        && second.LaunchedAt < action.Entry.Time;
 
     /// <summary>The selector of a group finds its services again, but a blamed job must be awaited.
     /// </summary>

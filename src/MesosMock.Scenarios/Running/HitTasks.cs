@@ -13,8 +13,11 @@ internal sealed class HitTasks : JointHit
     private readonly HashSet<ClusterTask> _hit;
     private readonly List<ClusterTask> _further = [];
 
-    public HitTasks(
-        ParsedAction action, Together wanted, Step step, ScenarioRun run, ParsedAction? next)
+    // The tasks of the next step, if that overlapped with this step's single task in the story.
+    private readonly List<ClusterTask> _ofNext;
+    private readonly bool _belongsToPairOfNext;
+
+    public HitTasks(ParsedAction action, Together wanted, Step step, ScenarioRun run, Step? next)
         : base(action, wanted, step, run)
     {
         _action = (TaskAction)action.Action;
@@ -26,10 +29,15 @@ internal sealed class HitTasks : JointHit
         Live = FindLike(step.Placement).ToLookup(task => task.Agent);
         IsAnySelectedDown = run.HasLostTasks(step);
 
-        // A single task has "together" since another agent's task failed along with it. No agent
-        // fails, so a third one is not worth further failures.
-        var needsOtherAgent = wanted.Tasks == 1 && step.Placement is null
-            && (SharesAgentWith(next) || IsOnlyOn(run.AgentsOfEndedTasks));
+        // A single task has "together" since another failure overlapped with it. That was on
+        // another agent, unless the next step has a placement and no pair of its own.
+        var isSingle = wanted.Tasks == 1 && step.Placement is null;
+        _ofNext = isSingle ? FindTasksOf(next, run) : [];
+        _belongsToPairOfNext = next is { Placement: not null, Together.IsAnyShared: false };
+        var needsOtherAgent = isSingle && !_belongsToPairOfNext
+            && (SharesAgentWithNext || IsOnlyOn(run.AgentsOfEndedTasks));
+
+        // No agent fails, so a third one is not worth further failures.
         AgentsWanted = needsOtherAgent ? 2 : Math.Min(wanted.AgentsWithTasks, 2);
         if (selected is not [] || IsAnySelectedDown)
         {
@@ -54,17 +62,40 @@ internal sealed class HitTasks : JointHit
 
     public override int AgentsWanted { get; }
 
+    private bool SharesAgentWithNext =>
+        _ofNext is not [] && _ofNext.Concat(_hit).DistinctBy(task => task.Agent).Count() == 1;
+
+    /// <summary>Nothing can stand in for two unlike services, so one of them must move until they
+    /// run together or apart as in the story.</summary>
+    /// <returns>A task, and the agents to which it must not go; null for no move.</returns>
+    public (ClusterTask Task, IEnumerable<Agent> Withheld)? PlanMoveForNext()
+    {
+        if (NamesJob || _hit.ToList() is not [var own] || _ofNext is not [var other, ..]
+            || !CanMove(own)
+            || NamePattern.Of(own.Info.Name) == NamePattern.Of(other.Info.Name))
+        {
+            return null;
+        }
+
+        if (!_belongsToPairOfNext)
+        {
+            return SharesAgentWithNext ? (own, [own.Agent]) : null;
+        }
+
+        var hasJoined = _ofNext.Exists(task => task.Agent == own.Agent);
+        return hasJoined ? null : (own, Simulator.AgentTable.All.Except([other.Agent]));
+    }
+
     protected override bool Hits(ClusterTask task) => _hit.Contains(task);
 
     private bool IsOnlyOn(IReadOnlySet<string> agents) => agents.Count == 1
         && agents.SetEquals(_hit.Select(task => SelectorMatcher.ShortIdOf(task.Agent)));
 
-    private bool SharesAgentWith(ParsedAction? next)
-    {
-        var later = FindNamedTasks(next is null ? [] : AgentFailureLines.SelectorsOf(next));
-        return later.Any(task => !Hits(task))
-            && later.Concat(_hit).DistinctBy(task => task.Agent).Count() == 1;
-    }
+    private List<ClusterTask> FindTasksOf(Step? next, ScenarioRun run) =>
+        next is { Together: not null, Lines: [var line] }
+        && ActionLines.Parse(run.Variables.Fill(line)) is { } later
+            ? [.. FindNamedTasks(AgentFailureLines.SelectorsOf(later)).Except(_hit)]
+            : [];
 
     /// <summary>The tasks that may stand for those of the story. A framework may treat any other
     /// service differently, so its failure would test something else.</summary>

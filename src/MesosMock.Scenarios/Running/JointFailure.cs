@@ -32,9 +32,6 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     private Step? Next =>
         run.Scenario.AllSteps.SkipWhile(one => !ReferenceEquals(one, step)).ElementAtOrDefault(1);
 
-    /// <summary>The action of the next step; null unless that has <c>together</c>.</summary>
-    private ParsedAction? NextFailure => Next is { Together: not null } next ? Parse(next) : null;
-
     /// <summary>Fails as many tasks as the story did. New agents first make up for further failed
     /// ones, so that the framework keeps the room that it had in the story.</summary>
     public IEnumerable<bool> Play()
@@ -145,7 +142,7 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
         JointHit? hit = Parse(step) switch
         {
             null => null,
-            { EndsTasks: true } action => new HitTasks(action, wanted, step, run, NextFailure),
+            { EndsTasks: true } action => new HitTasks(action, wanted, step, run, Next),
             var action => new HitAgents(action, wanted, step, run),
         };
         return hit is { IsEmpty: false } or { IsAnySelectedDown: true } ? hit : null;
@@ -170,6 +167,11 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
             return null;
         }
 
+        if (hit is HitTasks tasks && tasks.PlanMoveForNext() is { } move)
+        {
+            return move;
+        }
+
         var needed = Math.Max(hit.AgentsWanted, hit is HitAgents && TakesTaskOfNext(hit) ? 2 : 1);
         if (hit.Busy.Count() < needed && hit.FindTaskToMove() is { } task)
         {
@@ -189,7 +191,7 @@ internal sealed class JointFailure(ScenarioRun run, ActionSteps actions, Step st
     }
 
     private bool TakesTaskOfNext(JointHit hit) =>
-        NextFailure is { } later && hit.TakesTaskOf(later);
+        Next is { Together: not null } next && Parse(next) is { } later && hit.TakesTaskOf(later);
 
     private ParsedAction? Parse(Step failure) =>
         ActionLines.Parse(run.Variables.Fill(failure.Lines[0]));

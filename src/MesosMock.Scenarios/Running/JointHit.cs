@@ -118,6 +118,9 @@ internal abstract class JointHit(ParsedAction action, Together wanted, Step step
     /// <summary>A selector would read any other id as a pattern.</summary>
     protected static bool HasPlainId(ClusterTask task) => Glob.IsPlain(task.Id.Value);
 
+    protected static bool CanMove(ClusterTask task) =>
+        HasPlainId(task) && !TaskTraits.HasVolume(task);
+
     protected abstract bool Hits(ClusterTask task);
 
     /// <summary>Whether the step gets its two tasks of one agent by hitting these.</summary>
@@ -134,7 +137,4 @@ internal abstract class JointHit(ParsedAction action, Together wanted, Step step
     protected IEnumerable<ClusterTask> FindNamedTasks(IEnumerable<Selector> selectors) => selectors
         .Where(selector => selector.Kind == TargetKind.Task)
         .SelectMany(Simulator.ActionTargets.Tasks);
-
-    private static bool CanMove(ClusterTask task) =>
-        HasPlainId(task) && !TaskTraits.HasVolume(task);
 }

@@ -55,6 +55,8 @@ public sealed class TaskFailureLawTests
     [InlineData("tasks kill task({A1},{A2})", false)]
     [InlineData("tasks force task(agent={A}) LOST", false)]
     [InlineData("tasks crash task({A1})", false)]
+    [InlineData("tasks force task({A1}) LOST; tasks kill task({A2})", false)]
+    [InlineData("tasks force task({A1}) LOST; tasks kill task({B1})", true)]
     [InlineData("tasks force task(state=RUNNING) LOST --mode 2", true)]
     [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_unlike_services_is_red_only_with_the_bug(string line, bool isWide) =>
