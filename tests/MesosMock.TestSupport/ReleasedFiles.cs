@@ -31,7 +31,8 @@ internal static class ReleasedFiles
         (Fifth, "bfe5fecd276731e4"),
         ("04b9485", "bb8836ebfeb84e46"),
         ("13fc604", "54537aef9470cc67"),
-        (Cumulative, "fe747044af5a5de8"),
+        ("dbab511", "db1db1bfc4854049"),
+        (Cumulative, "e051a3ead0d977cb"),
     ];
 
     /// <summary>The commits of the releases, oldest first.</summary>
