@@ -16,8 +16,10 @@ internal static class AgentFacts
 
     /// <summary>An agent's attributes as text, such as <c>rack:r2 zone:a</c>; empty without
     /// attributes.</summary>
-    public static string AttributesOf(AgentView agent) =>
-        string.Join(' ', PairsOf(agent).Select(pair => $"{pair.Key}:{pair.Value}"));
+    public static string AttributesOf(AgentView agent) => TextOf(PairsOf(agent));
+
+    public static string TextOf(KeyValuePair<string, string>[] pairs) =>
+        string.Join(' ', pairs.Select(pair => $"{pair.Key}:{pair.Value}"));
 
     private static KeyValuePair<string, string>[] ReadPairs(AgentInfo info)
     {

@@ -64,6 +64,10 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
         init;
     }
 
+    /// <summary>The attributes behind the text, which a filter such as <c>rack:r5</c> searches by
+    /// their names; null for none.</summary>
+    public Func<TRow, KeyValuePair<string, string>[]>? Attributes { get; init; }
+
     /// <summary>The number behind the text, for filters such as <c>size:&gt;10k</c>; null for
     /// none.</summary>
     public Func<TRow, double>? Number { get; init; }

@@ -138,7 +138,36 @@ internal sealed class TableFilter<TRow>
 
         foreach (var column in _columns)
         {
-            if (CellMatches(column, row, word))
+            // A plain word must not find rows by attributes that the list does not show.
+            var isSearched = column.Attributes is null || !column.IsHiddenAtFirst;
+            var hasText = isSearched && CellMatches(column, row, word);
+            if (hasText || HasAttribute(column, row, word.Text))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether a word such as <c>rack:r5</c> or <c>rack:=r5</c> finds an attribute.
+    /// </summary>
+    private static bool HasAttribute(TableColumn<TRow> column, TRow row, string word)
+    {
+        const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
+        var colon = word.IndexOf(':');
+        if (colon <= 0 || column.Attributes is not { } attributesOf)
+        {
+            return false;
+        }
+
+        var wanted = word.AsSpan(colon + 1);
+        foreach (var (name, value) in attributesOf(row))
+        {
+            var hasValue = wanted is ['=', .. var whole]
+                ? whole.Equals(value, AnyCase)
+                : value.AsSpan().StartsWith(wanted, AnyCase);
+            if (hasValue && word.AsSpan(0, colon).Equals(name, AnyCase))
             {
                 return true;
             }

@@ -45,6 +45,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
             new("ATTRIBUTES", 16, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
             {
                 Priority = 2,
+                Attributes = AgentFacts.PairsOf,
             },
         ];
         _map =

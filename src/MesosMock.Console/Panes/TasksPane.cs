@@ -60,6 +60,12 @@ internal sealed class TasksPane : TablePane<TaskView>
                 // Compare times, not durations: a new snapshot may arrive during the sorting.
                 Compare = (left, right) => ReachedAt(right).CompareTo(ReachedAt(left)),
             },
+            new("ATTRIBUTES", 16, (task, line) => line.Add(AgentFacts.TextOf(AttributesOf(task))))
+            {
+                IsHiddenAtFirst = true,
+                Priority = 2,
+                Attributes = AttributesOf,
+            },
         ];
     }
 
@@ -226,6 +232,9 @@ internal sealed class TasksPane : TablePane<TaskView>
 
         context.Open(ChaosMenus.ForStates(keys, context));
     }
+
+    private KeyValuePair<string, string>[] AttributesOf(TaskView task) =>
+        View?.FindAgent(task.AgentId) is { } agent ? AgentFacts.PairsOf(agent) : [];
 
     private bool IsUnknown(TaskView task) => View is { } view && view.IsUnknown(task);
 
