@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Selectors;
 
 internal static class SelectorMatcher
 {
-    private const string RackAttribute = "rack";
+    public const string RackAttribute = "rack";
 
     /// <summary>The part of an agent's id after the master's id, such as <c>S2</c>.</summary>
     public static string ShortIdOf(Agent agent) => Suffix(agent.Id.Value);

@@ -43,6 +43,11 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         }
 
         var noun = SelectorParser.WordOf(kind);
+        if (result.Touched.Count > 1 && FindGroup() is { } group)
+        {
+            return GroupNames.WithCount(group, result.Touched.Count, noun);
+        }
+
         if (result.Touched.Count > 0)
         {
             return Counts.Of(result.Touched, NameOf, noun);
@@ -60,6 +65,16 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             [Framework framework] => $"{noun} {framework.Info.Name}",
             _ => Counts.Of(matches.Count, noun),
         };
+    }
+
+    /// <returns>Null unless the action takes a whole group of agents, or all on them.</returns>
+    private string? FindGroup()
+    {
+        var takesSome = Info.Parameters.Where(parameter => parameter.Type == ParameterType.Mode)
+            .Any(parameter => action.Arguments.Given.Contains(parameter.Name));
+        return !takesSome && action.Selectors is [var selector]
+            ? GroupNames.Find(selector, simulator.AgentTable.All)
+            : null;
     }
 
     private string NameOf(TouchedTarget target)
