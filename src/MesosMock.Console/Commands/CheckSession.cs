@@ -191,7 +191,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return hint;
         }
 
-        if (Framework is null && Runs.Count > 0)
+        if (Framework is null && Current is not null)
         {
             return ToneText.Of(Tone.Dim, "the next check needs a connected framework");
         }
@@ -206,7 +206,8 @@ internal sealed class CheckSession(ConsoleContext context)
             return Hint($"{Key} Enter", "cancels the check");
         }
 
-        if (Entries.Count == 0)
+        // Only a user who has just played a check is offered the next one.
+        if (Entries.Count == 0 || Current is null)
         {
             return null;
         }

@@ -34,6 +34,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Whether the pane currently has a tab.</summary>
     public virtual bool IsListed => true;
 
+    /// <summary>Whether the pane should get the larger part of a screen that it shares.</summary>
+    public virtual bool NeedsManyRows => false;
+
     /// <summary>The pane's search text; null if its rows cannot be filtered.</summary>
     public virtual string? Filter => null;
 

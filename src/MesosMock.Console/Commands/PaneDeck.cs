@@ -112,7 +112,10 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     }
 
     /// <summary>Lays out the screen, and updates a pane that was hidden before.</summary>
-    public void Arrange(Rectangle body, ClusterView? view)
+    /// <param name="body">The area between the tabs and the last action.</param>
+    /// <param name="noteRows">The rows at its end that a long note takes.</param>
+    /// <param name="view">The newest snapshot; null before the first one.</param>
+    public void Arrange(Rectangle body, int noteRows, ClusterView? view)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
 
@@ -123,7 +126,13 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
             { Scheduler: null } => 1,
             _ => 2,
         };
-        Layout = ScreenLayout.Of(body, isOnBoard: Focused == Board, IsZoomed, summaryRows);
+
+        // A note must not move the board's agents, so it takes its rows from what is below them.
+        var free = body with { Height = Math.Max(0, body.Height - noteRows) };
+        var whole = ScreenLayout.Of(body, this, summaryRows);
+        Layout = whole.Board.IsEmpty
+            ? ScreenLayout.Of(free, this, summaryRows)
+            : whole.Above(free.Bottom);
         if (view is null)
         {
             return;

@@ -6,17 +6,12 @@ namespace MesosMock.Console.Commands;
 /// The positions of the parts of the screen; an empty rectangle is not shown. A large terminal
 /// shows the board and a list together. A smaller terminal shows one at a time in the same area.
 /// </summary>
-internal readonly record struct ScreenLayout(
-    Rectangle Board, Rectangle List, Rectangle Stories, Rectangle ActiveChanges)
+internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Rectangle Stories)
 {
     // From this size on, the board and a list are shown together.
     private const int LargeWidth = 160;
     private const int LargeHeight = 36;
-
-    // From this width on, the active outages, faults and ratios get a panel.
-    private const int PanelsWidth = 110;
-    private const int ActiveChangesWidth = 36;
-    private const int ActiveChangesHeight = 8;
+    private const int ListRowsMin = 15;
 
     // Below this height, the pane takes all rows and no story is shown.
     private const int StoriesHeightMin = 14;
@@ -31,27 +26,39 @@ internal readonly record struct ScreenLayout(
     private const int PanelRowsMin = 5;
     private const int PanelRowsMax = 14;
 
+    /// <summary>The size of the board before <see cref="Above"/> has cut it.</summary>
+    public Size BoardSize { get; private init; } = Board.Size;
+
     /// <param name="body">The area between the tabs and the last action.</param>
-    /// <param name="isOnBoard">Whether the board has the focus, and not a list.</param>
-    /// <param name="isZoomed">Whether the focused pane fills the whole area.</param>
+    /// <param name="deck">The panes.</param>
     /// <param name="summaryRows">The rows that a short panel needs; 0 without a story.</param>
-    public static ScreenLayout Of(Rectangle body, bool isOnBoard, bool isZoomed, int summaryRows)
+    public static ScreenLayout Of(Rectangle body, PaneDeck deck, int summaryRows)
     {
-        if (!isZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
+        if (!deck.IsZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
         {
-            var (board, below) = SplitRows(body, bottom: body.Height * 3 / 5);
-            var (list, right) = SplitColumns(below, right: body.Width * 2 / 5);
-            var (stories, active) = SplitRows(right, ActiveChangesHeight);
-            return new(board, list, stories, active);
+            var listRows = deck.Board.NeedsManyRows
+                ? Math.Max(body.Height / 3, ListRowsMin)
+                : body.Height * 3 / 5;
+            var (board, below) = SplitRows(body, listRows);
+            var (list, stories) = SplitColumns(below, right: body.Width * 2 / 5);
+            return new(board, list, stories);
         }
 
-        var rows = isZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, summaryRows);
-        var (pane, panels) = SplitRows(body, rows);
-        var hasSidePanel = body.Width >= PanelsWidth && rows >= PanelRowsMin;
-        var (left, side) = SplitColumns(panels, hasSidePanel ? ActiveChangesWidth : 0);
+        var isOnBoard = deck.Focused == deck.Board;
+        var rows = deck.IsZoomed ? 0 : PanelRowsOf(body.Height, isOnBoard, summaryRows);
+        var (pane, panel) = SplitRows(body, rows);
         return isOnBoard
-            ? new(Board: pane, List: Rectangle.Empty, left, side)
-            : new(Board: Rectangle.Empty, List: pane, left, side);
+            ? new(Board: pane, List: Rectangle.Empty, panel)
+            : new(Board: Rectangle.Empty, List: pane, panel);
+    }
+
+    /// <summary>Cuts the parts that reach beyond a row, and moves none.</summary>
+    public ScreenLayout Above(int bottom)
+    {
+        return this with { Board = Cut(Board), List = Cut(List), Stories = Cut(Stories) };
+
+        Rectangle Cut(Rectangle area) =>
+            area.Bottom > bottom ? area with { Height = bottom - area.Y } : area;
     }
 
     private static int PanelRowsOf(int height, bool isOnBoard, int summaryRows)
@@ -82,11 +89,6 @@ internal readonly record struct ScreenLayout(
 
     private static (Rectangle Left, Rectangle Right) SplitColumns(Rectangle area, int right)
     {
-        if (right == 0)
-        {
-            return (area, Rectangle.Empty);
-        }
-
         var left = area with { Width = area.Width - right };
         return (left, area with { X = left.Right, Width = right });
     }

@@ -17,9 +17,8 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
 
     public IReadOnlyList<OfferView> Offers { get; init; } = [];
 
-    /// <summary>The condition that selects exactly these agents, such as <c>rack=r2</c>; null if
-    /// only their IDs do.</summary>
-    public string? Condition { get; init; }
+    /// <summary>The group that the user has chosen; null for single rows.</summary>
+    public ChosenGroup? Group { get; init; }
 
     public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ClusterView view) =>
         new(TargetKind.Framework, view)
@@ -73,14 +72,20 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
     private IReadOnlyList<TargetKey> KeysOf(IEnumerable<string> ids)
     {
         TargetKey[] keys = [.. ids.Select(id => new TargetKey(id))];
-        return Condition is null ? keys : new TargetGroup(keys, Condition);
+        return Group is null ? keys : new TargetGroup(keys, Group);
     }
 }
 
-/// <summary>Targets that one selector condition covers, so that an action line need not name
-/// each.</summary>
-internal sealed class TargetGroup(IList<TargetKey> keys, string condition)
+/// <summary>A group of agents that the user has chosen as a whole.</summary>
+/// <param name="Name">The group's name, such as <c>rack r2</c>.</param>
+/// <param name="Condition">What selects exactly its agents, such as <c>rack=r2</c>; null if only
+/// their IDs do.</param>
+internal sealed record ChosenGroup(string Name, string? Condition);
+
+/// <summary>The agents or offers of a group, which dialogs and action lines need not name each.
+/// </summary>
+internal sealed class TargetGroup(IList<TargetKey> keys, ChosenGroup group)
     : ReadOnlyCollection<TargetKey>(keys)
 {
-    public string Condition => condition;
+    public ChosenGroup Group => group;
 }

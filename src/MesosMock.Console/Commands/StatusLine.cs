@@ -5,11 +5,8 @@ namespace MesosMock.Console.Commands;
 internal static class StatusLine
 {
     private const string ReadOnly = " RO ";
-    private const int SummaryWidth = 25;
 
-    // A status line that is too wide drops its parts, highest rank first. The address goes only
-    // after a summary has replaced what is active. Parts of a lower rank are kept.
-    private const int Address = 1;
+    // A status line that is too wide drops its parts, highest rank first. It keeps these ranks.
     private const int Essential = 0;
     private const int Summary = -1;
 
@@ -21,19 +18,11 @@ internal static class StatusLine
             room -= ReadOnly.Length + 1;
         }
 
-        var parts = PartsOf(app.Context, isBoardShown: !app.Deck.Layout.Board.IsEmpty);
-        while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Address))
+        var parts = PartsOf(app.Context);
+        while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Essential))
         {
             var highest = parts.Max(part => part.Rank);
             parts.RemoveAll(part => part.Rank == highest);
-        }
-
-        // A pause explains why nothing moves, so it matters more than the address.
-        var withoutOthers = parts.FindAll(part => !part.IsActive || part.IsPause);
-        var summaryWidth = parts.Count > withoutOthers.Count ? SummaryWidth : 0;
-        if (WidthOf(parts) > room && WidthOf(withoutOthers) + summaryWidth > room)
-        {
-            parts.RemoveAll(part => part.Rank == Address);
         }
 
         // If the status line is still too wide, one summary replaces the last outages, faults and
@@ -42,7 +31,7 @@ internal static class StatusLine
         {
             var count = app.Context.View?.ActiveChanges.Count;
             var summary = $"{count} active: {app.KeyOf(GlobalKeys.ActiveChanges)} lists them";
-            parts.Add(new Part(Summary, ToneText.Of(Tone.Failed, summary)));
+            parts.Add(new Part(Summary, ToneText.Of(Tone.Changing, summary)));
         }
 
         while (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
@@ -68,7 +57,7 @@ internal static class StatusLine
     private static int WidthOf(List<Part> parts) =>
         parts.Sum(part => part.Text.Text.Length + 2) - 1;
 
-    private static List<Part> PartsOf(ConsoleContext context, bool isBoardShown)
+    private static List<Part> PartsOf(ConsoleContext context)
     {
         List<Part> parts =
         [
@@ -84,7 +73,7 @@ internal static class StatusLine
             .AddTime(view.Now - view.StartedAt);
         parts.Add(new Part(Rank: 6, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
-        parts.AddRange(ActiveChangesOf(view, isBoardShown));
+        parts.AddRange(ActiveChangesOf(view));
         if (BreakKeys.FindStopped(context) is { } stopped)
         {
             var key = context.KeyOf(BreakKeys.Name, context.Everywhere);
@@ -92,34 +81,13 @@ internal static class StatusLine
             parts.Add(new Part(Rank: 2, ToneText.Of(Tone.Changing, hint)));
         }
 
-        if (view.ActiveChanges.Count > 0)
-        {
-            var key = context.KeyOf(GlobalKeys.ActiveChanges, context.Everywhere);
-            var hint = $"{key} ends {NounOf(view.ActiveChanges)}";
-            parts.Add(new Part(Rank: 3, ToneText.Of(Tone.Dim, hint)));
-        }
-
         var checkRank = context.Checks.Playing is null ? 4 : Essential;
-        var seed = new TextLine().Add(Tone.Dim, "seed ").In(Tone.Text).Add(context.Facts.Seed);
         parts.Add(new Part(checkRank, context.Checks.Summarize()));
         parts.Add(new Part(Essential, LintOf(view.Lint)));
-        parts.Add(new Part(Rank: 7, seed.Finish()));
         parts.Add(new Part(Rank: 8, ToneText.Of(Tone.Dim, CountsOf(view))));
         parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;
     }
-
-    private static string NounOf(IReadOnlyList<ActiveChange> changes) => changes switch
-    {
-        [{ IsPause: true } or { Kind: ActiveChangeKind.Task }] => "the pause",
-        [{ Kind: ActiveChangeKind.Agent or ActiveChangeKind.Scheduler }] => "the outage",
-        [(_, _, ShortageAction.EndLine)] => "the shortage",
-        [{ Kind: ActiveChangeKind.Ratio }] => "the ratio",
-        [{ Kind: ActiveChangeKind.Clock }] => "this speed",
-        [{ Kind: ActiveChangeKind.Breakpoint }] => "the breakpoint",
-        [_] => "the fault",
-        _ => "one of these",
-    };
 
     private static Part ConnectionOf(ConsoleSources sources)
     {
@@ -133,7 +101,7 @@ internal static class StatusLine
             return new Part(Essential, ToneText.Of(Tone.Failed, sources.Problem));
         }
 
-        return new Part(Address, ToneText.Of(Tone.Accent, sources.Url));
+        return new Part(Rank: 1, ToneText.Of(Tone.Accent, sources.Url));
     }
 
     private static string CountsOf(ClusterView view)
@@ -146,15 +114,14 @@ internal static class StatusLine
     }
 
     /// <summary>The clock comes first in the status line, since it explains why nothing else
-    /// moves. The ratios that the board shows are not repeated.</summary>
-    private static IEnumerable<Part> ActiveChangesOf(ClusterView view, bool isBoardShown)
+    /// moves.</summary>
+    private static IEnumerable<Part> ActiveChangesOf(ClusterView view)
     {
-        var onBoard = isBoardShown ? ActiveChangeText.RatiosOnBoard(view) : [];
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
         var ofClock = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Clock);
         var others = view.ActiveChanges.Where(item => item.Kind != ActiveChangeKind.Clock);
-        foreach (var item in ofClock.Concat(others).Except(onBoard))
+        foreach (var item in ofClock.Concat(others))
         {
             var text = Summarize(item, view, counts[item.Kind]);
             if (shown.Add(text))
@@ -163,7 +130,6 @@ internal static class StatusLine
                 yield return new Part(Essential, line.Add($" {text} ").Finish())
                 {
                     IsActive = true,
-                    IsPause = item.IsPause,
                 };
             }
         }
@@ -201,7 +167,5 @@ internal static class StatusLine
     private sealed record Part(int Rank, ToneText Text)
     {
         public bool IsActive { get; init; }
-
-        public bool IsPause { get; init; }
     }
 }

@@ -4,18 +4,13 @@ namespace MesosMock.Console.Data;
 /// agents.</summary>
 internal static class ActiveChangeText
 {
-    private const int RatiosOnBoardMax = 3;
-
-    public static IEnumerable<ActiveChange> RatiosOnBoard(ClusterView view) => view.ActiveChanges
-        .Where(item => item.Kind == ActiveChangeKind.Ratio)
-        .Take(RatiosOnBoardMax);
-
-    public static Tone ToneOf(ActiveChange item) => item.Kind switch
+    /// <summary>Red is for what has failed. What the user has switched on is only a cause.
+    /// </summary>
+    public static Tone ToneOf(ActiveChange item) => item switch
     {
-        ActiveChangeKind.Agent => ToneOf(item.Condition),
-        ActiveChangeKind.Clock or ActiveChangeKind.Held => Tone.Changing,
-        ActiveChangeKind.Breakpoint => Tone.Changing,
-        _ => Tone.Failed,
+        { Kind: ActiveChangeKind.Agent } => ToneOf(item.Condition),
+        { Kind: ActiveChangeKind.Scheduler, EndLine: SchedulerActions.Restart } => Tone.Failed,
+        _ => Tone.Changing,
     };
 
     public static Tone ToneOf(AgentCondition condition) => condition switch

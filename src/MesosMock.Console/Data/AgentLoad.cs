@@ -12,6 +12,11 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
 
     public double UsedShare => Total > 0 ? Used / Total : 0;
 
+    /// <summary>The used and the total amount, such as <c>1.5/8</c>.</summary>
+    public string UseText => $"{TextOf(Used)}/{Total:0.#}";
+
+    public static string TextOf(double amount) => amount < 1 ? $"{amount:0.##}" : $"{amount:0.#}";
+
     public static AgentLoad OfCpus(AgentView agent, ClusterView? view) =>
         Of(agent, view, resources => resources.Cpus);
 
@@ -29,6 +34,20 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
         }
 
         return new(lost.Set.Add(shortage.TakenOf(agent.Unallocated.Set, agent.Total.Set)));
+    }
+
+    /// <summary>Adds the board's bar. A full bar stays green there, since red means a failure.
+    /// </summary>
+    public void WriteUse(TextLine line, int width)
+    {
+        if (Taken > 0)
+        {
+            WriteBar(line, width, usedSymbol: '■');
+            return;
+        }
+
+        var used = (int)Math.Ceiling(Math.Min(UsedShare, 1) * width);
+        line.Add(Tone.Running, new string('■', used)).Add(Tone.Dim, new string('·', width - used));
     }
 
     /// <summary>Adds a bar showing the used, taken and free amounts. Any amount fills at least one

@@ -19,12 +19,14 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
     private int[] _changedRows = [];
     private bool _drawsAllRows = true;
 
-    public void Show(Rectangle area)
+    /// <param name="area">The frame.</param>
+    /// <param name="size">The size that the frame has while no long note covers its end.</param>
+    public void Show(Rectangle area, System.Drawing.Size size)
     {
         var isFocused = app.Pane == pane;
         Arrange(area, isFocused);
 
-        var picture = pane.Draw(new(area.Width - 2, area.Height - 2));
+        var picture = pane.Draw(new(size.Width - 2, size.Height - 2));
         var texts = isFocused ? picture.Texts : picture.Texts.Select(WithoutSelection);
         _rows = texts.ToLookup(text => text.Y);
         int[] hashes = [.. Enumerable.Range(0, area.Height).Select(HashOf)];
@@ -95,8 +97,16 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
         return true;
     }
 
-    private static PlacedText WithoutSelection(PlacedText text) =>
-        text.RowLook == RowLook.Selected ? text with { RowLook = RowLook.Normal } : text;
+    private static PlacedText WithoutSelection(PlacedText text)
+    {
+        var runs = text.Text.Runs.Select(
+            run => run.RowLook == RowLook.Selected ? run with { RowLook = RowLook.Normal } : run);
+        return text with
+        {
+            Text = text.Text with { Runs = [.. runs] },
+            RowLook = text.RowLook == RowLook.Selected ? RowLook.Normal : text.RowLook,
+        };
+    }
 
     private int HashOf(int y)
     {

@@ -321,12 +321,12 @@ internal sealed class FormView : DialogView
 
 internal sealed class ChooserView : DialogView
 {
-    private const int DetailRows = 2;
-
     private readonly Chooser _chooser;
     private readonly TextField _field;
     private readonly LineView _noMatch;
+    private readonly LineView _detail;
     private readonly DataTable _list;
+    private int _detailRows;
 
     public ChooserView(Chooser chooser, ConsoleApp app, Func<Look> look)
         : base(chooser, look)
@@ -347,13 +347,12 @@ internal sealed class ChooserView : DialogView
             TakesFirstClick = true,
             RowPointed = (_, _, _) => chooser.Enter(app.Context),
             Y = 1,
-            Height = Dim.Fill(DetailRows),
         };
         Height = AllRows;
-        var detail = TextOf(
-            () => (chooser.Detail, Tone.Text), y: Pos.AnchorEnd(DetailRows), height: DetailRows);
+        _detail = TextOf(() => (chooser.Detail, Tone.Text));
         _noMatch = TextOf(() => (chooser.NoMatchText, Tone.Lost), y: 2, height: 2);
-        Add(prompt, _field, _list, _noMatch, detail);
+        ArrangeDetail();
+        Add(prompt, _field, _list, _noMatch, _detail);
     }
 
     protected override int WidthWanted => 110;
@@ -366,6 +365,7 @@ internal sealed class ChooserView : DialogView
             _field.MoveEnd();
         }
 
+        ArrangeDetail();
         _noMatch.Visible = _chooser.Count == 0;
         _list.Visible = !_noMatch.Visible;
         base.Show();
@@ -377,6 +377,17 @@ internal sealed class ChooserView : DialogView
         if (newIsRunning)
         {
             _field.SetFocus();
+        }
+    }
+
+    private void ArrangeDetail()
+    {
+        if (_detailRows != _chooser.DetailRows)
+        {
+            _detailRows = _chooser.DetailRows;
+            _list.Height = Dim.Fill(_detailRows);
+            _detail.Y = Pos.AnchorEnd(_detailRows);
+            _detail.Height = _detailRows;
         }
     }
 }

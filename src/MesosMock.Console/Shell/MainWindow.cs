@@ -11,17 +11,17 @@ internal sealed class MainWindow : Runnable
     private const int WidthMin = 40;
     private const int HeightMin = 10;
     private const int HeaderRows = 2;
+    private const int EchoRows = 1;
     private const int KeyBarRows = 1;
     private const int NoteRowsMax = 3;
 
     private readonly ConsoleApp _app;
     private readonly Func<Look> _look;
     private readonly Header _header;
-    private readonly SidePanels _panels;
+    private readonly StoryPanel _panel;
     private readonly BoardView _board;
     private readonly Dictionary<ListPane, PaneView> _lists;
     private readonly PanelView _stories;
-    private readonly PanelView _active;
     private readonly LineView _status;
     private readonly LineView _tabs;
     private readonly LineView _keys;
@@ -37,14 +37,15 @@ internal sealed class MainWindow : Runnable
         BorderStyle = LineStyle.None;
         KeyBindings.Clear();
         _header = new Header(app, figures);
-        _panels = new(app, ToneDrawing.Wrap);
+        _panel = new(app, ToneDrawing.Wrap);
         _board = new(app.Deck.Panes.OfType<BoardPane>().Single(), app, look);
         _lists = app.Deck.Panes.OfType<ListPane>()
             .ToDictionary(pane => pane, pane => new PaneView(pane, app, look));
         _stories = new(look, () => app.Run(GlobalKeys.Stories));
-        _active = new(look, () => app.Run(GlobalKeys.ActiveChanges));
         _status = new LineView(
-            look, (_, line) => IsTiny ? WriteSize(line) : StatusLine.Write(app, line));
+            look,
+            (_, line) => IsTiny ? WriteSize(line) : StatusLine.Write(app, line),
+            (_, _) => OpenActiveChanges());
         _tabs = new LineView(
             look, (_, line) => _header.WriteTabs(line), (x, _) => _header.ClickTab(x))
         {
@@ -64,7 +65,7 @@ internal sealed class MainWindow : Runnable
             Visible = false,
         };
         _filter.TextChanged += (_, _) => _app.TypeFilter(_filter.Text);
-        Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _active, _echo, _filter]);
+        Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _echo, _filter]);
     }
 
     private bool IsTiny => Frame.Width < WidthMin || Frame.Height < HeightMin;
@@ -77,9 +78,9 @@ internal sealed class MainWindow : Runnable
         var height = Frame.Height;
         var rowsMax = Math.Clamp(height / 5, 1, NoteRowsMax);
         var rows = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
-        var bodyHeight = Math.Max(0, height - HeaderRows - rows - KeyBarRows);
+        var bodyHeight = Math.Max(0, height - HeaderRows - EchoRows - KeyBarRows);
         var body = new Rectangle(0, HeaderRows, width, bodyHeight);
-        _app.Deck.Arrange(body, _app.Context.View);
+        _app.Deck.Arrange(body, noteRows: rows - EchoRows, _app.Context.View);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
         if (_echoRows != rows)
@@ -112,7 +113,7 @@ internal sealed class MainWindow : Runnable
         _board.Visible = !layout.Board.IsEmpty;
         if (_board.Visible)
         {
-            _board.Show(layout.Board);
+            _board.Show(layout.Board, layout.BoardSize);
         }
 
         foreach (var (pane, view) in _lists)
@@ -125,12 +126,18 @@ internal sealed class MainWindow : Runnable
         }
 
         var stories = _app.KeyOf(GlobalKeys.Stories);
-        var active = _app.KeyOf(GlobalKeys.ActiveChanges);
         _stories.Show(
             layout.Stories,
             $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
-            _panels.WriteStories);
-        _active.Show(layout.ActiveChanges, $"Active ─ {active} ends", _panels.WriteActiveChanges);
+            _panel.Write);
+    }
+
+    private void OpenActiveChanges()
+    {
+        if (_app.Context.View is { ActiveChanges.Count: > 0 })
+        {
+            _app.Run(GlobalKeys.ActiveChanges);
+        }
     }
 
     private bool WriteSize(TextLine line)

@@ -166,13 +166,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             }
 
             var text = value is RatioValue.Share { Value: var share }
-                ? string.Create(CultureInfo.InvariantCulture, $"{NameOf(name)} {share * 100:0.##}%")
+                ? RatioCauses.Describe(name, share, view)
                 : $"{name} {value}";
-            if (view.ServiceRatios.FirstOrDefault(ratio => ratio.Name == name)?.Every is { } every)
-            {
-                text += $" every {DurationText.Format(every)}";
-            }
-
             var reset = KeyValuePair.Create(name, $"{usual}");
             var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
             var temporaries = view.TemporaryRatios.Concat(view.TemporaryAmounts)
@@ -195,12 +190,6 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         var setting = EmulationSettings.Find(name);
         return setting?.Read(configured) ?? current;
     }
-
-    /// <summary>A ratio's name for display: <c>FAILED</c> for <c>task_failed</c>.</summary>
-    private static string NameOf(string ratio) =>
-        ratio.StartsWith("task_", StringComparison.Ordinal)
-            ? ratio["task_".Length..].ToUpperInvariant()
-            : ratio;
 
     private static IEnumerable<ActiveChange> FindClockChanges(ClockState clock)
     {

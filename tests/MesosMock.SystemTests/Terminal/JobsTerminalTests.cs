@@ -20,7 +20,6 @@ public sealed class JobsTerminalTests
             .ReplaceOnce("./my-framework", "python3 jobs.py"));
         await screen.WaitForAsync("expects 3 services back within 2 min");
 
-        await screen.WaitForAsync("V changes what the mock expects, and how long tasks run");
         await screen.PressAsync("V");
         await screen.WaitForAsync("tasks finish after");
         await screen.PressAsync("2", "s", "Enter");

@@ -49,7 +49,7 @@ public sealed class ReplayTerminalTests
         var bug = new SampleBug("if STATE_FILE and os", "if False and os", "restart, fail");
         await using var screen = await TmuxScreen.OpenAsync();
         var framework = await StartAsync(screen, bug.BrokenSource);
-        await screen.WaitForAsync("plays the next check");
+        await screen.WaitForAsync("Break something");
 
         await screen.TypeAsync("Xscheduler-restart");
         await screen.WaitForAsync("process is killed");

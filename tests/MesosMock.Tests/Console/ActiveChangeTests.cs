@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Emulation;
+
 namespace MesosMock.Tests.Console;
 
 /// <summary>One list in the console shows all active failures and changed settings, each with a key
@@ -12,8 +14,8 @@ public sealed class ActiveChangeTests
     [InlineData("offers withhold agent(S0)", "S0 withheld")]
     [InlineData("frameworks no-offers all --for 30s", "no offers to flawed 0:29")]
     [InlineData("fault add update.lost --for 2m", "fault 1 update.lost 1:59")]
-    [InlineData("ratio set task_failed=0.3 for 1m", "FAILED 30% 0:59")]
-    [InlineData("ratio set agent_killed=0.01", "agent_killed 1%")]
+    [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs 0:59")]
+    [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
     [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
     [InlineData("time pause", "‖ paused")]
     [InlineData("time speed 10", "10x")]
@@ -42,6 +44,35 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
+    public void Each_ratio_reads_as_a_cause_and_has_no_colour_of_a_failure()
+    {
+        var ratios = EmulationSettings.All.Where(one => one.Kind == EmulationSettingKind.Share);
+        Assert.NotEmpty(ratios);
+        foreach (var ratio in ratios)
+        {
+            var cluster = new TestCluster(TestCluster.Options(capacity: CapacityMode.Finite));
+
+            cluster.Act($"ratio set {ratio.Name}=0.2");
+
+            var change = Assert.Single(cluster.Cluster.View.ActiveChanges);
+            Assert.Matches("^[a-z]+ing .*20% of ", change.Text);
+            Assert.Equal(Tone.Changing, ActiveChangeText.ToneOf(change));
+        }
+    }
+
+    [Fact]
+    public void What_is_active_stands_once_and_a_click_on_it_opens_its_menu()
+    {
+        var console = new PlayedConsole(200, 50);
+        console.Run.Act("ratio set agent_killed=0.01", 0);
+        Assert.Equal(1, console.Wait(0).Screen.AsSpan().Count("killing 1%"));
+
+        console.Terminal.Click(40, 0);
+
+        Assert.Contains("a letter ends it", console.Screen);
+    }
+
+    [Fact]
     public void A_narrow_console_status_line_shows_how_many_injected_changes_are_active()
     {
         var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter 4");
@@ -65,7 +96,7 @@ public sealed class ActiveChangeTests
         var console = new PlayedConsole();
         console.Run.Act("ratio set task_failed=0.3 for 1m", 20);
 
-        Assert.DoesNotContain("FAILED 30%", console.Wait(0).Press("F a").Screen);
-        Assert.Contains("FAILED 30% 0:40", console.Press("u").Screen);
+        Assert.DoesNotContain("failing 30%", console.Wait(0).Press("F a").Screen);
+        Assert.Contains("failing 30% of jobs 0:40", console.Press("u").Screen);
     }
 }

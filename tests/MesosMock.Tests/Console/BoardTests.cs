@@ -119,25 +119,25 @@ public sealed class BoardTests
 
     [Theory]
     [InlineData(500, "by rack")]
-    [InlineData(10_000, "by rack · a cell is ")]
-    public void Many_agents_are_shown_as_grouped_cells_with_the_faulty_ones_first(
+    [InlineData(10_000, "by rack · 21 in a cell")]
+    public void Many_agents_are_shown_as_cells_in_groups_that_keep_their_order(
         int count, string note)
     {
         AgentGroupOptions RackOf(string name) =>
             new() { Count = count / 2, Attributes = $"rack:{name}" };
         var cluster = new Cluster(new() { Agents = [RackOf("r1"), RackOf("r2")] }, Instant.Epoch);
         cluster.Apply(new Command.Act("agents partition agent(rack=r2) --mode 100"));
-        var console = new HeadlessConsole(80, 24);
+        var console = new HeadlessConsole(90, 24);
         console.Obey(cluster.Apply);
 
         var screen = console.Screen();
 
         Assert.Contains(note, screen);
-        Assert.Matches($@"(?s)rack:r2 100 of {count / 2:N0} away +[▸?]\?\?\?.*rack:r1", screen);
+        Assert.Matches(@"(?s)║ r1[^?]*║ r2 .*\?", screen);
         Assert.Contains("100 agents cut off 1:00", screen);
-        Assert.Contains("cut off 100 of 100 away", console.Press("s").Screen());
-        Assert.Contains("chaos · 100 agents", console.Press("Home", "x").Screen());
-        Assert.Contains("cut off, 0 tasks", console.Press("Esc", "Enter").Screen());
+        Assert.Contains("by state", console.Press("s").Screen());
+        Assert.Contains("chaos · cut off (100 agents)", console.Press("Home", "x").Screen());
+        Assert.Contains("cut off, 0 tasks", console.Press("Esc", "d").Screen());
     }
 
     [Fact]

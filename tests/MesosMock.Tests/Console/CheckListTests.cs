@@ -11,8 +11,8 @@ public sealed class CheckListTests
     private readonly FakeRunner _runner = new();
 
     [Fact]
-    public void The_first_console_screen_suggests_a_grading_check() =>
-        Assert.Contains("X Enter plays the next check, task-failed: A task fails.", Open().Screen);
+    public void The_first_console_screen_has_one_hint_and_proposes_no_check() =>
+        Assert.Matches(@"│ Break something: [^│]*│\n(│ +│\n)+╰", Open().Screen);
 
     [Fact]
     public void The_console_lists_what_each_grading_check_does_or_why_it_does_not_apply()
@@ -239,8 +239,8 @@ public sealed class CheckListTests
         console.Run.Act("agents add", 1);
         Finish(console, CheckState.Pass).Run.Act("agents add", 1);
 
-        var panels = new SidePanels(console.Wait(0).Terminal.App, (text, _) => [text]);
-        var lines = panels.WriteStories(new(200, 40)).Select(line => line.Text).ToArray();
+        var panels = new StoryPanel(console.Wait(0).Terminal.App, (text, _) => [text]);
+        var lines = panels.Write(new(200, 40)).Select(line => line.Text).ToArray();
 
         Assert.Equal(2, lines.Count(line => line.StartsWith('#')));
         Assert.Single(lines, line => line.Contains("check task-failed, pass"));

@@ -295,7 +295,7 @@ public sealed class ConsoleAppTests
 
         console.App.Context.BeginRun(7);
 
-        Assert.Contains("seed 7", console.Screen());
+        Assert.Contains("seed 7", console.Press("?").Screen());
         Assert.Equal("undo", console.App.Context.UndoLine);
         Assert.Null(console.App.Context.LastAction);
     }

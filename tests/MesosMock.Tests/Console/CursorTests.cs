@@ -63,7 +63,7 @@ public sealed class CursorTests
     [Theory]
     [InlineData("rack:r1", "rack:r2", "c Enter", "agents partition agent(rack=r1)")]
     [InlineData("row:a", "row:b", "x k y", "agents kill agent(attr.row=a)")]
-    [InlineData("", "rack:right", "c Enter", "agents partition agent(S0,S1,")]
+    [InlineData("", "rack:right", "Down c Enter", "agents partition agent(S0,S1,")]
     public void An_action_on_an_agent_group_in_the_console_uses_its_shared_attributes(
         string first, string second, string keys, string line)
     {

@@ -6,8 +6,8 @@ namespace MesosMock.Tests.Console;
 public sealed class DashboardTests
 {
     [Theory]
-    [InlineData(120, 35, "What followed|Active")]
-    [InlineData(200, 50, "1 Board|What followed|Active")]
+    [InlineData(120, 35, "What followed")]
+    [InlineData(200, 50, "1 Board|What followed")]
     public void Panes_keep_their_places_when_the_focus_moves(int width, int height, string titles)
     {
         var console = With(width, height);

@@ -10,7 +10,6 @@ public sealed class ExpectationFormTests
     {
         var console = new PlayedConsole();
         Assert.Contains("expects 3 services back within 2 min", console.Screen);
-        Assert.Contains("V changes what the mock expects", console.Screen);
 
         console.Press("V");
 
@@ -70,7 +69,7 @@ public sealed class ExpectationFormTests
     public void The_key_is_offered_if_a_ratio_can_hit_nothing()
     {
         const string Hint = "V lets the tasks finish";
-        var console = new PlayedConsole();
+        var console = new PlayedConsole(width: 120);
 
         console.Run.Act("ratio set task_failed=0.5", 2);
         var before = console.Wait(0).Screen;
@@ -78,6 +77,6 @@ public sealed class ExpectationFormTests
 
         Assert.Contains(Hint, before);
         Assert.DoesNotContain(Hint, after);
-        Assert.Contains("FAILED", after);
+        Assert.Matches("jobs: [1-9]", after);
     }
 }

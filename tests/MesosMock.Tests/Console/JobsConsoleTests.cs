@@ -51,11 +51,11 @@ public sealed class JobsConsoleTests
     [Fact]
     public void The_line_does_not_cost_the_agents_their_cards()
     {
-        var screen = LoseJob(Start(Dropping, agents: 8)).Screen;
+        var screen = LoseJob(Start(Dropping, agents: 5)).Screen;
 
         Assert.Matches(OneLost, screen);
         Assert.Contains("expects jobs to go on", screen);
-        Assert.Contains("╭ S7", screen);
+        Assert.Contains("╭ S4", screen);
     }
 
     [Fact]

@@ -76,7 +76,7 @@ public sealed class LiveDemoTests
     public void A_failure_ratio_set_with_the_R_key_stays_periodic_after_it_is_edited()
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
-        Assert.Contains("FAILED 30% every 10s", console.Screen);
+        Assert.Contains("failing 30% of jobs, and of services every 10s", console.Screen);
         Assert.Contains("3 failures, 3 mended", console.Screen);
 
         console.Press("6 Right");

@@ -39,10 +39,6 @@ public sealed class ReadableScreenTests
         Assert.Matches(@"x more .* d describe .*\? help$", bar);
     }
 
-    [Fact]
-    public void The_console_status_line_says_which_injected_failure_the_F_key_ends() =>
-        Assert.Contains("F ends the outage", new PlayedConsole().Press("c").Screen);
-
     [Theory]
     [InlineData("4 d", "Name: {10}web-1.*State: {9}RUNNING.*Resources: {5}cpus.*Events:")]
     [InlineData("7 d", "Event: {9}UPDATE.*Tasks: {9}web-2.*Events:.*ACKNOWLEDGE")]

@@ -35,8 +35,8 @@ public sealed class ShortVerdictTests
             console.Run.Act("agents add 1", 0);
         }
 
-        var panels = new SidePanels(console.Wait(0).Terminal.App, ToneDrawing.Wrap);
-        var text = string.Join('\n', panels.WriteStories(new(50, height)));
+        var panels = new StoryPanel(console.Wait(0).Terminal.App, ToneDrawing.Wrap);
+        var text = string.Join('\n', panels.Write(new(50, height)));
 
         Assert.Matches(@"#\d+ +✖ fail: 3 tasks still missing:(\s+work-\d,?){3}", text);
     }

@@ -48,6 +48,14 @@ internal static class ChaosMenus
 
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
 
+    /// <summary>Names one target or a group, and counts others.</summary>
+    public static string Describe(string noun, IReadOnlyList<TargetKey> ids) => ids switch
+    {
+        TargetGroup { Group.Name: var name } => GroupNames.WithCount(name, ids.Count, noun),
+        [var only] => $"{noun} {ShortNames.Of(only.Id)}",
+        _ => $"{ids.Count:N0} {noun}s",
+    };
+
     public static ChaosRequest RequestOf(
         string action, string kind, IReadOnlyList<TargetKey> ids, string arguments = "") =>
         new(ActionCatalogue.Infos.Single(info => info.Name == action), kind, ids, arguments);
@@ -313,9 +321,6 @@ internal static class ChaosMenus
         return string.Join(' ', words);
     }
 
-    private static string Describe(string noun, IReadOnlyList<TargetKey> ids) =>
-        ids.Count == 1 ? $"{noun} {ShortNames.Of(ids[0].Id)}" : $"{ids.Count:N0} {noun}s";
-
     private static string Note(IReadOnlyList<TargetKey> ids) => ids.Count > 1
         ? "asks once · Shift+letter: form"
         : "acts at once · Shift+letter: form";
@@ -339,9 +344,9 @@ internal sealed record ChaosRequest(
     {
         get
         {
-            if (Targets.Count == 1)
+            if (Targets is TargetGroup or { Count: 1 })
             {
-                return $"on {Kind} {ShortNames.Of(Targets[0].Id)}";
+                return $"on {ChaosMenus.Describe(Kind, Targets)}";
             }
 
             var names = Targets.Take(NamesMax).Select(key => ShortNames.Of(key.Id));
@@ -361,9 +366,9 @@ internal sealed record ChaosRequest(
     /// named.</summary>
     public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets)
     {
-        if (targets is TargetGroup group)
+        if (targets is TargetGroup { Group.Condition: { } condition })
         {
-            return $"{kind}({group.Condition})";
+            return $"{kind}({condition})";
         }
 
         var idsByFramework = targets.GroupBy(target => target.Framework, target => target.Id);

@@ -10,6 +10,8 @@ internal abstract class Chooser : ListDialog
     /// <summary>Full text of the selected row, which may be cut in the list.</summary>
     public abstract string Detail { get; }
 
+    public virtual int DetailRows => 2;
+
     /// <summary>The text shown instead of an empty list.</summary>
     public virtual string NoMatchText => string.IsNullOrWhiteSpace(Text)
         ? ""

@@ -47,6 +47,9 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         }
     }
 
+    // The overview needs the second row at 80x24.
+    public override int DetailRows => ShowsOverview ? 1 : base.DetailRows;
+
     public override int Count => ShowsOverview ? overview.Count + 1 : _found.Count;
 
     public override string NoMatchText =>
@@ -75,7 +78,11 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             .. Section("RARELY NEEDED", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
             new("signs", string.Join("  ", signs)),
         ];
-        var help = new Help($"help · {pane.Label}", lines, new KeyOverview(app))
+
+        // A bug report needs the seed, and the status line may have no room for the address.
+        string[] facts = ["help", pane.Label, $"seed {context.Facts.Seed}", context.Sources.Url];
+        var title = string.Join(" · ", facts.Where(fact => fact.Length > 0));
+        var help = new Help(title, lines, new KeyOverview(app))
         {
             // With the classic keymap, open the help's full list, since only that can show the
             // several meanings of a key.

@@ -76,13 +76,6 @@ internal static class ExpectationKeys
             : null;
     }
 
-    /// <returns>Null once there has been a failure.</returns>
-    public static ToneText? SuggestAtStart(ConsoleContext context) =>
-        CanChange(context) && context.View?.Stories.Any(story => story.HasFailure) == false
-            ? SchedulerKeys.Hint(
-                context, (Name, "changes what the mock expects, and how long tasks run"))
-            : null;
-
     private static ToneText HintWithReplay(string text, ConsoleContext context)
     {
         var line = new TextLine().Add(SchedulerKeys.Hint(context, (Name, text)));

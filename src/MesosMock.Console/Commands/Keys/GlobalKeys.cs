@@ -42,7 +42,7 @@ internal static class GlobalKeys
         new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
-        new(Trial, "X", "", "lists checks to play, with their verdicts", ChecksDialog.Open),
+        new(Trial, "X", "checks", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),
         new("panic", "!", "", "heals all but drains, deactivations and ratios for jobs", HealAll),

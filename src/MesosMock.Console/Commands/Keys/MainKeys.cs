@@ -44,6 +44,8 @@ internal static class MainKeys
         new("s", "sort or group", ["sort", "group-by"], $"nothing to sort here; {InLists}"),
         new("y", "copy the row", ["copy"], $"nothing to copy here; {InLists}"),
         new("w", "write to a file", ["write"], $"nothing to write here; {InLists}"),
+        new("n", "next trouble or match", ["next-trouble", "next-match"],
+            "nothing to go to here; {1} has the agents in trouble"),
         new("z", "zoom", ["zoom"]),
         new("V", "what is expected", [ExpectationKeys.Name]),
     ]);

@@ -2,23 +2,13 @@ using System.Drawing;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws each agent as a card with its tasks and its offers.</summary>
-/// <param name="picture">The picture to draw on.</param>
-/// <param name="data">The cluster.</param>
-/// <param name="kept">The task under the cursor, which stays although it may have ended.</param>
-internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView? kept)
+/// <summary>Draws an agent as a card with its tasks and its offers.</summary>
+internal sealed class AgentCards(BoardPicture picture, ClusterView view)
 {
     private const int BarWidthMax = 20;
-    private const int WidthMin = 15;
-    private const int HeightMin = 5;
-
-    // The preferred size of a card.
-    private const double GoodWidth = 26;
-    private const double GoodHeight = 9;
 
     // From these sizes on, a card has room for more than the names of its tasks.
     private const int WordsWidth = 24;
-    private const int LoadHeight = 7;
     private const int AttributesHeight = 10;
     private const int MemoryHeight = 12;
 
@@ -26,109 +16,55 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
     private static readonly FrameSigns DeadFrame = new(('╔', '╗'), ('╚', '╝'), '═', '║');
     private static readonly FrameSigns CutFrame = new(('┌', '┐'), ('└', '┘'), '╌', '╎');
 
-    /// <summary>The number of cards in a row; null if they do not all fit. The number does not
-    /// depend on tasks, so that cards keep their positions.</summary>
-    public static int? FindColumns(int count, Size room)
+    public void Draw(BoardAgent agent, Rectangle card)
     {
-        int? best = null;
-        var bestScale = double.MinValue;
-        var columnsMax = Math.Min(count, room.Width / WidthMin);
-        for (var columns = 1; columns <= columnsMax; columns++)
-        {
-            var size = SizeOf(count, columns, room);
-            var scale = Math.Min(size.Width / GoodWidth, size.Height / GoodHeight);
-            if (size.Height >= HeightMin && scale > bestScale)
-            {
-                best = columns;
-                bestScale = scale;
-            }
-        }
-
-        return best;
-    }
-
-    public static bool Fit(int count, int columns, Size room) =>
-        SizeOf(count, columns, room).Height >= HeightMin;
-
-    public void Draw(int columns, Rectangle area)
-    {
-        var size = SizeOf(data.Agents.Count, columns, area.Size);
-        foreach (var (place, agent) in data.Agents.Index())
-        {
-            var (row, column) = Math.DivRem(place, columns);
-            var left = area.Width * column / columns;
-            var right = area.Width * (column + 1) / columns;
-            var top = area.Y + (row * size.Height);
-            var card = new Rectangle(area.X + left, top, right - left, size.Height);
-
-            // Row 0 of the board holds the frameworks.
-            DrawCard(agent, card, row + 1);
-        }
-    }
-
-    private static Size SizeOf(int count, int columns, Size room)
-    {
-        var rows = (count + columns - 1) / columns;
-        return new Size(room.Width / columns, room.Height / rows);
-    }
-
-    private void DrawCard(AgentView agent, Rectangle card, int row)
-    {
-        var condition = agent.Condition;
         var inner = Rectangle.Inflate(card, -1, -1);
-        BoardSpot SpotAt(int y, BoardKind kind, TargetKey task = default) =>
-            new(new BoardTarget(kind, agent.Id.Value, task), inner.X, y, inner.Width, row);
-
-        DrawFrame(condition, card);
-        DrawTitle(agent, SpotAt(card.Y, BoardKind.Agent));
-        var stateRows = DrawState(agent, inner, card.Height);
-        var top = inner.Y + stateRows;
-        var hasOutage = condition >= AgentCondition.Restarting;
-        var hasOfferRow = !hasOutage || agent.Offers.Count > 0;
-        var bottom = hasOfferRow ? inner.Bottom - 1 : inner.Bottom;
-        if (bottom - top > 1 && data.FindOfferNote(agent)?.RefusedTask is { } refused)
+        DrawFrame(agent.View.Condition, card);
+        DrawTitle(agent.View, new(BoardTarget.Of(agent), inner.X, card.Y, inner.Width, card));
+        var top = inner.Y + DrawState(agent.View, inner, card.Height);
+        var bottom = agent.MayHaveOffers ? inner.Bottom - 1 : inner.Bottom;
+        if (agent.OfferNote?.RefusedTask is { } refused)
         {
             bottom--;
             var text = ToneText.Of(Tone.Failed, $" ✖ refused {refused}");
             picture.Put(inner.X, bottom, inner.Width, text, RowLook.Alarm);
         }
 
-        var rows = bottom - top;
+        DrawTasks(agent, inner with { Y = top, Height = bottom - top }, card);
+        if (agent.MayHaveOffers)
+        {
+            var offers = BoardTarget.Of(agent, BoardKind.Offers);
+            var spot = new BoardSpot(offers, inner.X, inner.Bottom - 1, inner.Width, card);
+            picture.Put(spot, OffersOf(agent, inner.Width));
+        }
+    }
 
-        var all = WithKept(data.TasksOf(agent), agent);
-        var shown = Choose(all, rows);
-        var taskRows = new CardTaskRows(picture, data.View, shown, inner.Width);
+    private void DrawTasks(BoardAgent agent, Rectangle area, Rectangle card)
+    {
+        var condition = agent.View.Condition;
+        var choice = new TaskChoice(agent, picture.FindSelectedTask(agent), scrolls: true);
+        var shown = choice.Take(area.Height);
+        var rows = new CardTaskRows(picture, view, shown, area.Width);
         foreach (var (place, task) in shown.Index())
         {
-            taskRows.Draw(task, agent, SpotAt(top + place, BoardKind.Task, TaskRows.KeyOf(task)));
+            var target = BoardTarget.Of(agent, task);
+            rows.Draw(task, agent.View, new(target, area.X, area.Y + place, area.Width, card));
         }
 
-        for (var y = top + shown.Count; y < bottom; y++)
+        for (var y = area.Y + shown.Length; y < area.Bottom; y++)
         {
-            DrawGap(condition, inner with { Y = y });
+            DrawGap(condition, area with { Y = y });
         }
 
-        if (all.Count == 0 && rows > 0 && condition == AgentCondition.Well)
+        var hidden = choice.Total - shown.Length;
+        if (hidden > 0)
         {
-            picture.Put(inner.X + 1, top, Tone.Dim, "no task");
+            var tone = choice.ToneOfRest(shown.Length);
+            picture.Put(area.X + 1, card.Bottom - 1, tone, $" +{hidden:N0} more ");
         }
-
-        if (hasOfferRow)
+        else if (shown.Length == 0 && condition == AgentCondition.Well)
         {
-            picture.Put(SpotAt(inner.Bottom - 1, BoardKind.Offers), OffersOf(agent, inner.Width));
-        }
-
-        var beyondLimit = Math.Max(0, agent.Tasks.Count - BoardData.TasksMax);
-        var unlisted = agent.UnknownTaskCount - agent.UnknownTasks.Count;
-        var hidden = all.Count - shown.Count + beyondLimit + unlisted;
-        if (hidden > 0 && inner.Bottom < picture.Size.Height)
-        {
-            picture.Put(inner.X + 1, inner.Bottom, Tone.Dim, $" +{hidden:N0} more ");
-        }
-        else if (hidden > 0)
-        {
-            var count = $" +{hidden:N0} ";
-            picture.Put(inner.Right - count.Length, card.Y, Tone.Dim, count);
+            picture.Put(area.X + 1, area.Y, Tone.Dim, "no task");
         }
     }
 
@@ -173,7 +109,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         if (condition != AgentCondition.Well)
         {
             var name = AgentConditions.WordOf(condition).ToUpperInvariant();
-            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, data.View.Now);
+            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, view.Now);
             var state = $"{name} {countdown}".TrimEnd();
             var withSign = $"{ActiveChangeText.SignOf(condition)} {state}";
             var words = withSign.Length <= inner.Width ? withSign : state;
@@ -188,15 +124,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
             return 1;
         }
 
-        if (height < LoadHeight)
-        {
-            return 0;
-        }
-
-        List<ToneText> rows = [LoadOf(AgentLoad.OfCpus(agent, data.View), "cpu", inner.Width)];
+        List<ToneText> rows = [LoadOf(AgentLoad.OfCpus(agent, view), "cpu", inner.Width)];
         if (height >= MemoryHeight)
         {
-            rows.Add(LoadOf(AgentLoad.OfMemory(agent, data.View), "GB", inner.Width));
+            rows.Add(LoadOf(AgentLoad.OfMemory(agent, view), "GB", inner.Width));
         }
 
         var attributes = AgentFacts.AttributesOf(agent);
@@ -222,11 +153,11 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         var barWidth = Math.Min(BarWidthMax, width - "  10.5/16 cpu".Length);
         if (load.Taken > 0)
         {
-            var free = $" {TextOf(load.Free)} {unit} free";
+            var free = $" {AgentLoad.TextOf(load.Free)} {unit} free";
             barWidth = Math.Min(barWidth, width - free.Length - 1);
             if (barWidth >= BarWidthMin)
             {
-                load.WriteBar(line.Add(' '), barWidth, usedSymbol: '■');
+                load.WriteUse(line.Add(' '), barWidth);
             }
 
             return line.Add(Tone.Lost, free).Finish();
@@ -234,14 +165,10 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         if (barWidth >= BarWidthMin)
         {
-            // Any resource usage above 0 fills at least one cell of the bar.
-            var share = load.UsedShare > 0 ? Math.Max(load.UsedShare, 1.0 / barWidth) : 0;
-            line.Add(' ').AddHeatBar(barWidth, share);
+            load.WriteUse(line.Add(' '), barWidth);
         }
 
-        return line.Add(Tone.Dim, $" {TextOf(load.Used)}/{load.Total:0.#} {unit}").Finish();
-
-        static string TextOf(double amount) => amount < 1 ? $"{amount:0.##}" : $"{amount:0.#}";
+        return line.Add(Tone.Dim, $" {load.UseText} {unit}").Finish();
     }
 
     /// <summary>Fills an empty row of a lost agent's card, so that the agent stands out.</summary>
@@ -258,51 +185,14 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
         }
     }
 
-    private IReadOnlyList<TaskView> WithKept(IReadOnlyList<TaskView> tasks, AgentView agent)
-    {
-        if (kept is null || kept.AgentId != agent.Id)
-        {
-            return tasks;
-        }
-
-        if (tasks.Any(task => TaskRows.KeyOf(task) == TaskRows.KeyOf(kept)))
-        {
-            return tasks;
-        }
-
-        return tasks.Append(kept)
-            .OrderBy(task => task.LaunchedAt)
-            .ThenBy(task => task.Id.Value, StringComparer.Ordinal)
-            .ToList();
-    }
-
-    /// <summary>The tasks that fit on an agent's card: those around the cursor, or else those with
-    /// problems first.</summary>
-    private List<TaskView> Choose(IReadOnlyList<TaskView> tasks, int rows)
-    {
-        var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == picture.Cursor.Task);
-        var hasCursor = place < tasks.Count;
-        if (hasCursor)
-        {
-            var firstMax = Math.Max(0, tasks.Count - rows);
-            var first = Math.Clamp(place - (rows / 2), 0, firstMax);
-            return [.. tasks.Skip(first).Take(rows)];
-        }
-
-        var problems = tasks.Index().Where(task => BoardData.IsProblem(task.Item));
-        var others = tasks.Index().Where(task => !BoardData.IsProblem(task.Item));
-        var chosen = problems.Concat(others).Take(rows);
-        return [.. chosen.OrderBy(task => task.Index).Select(task => task.Item)];
-    }
-
-    private TextLine OffersOf(AgentView agent, int width)
+    private TextLine OffersOf(BoardAgent agent, int width)
     {
         var line = new TextLine();
-        var offers = agent.Offers;
+        var offers = agent.View.Offers;
         if (offers.Count == 0)
         {
             // The cursor's column takes one character.
-            var reasons = data.FindOfferNote(agent)?.Reasons ?? [];
+            var reasons = agent.OfferNote?.Reasons ?? [];
             var shortest = reasons.Count > 0 ? reasons[^1] : "no offer";
             var reason = reasons.FirstOrDefault(text => text.Length < width, shortest);
             return line.Add(Tone.Dim, reason);
@@ -318,7 +208,7 @@ internal sealed class AgentCards(BoardPicture picture, BoardData data, TaskView?
 
         if (offers.Count == 1 && isWide)
         {
-            var framework = data.View.FindFramework(offers[0].FrameworkId);
+            var framework = view.FindFramework(offers[0].FrameworkId);
             line.Add(Tone.Dim, " to ").Add(framework?.Info.Name);
         }
 

@@ -1,10 +1,12 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>The agents of a snapshot, grouped by an attribute, zone or state. Problems come first,
-/// both among the groups and within each group.</summary>
-internal sealed class BoardGroups
+/// <summary>Divides agents into groups: by an attribute or zone, by state, or into ranges of
+/// ids.</summary>
+internal static class BoardGroups
 {
-    private const string ByState = "state";
+    public const string ByState = "state";
+
+    private const string Others = "others";
 
     // An attribute with more values than this is used for grouping only on request.
     private const int GroupsMax = 12;
@@ -12,141 +14,162 @@ internal sealed class BoardGroups
     // The attributes offered for grouping come from a sample of this many agents.
     private const int SampleSize = 200;
 
-    private readonly BoardGroup[] _groups;
-    private (int Count, BoardGroup[] Groups) _shown = (0, []);
-
-    /// <param name="data">The cluster.</param>
-    /// <param name="key">One of <see cref="KeysOf"/>.</param>
-    public BoardGroups(BoardData data, string key)
+    /// <summary>What agents can be grouped by, the most useful first.</summary>
+    public static IReadOnlyList<string> KeysOf(IReadOnlyList<BoardAgent> agents)
     {
-        Data = data;
-        Key = key;
-        _groups =
-        [
-            .. data.Agents.GroupBy(agent => ValueOf(agent, key))
-                .Select(CreateGroup)
-                .OrderByDescending(group => RankOf(group.Agents[0]))
-                .ThenBy(group => group.Name.Length) // r2 before r10
-                .ThenBy(group => group.Name, StringComparer.Ordinal),
-        ];
+        var sample = SampleOf(agents);
+        var attributes = sample.SelectMany(agent => AgentFacts.PairsOf(agent.View))
+            .Select(pair => pair.Key)
+            .Distinct()
+            .OrderByDescending(key => HasFewValues(key, sample));
+        return [.. attributes.Union([ByState])];
     }
 
-    public BoardData Data { get; }
-
-    public string Key { get; }
-
-    /// <summary>The properties, such as attributes, that agents can be grouped by, the most useful
-    /// first.</summary>
-    public static IReadOnlyList<string> KeysOf(BoardData data)
+    /// <summary>The attribute that groups agents without a request; null for none.</summary>
+    public static string? FindUsualKey(IReadOnlyList<BoardAgent> agents)
     {
-        // The sampling stride is odd, so that the sample has both values of an attribute that
-        // alternates.
-        var step = data.Agents.Count / SampleSize;
+        var key = KeysOf(agents)[0];
+        return key != ByState && HasFewValues(key, SampleOf(agents)) ? key : null;
+    }
+
+    /// <summary>The groups in the order of their names.</summary>
+    public static BoardGroup[] ByKey(IReadOnlyList<BoardAgent> agents, string key) =>
+    [
+        .. agents.GroupBy(agent => FindValue(agent, key))
+            .OrderBy(group => group.Key is null)
+            .ThenBy(group => group.Key?.TrimEnd("0123456789".ToCharArray()), StringComparer.Ordinal)
+            .ThenBy(group => group.Key?.Length) // r2 before r10
+            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .Select(group => CreateGroup(key, group.Key, [.. group])),
+    ];
+
+    /// <summary>At most a number of ranges of a round length.</summary>
+    public static BoardGroup[] ByRanges(IReadOnlyList<BoardAgent> agents, int count)
+    {
+        var shortest = Rounding.DivideUp(agents.Count, count);
+        var step = shortest switch
+        {
+            <= 10 => 1,
+            <= 200 => 10,
+            _ => 50,
+        };
+        var length = Rounding.DivideUp(shortest, step) * step;
+        return [.. agents.Chunk(length).Select(CreateRange)];
+    }
+
+    /// <summary>At most a number of groups; the last one then stands for all further ones.
+    /// </summary>
+    public static BoardGroup[] Limit(BoardGroup[] groups, int count)
+    {
+        if (groups.Length <= count)
+        {
+            return groups;
+        }
+
+        var others = groups.Skip(count - 1).SelectMany(group => group.Agents);
+        var rest = new BoardGroup(Others, Others, [.. others]) { IsRest = true };
+        return [.. groups.Take(count - 1), rest];
+    }
+
+    /// <returns>Null if the agent lacks the attribute.</returns>
+    public static string? FindValue(BoardAgent agent, string key) => key == ByState
+        ? AgentConditions.WordOf(agent.View.Condition)
+        : Array.Find(AgentFacts.PairsOf(agent.View), pair => pair.Key == key).Value;
+
+    private static BoardAgent[] SampleOf(IReadOnlyList<BoardAgent> agents)
+    {
+        // The stride is odd, so that the sample has both values of an attribute that alternates.
+        var step = agents.Count / SampleSize;
         if (int.IsEvenInteger(step))
         {
             step++;
         }
 
-        AgentView[] sample = [.. data.Agents.Where((_, place) => place % step == 0)];
-        var attributes = sample.SelectMany(AgentFacts.PairsOf).Select(pair => pair.Key).Distinct();
-        return [.. attributes.Append(ByState).OrderBy(key => OrderOf(key, sample))];
+        return [.. agents.Where((_, place) => place % step == 0)];
     }
 
-    /// <summary>Limits the number of agent groups on the board; the last group then stands for all
-    /// the remaining ones.</summary>
-    public IReadOnlyList<BoardGroup> Limit(int count)
+    private static bool HasFewValues(string key, BoardAgent[] sample)
     {
-        if (_shown.Count != count)
+        var values = sample.Select(agent => FindValue(agent, key)).Distinct().Count();
+        return values is > 1 and <= GroupsMax && values < sample.Length;
+    }
+
+    private static BoardGroup CreateGroup(string key, string? value, BoardAgent[] agents)
+    {
+        if (value is null)
         {
-            _shown = (count, MergeBeyond(count));
+            return new($"no {key}", "none", agents);
         }
 
-        return _shown.Groups;
+        return key == ByState
+            ? new(value, value, agents)
+            : new($"{key} {value}", value, agents) { Attribute = new(key, value) };
     }
 
-    /// <summary>A group as it was last shown; null if there is none of that name.</summary>
-    public BoardGroup? Find(string name) => Array.Find(_shown.Groups, group => group.Name == name);
-
-    /// <summary>The condition that selects a group's agents and no others, such as <c>rack=r2</c>;
-    /// null if there is none, as for agents without the attribute.</summary>
-    public string? FindCondition(IReadOnlyList<AgentView> agents)
+    private static BoardGroup CreateRange(BoardAgent[] agents)
     {
-        if (Key == ByState || agents is not [var first, ..])
-        {
-            return null;
-        }
-
-        var name = Key == "rack" ? Key : ChaosRequest.Quote($"attr.{Key}");
-        var condition = $"{name}={ChaosRequest.Quote(ValueOf(first, Key))}";
-        if (!Selector.TryParse($"agent({condition})", out var selector, out _) || selector is null)
-        {
-            return null;
-        }
-
-        var matches = Data.Agents.Where(agent => selector.IsFor(agent, Data.View)).ToHashSet();
-        return matches.SetEquals(agents) ? condition : null;
-    }
-
-    /// <summary>Orders the ways to group agents: attributes with few distinct values first, then
-    /// the agent's state, then the rest.</summary>
-    private static int OrderOf(string key, AgentView[] sample)
-    {
-        if (key == ByState)
-        {
-            return 1;
-        }
-
-        var values = sample.Select(agent => ValueOf(agent, key)).Distinct().Count();
-        var hasFewValues = values is > 1 and <= GroupsMax;
-        return hasFewValues ? 0 : 2;
-    }
-
-    private static string ValueOf(AgentView agent, string key)
-    {
-        if (key == ByState)
-        {
-            return AgentConditions.WordOf(agent.Condition);
-        }
-
-        var attribute = Array.Find(AgentFacts.PairsOf(agent), pair => pair.Key == key);
-        return attribute.Value ?? "none";
-    }
-
-    private BoardGroup CreateGroup(IGrouping<string, AgentView> agents)
-    {
-        var name = Key == ByState ? agents.Key : $"{Key}:{agents.Key}";
-        return new BoardGroup(name, Sort(agents));
-    }
-
-    private BoardGroup[] MergeBeyond(int count)
-    {
-        if (_groups.Length <= count)
-        {
-            return _groups;
-        }
-
-        var others = _groups.Skip(count - 1).SelectMany(group => group.Agents);
-        return [.. _groups.Take(count - 1), new BoardGroup("others", Sort(others))];
-    }
-
-    private AgentView[] Sort(IEnumerable<AgentView> agents)
-    {
-        // There are few severity ranks, so sorting the ranks is cheaper than sorting all agents.
-        var worstFirst = agents.GroupBy(RankOf).OrderByDescending(sameRank => sameRank.Key);
-        return [.. worstFirst.SelectMany(sameRank => sameRank)];
-    }
-
-    private int RankOf(AgentView agent)
-    {
-        // An agent's condition counts most for its rank, and a lost task breaks a tie.
-        var rank = 2 * (int)agent.Condition;
-        var hasLostTask = Data.Ended.Count > 0 && Data.Ended[agent.Id].Any(BoardData.IsProblem);
-        return hasLostTask ? rank + 1 : rank;
+        var first = agents[0].FirstName;
+        return new(GroupNames.OfRange(first, agents[^1].FirstName), first, agents);
     }
 }
 
-/// <summary>A group of agents on the board that share a property; never empty.</summary>
-internal sealed record BoardGroup(string Name, IReadOnlyList<AgentView> Agents)
+/// <summary>Agents that stand together on the board; never none.</summary>
+/// <param name="Name">The name in sentences, such as <c>rack r5</c>.</param>
+/// <param name="Label">The name beside the agents, such as <c>r5</c>.</param>
+/// <param name="Agents">The agents, in the order of their places.</param>
+internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents)
 {
-    public int Away { get; } = Agents.Count(agent => agent.Condition >= AgentCondition.Awaited);
+    /// <summary>The attribute that makes an agent a member; null for another group.</summary>
+    public KeyValuePair<string, string>? Attribute { get; init; }
+
+    /// <summary>Whether the group stands for the groups that have no room of their own.</summary>
+    public bool IsRest { get; init; }
+
+    /// <summary>The members that an action can hit.</summary>
+    public AgentView[] Targets =>
+    [
+        .. Agents.Select(agent => agent.View).Where(agent => agent.Status != AgentStatus.Removed),
+    ];
+
+    /// <summary>The name with the number of members, such as <c>rack r5 (40 agents)</c>.</summary>
+    public string Title => GroupNames.WithCount(Name, Targets.Length, "agent");
+
+    /// <summary>The members among some agents. A new agent with the attribute is one.</summary>
+    public BoardAgent[] FindAmong(IEnumerable<BoardAgent> agents)
+    {
+        if (Attribute is { } attribute)
+        {
+            return [.. agents.Where(
+                agent => BoardGroups.FindValue(agent, attribute.Key) == attribute.Value)];
+        }
+
+        return [.. agents.Intersect(Agents)];
+    }
+
+    /// <summary>The condition that selects the members and no others, such as <c>rack=r2</c>; null
+    /// if there is none.</summary>
+    public string? FindCondition(ClusterView view)
+    {
+        if (Attribute is not { } attribute)
+        {
+            return null;
+        }
+
+        // A selector takes the zone of an agent without a rack for its rack.
+        var named = ChaosRequest.Quote($"attr.{attribute.Key}");
+        string[] fields = attribute.Key is "rack" or "zone" ? ["rack", named] : [named];
+        return fields.Select(name => $"{name}={ChaosRequest.Quote(attribute.Value)}")
+            .FirstOrDefault(condition => SelectsMembers(condition, view));
+    }
+
+    private bool SelectsMembers(string condition, ClusterView view)
+    {
+        if (!Selector.TryParse($"agent({condition})", out var selector, out _) || selector is null)
+        {
+            return false;
+        }
+
+        var matches = view.ListedAgents.Where(agent => selector.IsFor(agent, view));
+        return matches.ToHashSet().SetEquals(Targets);
+    }
 }

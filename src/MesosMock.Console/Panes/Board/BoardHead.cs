@@ -1,11 +1,15 @@
+using System.Drawing;
+using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>Draws the top of the board: frameworks, ratios, running tasks over time, jobs and
-/// masters.</summary>
+/// <summary>Draws the top of the board: frameworks, running tasks over time, jobs and masters.
+/// </summary>
 internal sealed class BoardHead(ConsoleSources sources)
 {
+    private const string Separator = "· ";
+    private const int Rows = 2;
     private const int GraphWidth = 30;
     private const int GraphRoomMin = 116;
 
@@ -22,98 +26,151 @@ internal sealed class BoardHead(ConsoleSources sources)
         if (!hasJustCounted)
         {
             _lastCountedAt = sources.Time.GetTimestamp();
-            _running.Add(BoardData.CountRunning(view));
+            _running.Add(CountRunning(view));
         }
     }
 
-    /// <returns>The number of rows drawn.</returns>
+    /// <summary>The running tasks, whether or not a master knows them.</summary>
+    public static int CountRunning(ClusterView view) =>
+        view.Frameworks.Sum(framework => framework.RunningTasks) + view.UnknownTaskCount;
+
+    /// <returns>The number of rows. No failure changes it, so that the agents keep their places.
+    /// </returns>
     public int Draw(BoardPicture picture, ClusterView view)
     {
-        var right = new TextLine();
-        foreach (var ratio in ActiveChangeText.RatiosOnBoard(view))
+        var end = DrawGraph(picture, view);
+        var x = DrawFrameworks(picture, view, end);
+        var unknown = DescribeUnknown(view);
+        if (unknown is not null)
         {
-            right.In(Tone.Failed, RowLook.Alarm)
-                .Add($" {ActiveChangeText.LineOf(ratio, view.Now)} ").Add(Tone.Text, " ");
+            picture.Put(x + 1, 0, end - x - 1, ToneText.Of(Tone.Dim, unknown));
         }
 
+        var expectation = DescribeExpectation(view);
+        var isAlone = view.Frameworks.Count == 1 && unknown is null;
+        if (isAlone && expectation is not null && x + Separator.Length + expectation.Length < end)
+        {
+            picture.Put(x, 0, Tone.Text, Separator + expectation);
+            expectation = null;
+        }
+
+        DrawSecondRow(picture, view.Tested?.Jobs, expectation);
+        if (view.Master.All.Count <= 1)
+        {
+            return Rows;
+        }
+
+        DrawMasters(picture, view, Rows);
+        return Rows + 1;
+    }
+
+    /// <returns>The column at which the frameworks must end.</returns>
+    private int DrawGraph(BoardPicture picture, ClusterView view)
+    {
         var hasFramework = view.Frameworks.Count > 0 || view.UnknownFrameworks.Count > 0;
-        if (picture.Size.Width >= GraphRoomMin && hasFramework)
+        if (picture.Size.Width < GraphRoomMin || !hasFramework)
         {
-            var isBraille = sources.Theme.Symbols == GraphSymbols.Braille;
-            var seconds = isBraille ? 2 * GraphWidth : GraphWidth;
-            right.Add(Tone.Dim, $"0-{_running.Max:N0} running, {seconds} s ");
-            right.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
+            return picture.Size.Width - 1;
         }
 
-        // The framework names end where the right-aligned figures of the board's top row begin, and
-        // keep at least a third of the row.
-        var end = Math.Max(picture.Size.Width / 3, picture.Size.Width - right.Span.Length - 1);
-        picture.Put(end, 0, right.Span.Length, right.Finish());
+        var isBraille = sources.Theme.Symbols == GraphSymbols.Braille;
+        var seconds = isBraille ? 2 * GraphWidth : GraphWidth;
+        var graph = new TextLine().Add(Tone.Dim, $"0-{_running.Max:N0} running, {seconds} s ");
+        graph.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
+        var start = picture.Size.Width - graph.Span.Length - 1;
+        picture.Put(start, 0, graph.Span.Length, graph.Finish());
+        return start;
+    }
 
-        var x = 0;
-        var disconnectedFirst = view.Frameworks.OrderBy(framework => framework.IsConnected);
-        foreach (var (place, framework) in disconnectedFirst.Index())
+    /// <summary>Draws the frameworks, the oldest first. If they do not fit, the one under the
+    /// cursor and the disconnected ones stay.</summary>
+    /// <returns>The first free column.</returns>
+    private static int DrawFrameworks(BoardPicture picture, ClusterView view, int end)
+    {
+        var entries = ListFrameworks(picture.Cursor, view);
+        var mostImportantFirst = entries.OrderByDescending(entry => entry.Target == picture.Cursor)
+            .ThenByDescending(entry => entry.IsAlarm);
+        HashSet<FrameworkEntry> shown = [];
+        var used = 0;
+        foreach (var entry in mostImportantFirst)
         {
-            var line = Describe(framework, view);
-            var width = Math.Min(line.Span.Length + 2, end);
-            if (place > 0 && x + width + OverflowWidth > end)
+            used += entry.Width;
+            if (shown.Count > 0 && used + OverflowWidth > end)
             {
-                picture.Put(x, 0, Tone.Dim, $" +{view.Frameworks.Count - place}");
-                x += OverflowWidth;
                 break;
             }
 
-            var target = new BoardTarget(BoardKind.Framework, framework.Id.Value);
-            var spot = new BoardSpot(target, x, Y: 0, width, Row: 0);
-            picture.Put(spot, line, isAlarm: !framework.IsConnected);
-            x += width;
+            shown.Add(entry);
         }
 
-        if (x + 1 < end && DescribeUnknown(view) is { } note)
+        var x = 0;
+        foreach (var entry in entries.Where(shown.Contains))
         {
-            picture.Put(x + 1, 0, end - x - 1, ToneText.Of(Tone.Dim, note));
+            var area = new Rectangle(x, 0, Math.Min(entry.Width, end), 1);
+            picture.Put(new BoardSpot(entry.Target, area), entry.Text, entry.IsAlarm);
+            x = area.Right;
         }
 
-        var rows = 1 + DrawExpectation(picture, view, x, end);
-        if (view.Tested?.Jobs is { } jobs)
+        if (shown.Count == entries.Count)
         {
-            DrawJobs(picture, jobs, rows);
-            rows++;
+            return x;
         }
 
-        if (view.Master.All.Count > 1)
-        {
-            DrawMasters(picture, view, rows);
-            rows++;
-        }
-
-        return rows;
+        picture.Put(x, 0, Tone.Dim, $" +{entries.Count - shown.Count}");
+        return x + OverflowWidth;
     }
 
-    /// <summary>Says what the mock expects: beside the framework, or else in a row below it.
-    /// </summary>
-    /// <returns>The number of further rows.</returns>
-    private static int DrawExpectation(BoardPicture picture, ClusterView view, int x, int end)
+    /// <summary>A framework that the master has removed or forgotten stays while the cursor is on
+    /// it.</summary>
+    private static List<FrameworkEntry> ListFrameworks(BoardTarget cursor, ClusterView view)
+    {
+        List<FrameworkEntry> entries =
+        [
+            .. view.Frameworks.Select(framework => new FrameworkEntry(
+                new BoardTarget(BoardKind.Framework, framework.Id.Value),
+                Describe(framework, view),
+                IsAlarm: !framework.IsConnected)),
+        ];
+        if (cursor.Kind == BoardKind.Framework
+            && !entries.Exists(entry => entry.Target == cursor)
+            && view.FindFrameworkName(new FrameworkId(cursor.Name)) is { } name)
+        {
+            var text = new TextLine().Add(Tone.Away, $"◌ {ShortId.Words(name)}");
+            entries.Insert(0, new FrameworkEntry(cursor, text, IsAlarm: false));
+        }
+
+        return entries;
+    }
+
+    /// <returns>Null while the mock tests no framework.</returns>
+    private static string? DescribeExpectation(ClusterView view)
     {
         if (view.Tested?.Framework is not { } id
             || view.FindFramework(id) is not { } tested
             || view.FindExpectation() is not { } expectation)
         {
-            return 0;
+            return null;
         }
 
-        var text = ExpectationText.Of(expectation);
-        var isAlone = view.Frameworks.Count == 1;
-        var beside = $"· {text}";
-        if (isAlone && view.UnknownTaskCount == 0 && x + beside.Length < end)
+        var whose = view.Frameworks.Count == 1 ? "" : $"{IdText.Of(tested, view.Frameworks)}: ";
+        return whose + ExpectationText.Of(expectation);
+    }
+
+    /// <summary>Draws the jobs, and the expectation that has no room beside its framework.
+    /// </summary>
+    private static void DrawSecondRow(BoardPicture picture, JobsView? jobs, string? expectation)
+    {
+        var x = 1;
+        if (jobs is not null)
         {
-            picture.Put(x, 0, beside.Length, ToneText.Of(Tone.Text, beside));
-            return 0;
+            x = DrawJobs(picture, jobs, hasRowAlone: expectation is null);
         }
 
-        var whose = isAlone ? "" : $"{IdText.Of(tested, view.Frameworks)}: ";
-        picture.Put(1, 1, picture.Size.Width - 1, ToneText.Of(Tone.Text, whose + text));
-        return 1;
+        if (expectation is not null)
+        {
+            var text = jobs is null ? expectation : Separator + expectation;
+            picture.Put(x, 1, picture.Size.Width - x, ToneText.Of(Tone.Text, text));
+        }
     }
 
     /// <returns>Null if the master knows everything that is running, and at least one
@@ -132,7 +189,8 @@ internal sealed class BoardHead(ConsoleSources sources)
         return $"{tasks} on, unknown to the master{owners}";
     }
 
-    private static void DrawJobs(BoardPicture picture, JobsView jobs, int y)
+    /// <returns>The first free column.</returns>
+    private static int DrawJobs(BoardPicture picture, JobsView jobs, bool hasRowAlone)
     {
         const string More = " (select for more)";
         const string Advice = $"; {JobsText.Advice}";
@@ -142,7 +200,7 @@ internal sealed class BoardHead(ConsoleSources sources)
             line.Add(isWarning ? Tone.Lost : Tone.Text, text);
         }
 
-        var room = picture.Size.Width - line.Span.Length;
+        var room = hasRowAlone ? picture.Size.Width - line.Span.Length : 0;
         var hasMore = jobs.AreAlike || jobs.Listed.Count > 0;
         if (jobs.AreAlike && Advice.Length < room)
         {
@@ -153,8 +211,10 @@ internal sealed class BoardHead(ConsoleSources sources)
             line.Add(Tone.Dim, More);
         }
 
-        var target = new BoardTarget(BoardKind.Jobs, Id: "");
-        picture.Put(new BoardSpot(target, X: 0, y, picture.Size.Width, Row: 0), line);
+        var row = new Rectangle(0, 1, picture.Size.Width, 1);
+        var width = Math.Min(line.Span.Length + 2, row.Width);
+        picture.Put(new BoardSpot(new(BoardKind.Jobs), row.X, row.Y, width, row), line);
+        return width;
     }
 
     private static void DrawMasters(BoardPicture picture, ClusterView view, int y)
@@ -177,5 +237,11 @@ internal sealed class BoardHead(ConsoleSources sources)
             ? new TextLine().Add(Tone.Running, "● ").Add(Tone.Title, name)
                 .Add(Tone.Dim, $" {framework.RunningTasks:N0} running")
             : new TextLine().Add(Tone.Failed, $"✖ {name} DISCONNECTED");
+    }
+
+    private sealed record FrameworkEntry(BoardTarget Target, TextLine Text, bool IsAlarm)
+    {
+        // The cursor's column and a space stand around the text.
+        public int Width => BoardPicture.ColumnsOf(Text.Span) + 2;
     }
 }

@@ -5,33 +5,37 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>The first screen: frameworks, and agents with their tasks and offers. Its keys act on
 /// what is under the cursor.</summary>
-internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pane('1', "Board")
+internal sealed class BoardPane : Pane
 {
-    // Limits on the agents and tasks that are searched for the cursor's initial task.
-    private const int FirstAgents = 200;
-    private const int FirstTasks = 5;
+    private const string NextTrouble = "next-trouble";
+    private const string NothingSelected = "nothing is selected: the board is empty";
 
     // The dialog that describes an agent group lists at most this many agents.
     private const int ListedMax = 1_000;
 
-    private const string NothingSelected = "nothing is selected: the board is empty";
+    // This many cards fit above a list without taking rows from it.
+    private const int FewAgentsMax = 10;
 
-    private readonly BoardHead _head = new(sources);
-    private readonly TaskFollower _follower = new();
+    private readonly RatiosPane _ratios;
+    private readonly BoardHead _head;
+    private readonly BoardAgents _agents = new();
+    private readonly BoardScope _scope;
+    private readonly BoardCursor _cursor;
 
-    private BoardData? _data;
-    private BoardGroups? _groups;
-    private string? _groupKey;
+    private ClusterView? _view;
     private BoardPicture? _picture;
     private Size _size = new(78, 11);
 
-    private BoardTarget _cursor;
-    private TaskView? _task;
+    public BoardPane(ConsoleSources sources, RatiosPane ratios)
+        : base('1', "Board")
+    {
+        _ratios = ratios;
+        _head = new(sources);
+        _scope = new(_agents);
+        _cursor = new(_agents);
+    }
 
-    // Until the user moves the cursor or acts, the cursor stays on an old running task.
-    private bool _hasUserChosen;
-
-    public override TargetKind? Targets => _cursor.Kind switch
+    public override TargetKind? Targets => Cursor.Kind switch
     {
         BoardKind.Nothing or BoardKind.Jobs => null,
         BoardKind.Framework => TargetKind.Framework,
@@ -54,25 +58,30 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
     }
 
-    public override TaskView? SelectedTask => _cursor.Kind == BoardKind.Task ? _task : null;
+    public override TaskView? SelectedTask => _cursor.Task;
+
+    public override bool NeedsManyRows => _agents.All.Count > FewAgentsMax;
+
+    /// <summary>Where the agents stand in the present picture.</summary>
+    public BoardLayout Layout
+    {
+        get
+        {
+            Draw(_size);
+            return _scope.Layout;
+        }
+    }
+
+    public BoardPicture Picture => Draw(_size);
+
+    private BoardTarget Cursor => _cursor.Target;
 
     private RowKeys Keys => field ??= new(() => Picture.Selected is null ? null : Targets, Choose);
 
-    private BoardPicture Picture => Draw(_size);
-
-    // The board has a note in its frame only while it shows groups of agents.
-    private bool ShowsGroups => Picture.Note.Length > 0;
-
-    /// <summary>The agents under the cursor: a group's agents, or the agent of a task or an
-    /// offer.</summary>
-    private IReadOnlyList<AgentView> Agents => _cursor.Kind switch
-    {
-        BoardKind.Group => _groups?.Find(_cursor.Id)?.Agents ?? [],
-        BoardKind.Nothing or BoardKind.Framework or BoardKind.Jobs => [],
-        _ => CursorAgent is { } agent ? [agent] : [],
-    };
-
-    private AgentView? CursorAgent => _data?.View.FindAgent(new AgentId(_cursor.Id));
+    /// <summary>The group whose label is under the cursor; null for none.</summary>
+    private BoardGroup? SelectedGroup => Cursor.Kind == BoardKind.Group
+        ? _scope.Layout.Groups.FirstOrDefault(group => group.Name == Cursor.Name)
+        : null;
 
     // Earlier releases called this pane "overview".
     public override bool IsCalled(string name) =>
@@ -82,32 +91,16 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     public override void Update(ClusterView view)
     {
-        _data = new BoardData(view);
+        _view = view;
         _picture = null;
-        if (_follower.Follow(_task, view) is { } replacement)
-        {
-            MoveTo(replacement);
-        }
-        else if (_task is not null)
-        {
-            _task = TaskRows.FindNewest(_task, view);
-        }
-
-        if (!_hasUserChosen)
-        {
-            _task = _data.Agents.Take(FirstAgents)
-                .SelectMany(agent => agent.Tasks.Take(FirstTasks))
-                .Where(task => task.State == TaskState.Running)
-                .MinBy(task => task.LaunchedAt);
-            _cursor = _task is null
-                ? default
-                : new BoardTarget(BoardKind.Task, _task.AgentId.Value, TaskRows.KeyOf(_task));
-        }
+        _agents.Update(view);
+        _scope.OnNewStates();
+        _cursor.Update(view, _scope);
     }
 
     public override Selection? FindSelection()
     {
-        if (Picture.Selected is null || _data?.View is not { } view)
+        if (Picture.Selected is null || _view is not { } view)
         {
             return null;
         }
@@ -117,88 +110,137 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             return Selection.Of([task], view);
         }
 
-        if (_cursor.Kind == BoardKind.Framework)
+        if (Cursor.Kind == BoardKind.Framework)
         {
-            var framework = view.FindFramework(new FrameworkId(_cursor.Id));
+            var framework = view.FindFramework(new FrameworkId(Cursor.Name));
             return framework is null ? null : Selection.Of([framework], view);
         }
 
-        var agents = Selection.Of(Agents, view);
-        var condition = _cursor.Kind == BoardKind.Group ? _groups?.FindCondition(Agents) : null;
-        return agents with { Tasks = [.. agents.Tasks.Take(1)], Condition = condition };
+        var group = SelectedGroup;
+        AgentView[] single = Cursor.Agent is { } agent ? [agent.View] : [];
+        var agents = Selection.Of(group?.Targets ?? single, view);
+        return agents with
+        {
+            Tasks = [.. agents.Tasks.Take(1)],
+            Group = group is null ? null : new(group.Name, group.FindCondition(view)),
+        };
     }
 
     public override void WriteNote(TextLine line)
     {
-        if (_data is { } data)
+        if (_view is not { } view)
         {
-            var frameworks = data.View.Frameworks;
-            var running = BoardData.CountRunning(data.View);
-            var offers = frameworks.Sum(framework => framework.Offers.Count);
-            line.Add(Counts.Of(data.Agents.Count, "agent")).Add(" · ");
-            line.AddCount(running).Add(" running · ").Add(Counts.Of(offers, "offer"));
-            if (Picture.Note.Length > 0)
+            return;
+        }
+
+        var layout = Layout;
+        if (_scope.Opened is { } group)
+        {
+            line.Add(group.Title);
+            var outside = _agents.All.Count(agent => IsTroubled(agent) && !_scope.Shows(agent));
+            if (outside > 0)
             {
-                line.Add($" · {Picture.Note}");
+                line.Add($" · trouble on {Counts.Of(outside, "other agent")}");
             }
+        }
+        else
+        {
+            var count = _agents.All.Count(agent => agent.View.Status != AgentStatus.Removed);
+            var offers = view.Frameworks.Sum(framework => framework.Offers.Count);
+            line.Add(Counts.Of(count, "agent")).Add(" · ");
+            line.AddCount(BoardHead.CountRunning(view)).Add(" running · ");
+            line.Add(Counts.Of(offers, "offer"));
+        }
+
+        if (layout.GroupKey is { } key)
+        {
+            line.Add($" · by {key}");
+        }
+
+        if (layout.AgentsPerCell > 1)
+        {
+            line.Add($" · {layout.AgentsPerCell} in a cell");
         }
     }
 
-    /// <summary>Lays out the board for a size; returns the cached picture until something
-    /// changes.</summary>
+    /// <summary>Draws the board for a size; returns the same picture until something changes.
+    /// </summary>
     public BoardPicture Draw(Size size)
     {
-        if (_picture?.Size != size)
+        if (_picture?.Size == size && _picture.Cursor == Cursor)
         {
-            _size = size;
-            _picture = Compose(size);
+            return _picture;
         }
 
-        CorrectCursor(_picture);
+        var group = SelectedGroup;
+        if (size != _size && group is not null)
+        {
+            _scope.KeepGroups();
+        }
 
-        // Moving the cursor discards the cached picture of the board.
-        _picture ??= Compose(size);
+        _size = size;
+        _picture = Compose();
+        if (_picture.Selected is null && FindSubstitute(_picture, group) is { } substitute)
+        {
+            _cursor.Set(substitute);
+            _picture = Compose();
+        }
+
         return _picture;
     }
 
     /// <summary>Moves the cursor to a point; false if nothing is there.</summary>
-    public bool TryMoveCursorTo(int x, int y) => Move(Picture.FindAt(x, y));
+    public bool TryMoveCursorTo(int x, int y)
+    {
+        var spot = Picture.FindAt(x, y);
+        Move(spot);
+        return spot is not null;
+    }
 
     protected override IEnumerable<KeyBinding> CreateBindings() =>
     [
         .. Keys.CreateShortcuts(),
         .. Keys.Create(),
         OutputPage.KeyFor(() => SelectedTask),
-        ratios.CreateFailureBinding(),
+        _ratios.CreateFailureBinding(),
         new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
         {
             FindRank = () => KeyRank.First,
         },
-        new("group-by", "s", "group agents",
-            "groups the agents by the next attribute, or by state", _ => GroupByNext())
+        new("group-by", "s", "", "groups the agents by the next attribute, by state, or not at all",
+            _ => GroupByNext())
         {
-            Applies = () => ShowsGroups,
+            FindWord = () => Layout.Groups.Any() ? "group agents" : null,
+            FindRank = () => KeyRank.Last,
         },
         RowKeys.CreateDescribe(Describe),
         new("filter", "/", "", "opens the list of what is selected, to filter it", FilterList)
         {
             TakesOnlyFreeKeys = true,
         },
-        new("open", "Enter", "", "explains the state; lists a group's agents, offers or jobs", Open)
+        new("open", "Enter", "",
+            "opens a group; lists tasks, offers or jobs; explains a state", Open)
         {
-            FindWord = () => _cursor.Kind == BoardKind.Jobs ? "list jobs" : null,
+            FindWord = FindWordOfEnter,
+            FindRank = () => KeyRank.First,
         },
+        new("back", "Esc", "back", "leaves the opened group", _ => CloseGroup())
+        {
+            Applies = () => _scope.IsInGroup,
+            FindRank = () => KeyRank.First,
+        },
+        new(NextTrouble, "n", "", "goes to the next agent or task in trouble", GoToNextTrouble),
         KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
         KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
         KeyBinding.Rare("right", "Right l", "moves right", _ => StepSideways(1)),
-        KeyBinding.Rare("first", "Home g PgUp", "moves to the start",
-            _ => MoveToSpot(0)),
-        KeyBinding.Rare("last", "End G PgDn", "moves to the end",
-            _ => MoveToSpot(^1)),
+        KeyBinding.Rare("first", "Home g PgUp", "moves to the start", _ => MoveToSpot(0)),
+        KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToSpot(^1)),
     ];
 
-    private static string Describe(IReadOnlyList<AgentView> agents)
+    private static bool IsTroubled(BoardAgent agent) => agent.Trouble != AgentTrouble.None;
+
+    private static string Describe(AgentView[] agents)
     {
         List<string> lines = [];
         foreach (var agent in agents.Take(ListedMax))
@@ -208,9 +250,9 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
             lines.Add($"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  {condition}, {tasks}");
         }
 
-        if (agents.Count > ListedMax)
+        if (agents.Length > ListedMax)
         {
-            lines.Add($"and {agents.Count - ListedMax:N0} more");
+            lines.Add($"and {agents.Length - ListedMax:N0} more");
         }
 
         return string.Join('\n', lines);
@@ -218,71 +260,61 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private Selection? Choose(ConsoleContext context)
     {
-        _hasUserChosen = true;
+        _cursor.Hold();
         var selection = FindSelection();
         if (selection is null)
         {
-            context.Notify(NothingSelected, Tone.Lost);
+            NotifyNoSelection(context);
         }
 
         return selection;
     }
 
-    private void MoveTo(TaskView task)
-    {
-        _task = task;
-        _cursor = new BoardTarget(BoardKind.Task, task.AgentId.Value, TaskRows.KeyOf(task));
-    }
+    private void NotifyNoSelection(ConsoleContext context) => context.Notify(
+        Cursor.Kind == BoardKind.Framework
+            ? "the master does not know this framework"
+            : NothingSelected,
+        Tone.Lost);
 
-    /// <summary>Moves the cursor if its target is gone, or is now another kind of target.</summary>
-    private void CorrectCursor(BoardPicture picture)
+    private BoardPicture Compose()
     {
-        var isDrawnOnAgent = picture.Selected is { Target.Kind: BoardKind.Agent };
-        if (picture.Selected is null && picture.Spots.Count > 0)
-        {
-            var agents = picture.Spots.Where(spot => spot.Target.Kind == BoardKind.Agent);
-            var sameAgent = agents.FirstOrDefault(spot => spot.Target.Id == _cursor.Id);
-            SetCursor(sameAgent ?? agents.FirstOrDefault() ?? picture.Spots[0]);
-        }
-        else if (isDrawnOnAgent && _cursor.Kind != BoardKind.Agent)
-        {
-            _cursor = new BoardTarget(BoardKind.Agent, _cursor.Id);
-            _task = null;
-        }
-    }
-
-    private BoardPicture Compose(Size size)
-    {
-        var picture = new BoardPicture(size, _cursor);
-        if (_data is not { } data)
+        var picture = new BoardPicture(_size, Cursor, SelectedTask);
+        if (_view is not { } view)
         {
             picture.Put(1, 0, Tone.Dim, NoDataText);
             return picture;
         }
 
-        var top = _head.Draw(picture, data.View);
-        var area = new Rectangle(0, top, size.Width, size.Height - top);
-
-        // The line of jobs must not rearrange the cards. If they need its row, the last ones do
-        // without their bottom border.
-        var usual = data.View.Tested?.Jobs is null ? area : area with { Height = area.Height + 1 };
-        if (AgentCards.FindColumns(data.Agents.Count, usual.Size) is { } columns)
-        {
-            var room = AgentCards.Fit(data.Agents.Count, columns, area.Size) ? area : usual;
-            new AgentCards(picture, data, _task).Draw(columns, room);
-        }
-        else if (data.Agents.Count > 0)
-        {
-            var key = _groupKey ?? BoardGroups.KeysOf(data)[0];
-            if (_groups is null || _groups.Data != data || _groups.Key != key)
-            {
-                _groups = new BoardGroups(data, key);
-            }
-
-            new AgentCells(picture, data).Draw(_groups, area);
-        }
-
+        var top = _head.Draw(picture, view);
+        var layout = _scope.Arrange(new Rectangle(0, top, _size.Width, _size.Height - top));
+        var hint = new TextLine().Add(Tone.Key, FindKey(NextTrouble))
+            .Add(Tone.Dim, " next trouble");
+        var hasTrouble = _agents.All.Any(IsTroubled);
+        new BoardBody(picture, view, layout).Draw(hasTrouble ? hint.Finish() : null);
         return picture;
+    }
+
+    /// <summary>What is nearest to a subject that the board no longer has; null if it is empty.
+    /// </summary>
+    /// <param name="picture">The picture without the subject.</param>
+    /// <param name="group">The group that the cursor was on; null for none.</param>
+    private BoardTarget? FindSubstitute(BoardPicture picture, BoardGroup? group)
+    {
+        var layout = _scope.Layout;
+        var member = group?.Agents[0];
+        if (layout.Groups.FirstOrDefault(one => one.Agents.Contains(member)) is { } other)
+        {
+            return BoardTarget.Of(other);
+        }
+
+        var shown = layout.Slots.SelectMany(slot => slot.Agents);
+        var wanted = member ?? Cursor.Agent;
+        if ((shown.FirstOrDefault(one => one == wanted) ?? shown.FirstOrDefault()) is { } agent)
+        {
+            return BoardTarget.Of(agent);
+        }
+
+        return picture.Spots is [var first, ..] ? first.Target : null;
     }
 
     private void StepSideways(int step)
@@ -298,13 +330,9 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
     {
         // Drawing comes first, because it may correct the cursor.
         var picture = Picture;
-
-        // A card may have more tasks than rows, and then scrolls.
-        if (FindNextTask(step) is { } next)
+        if (FindNextOnCard(step) is { } next)
         {
-            MoveTo(next);
-            _hasUserChosen = true;
-            _picture = null;
+            _cursor.MoveTo(next);
         }
         else if (picture.Selected is { } from)
         {
@@ -312,59 +340,100 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
         }
     }
 
-    /// <summary>The task above or below the cursor on the same agent; null for none.</summary>
-    private TaskView? FindNextTask(int step)
+    /// <summary>The task above or below the cursor on a card, which scrolls to it; null for none.
+    /// </summary>
+    private BoardTarget? FindNextOnCard(int step)
     {
-        if (_task is null || _data is null || Agents is not [var agent])
+        var hasCards = Layout.Size == AgentSize.Card;
+        if (!hasCards || Cursor is not { Kind: BoardKind.Task, Agent: { } agent })
         {
             return null;
         }
 
-        var tasks = _data.TasksOf(agent);
-        var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == _cursor.Task);
-        var hasCursor = place < tasks.Count;
-        return hasCursor ? tasks.ElementAtOrDefault(place + step) : null;
+        var tasks = agent.TasksWith(SelectedTask);
+        var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == Cursor.Task);
+        var next = tasks.ElementAtOrDefault(place + step);
+        return next is null ? null : BoardTarget.Of(agent, next);
     }
 
     private void MoveToSpot(Index index) => Move(Picture.Spots.ElementAtOrDefault(index));
 
-    private bool Move(BoardSpot? spot)
+    private void Move(BoardSpot? spot)
     {
         if (spot is not null)
         {
-            _hasUserChosen = true;
-            SetCursor(spot);
+            _cursor.MoveTo(spot.Target);
         }
-
-        return spot is not null;
     }
 
-    private void SetCursor(BoardSpot spot)
+    /// <summary>Goes through the board in reading order, and leaves an opened group only when it
+    /// has no further trouble.</summary>
+    private void GoToNextTrouble(ConsoleContext context)
     {
-        if (spot.Target == _cursor)
+        BoardAgent[] shown = [.. Layout.Slots.SelectMany(slot => slot.Agents)];
+        var start = SelectedGroup is { } group
+            ? Array.IndexOf(shown, group.Agents[0])
+            : Array.IndexOf(shown, Cursor.Agent) + 1;
+        var outside = _agents.All.Where(agent => !_scope.Shows(agent));
+        var order = shown[start..].Concat(outside).Concat(shown[..start]);
+        if (order.FirstOrDefault(IsTroubled) is not { } next)
         {
+            context.Notify("no agent or task is in trouble");
             return;
         }
 
-        _cursor = spot.Target;
-        _picture = null;
-        _task = null;
-        if (_cursor.Kind == BoardKind.Task && Agents is [var agent])
+        if (!_scope.Shows(next))
         {
-            var tasks = _data?.TasksOf(agent);
-            _task = tasks?.FirstOrDefault(task => TaskRows.KeyOf(task) == _cursor.Task);
+            _scope.CloseAll();
         }
+
+        _cursor.MoveTo(BoardTarget.OfTrouble(next));
+        _picture = null;
     }
 
     private void GroupByNext()
     {
-        if (_data is { } data && _groups is { } groups)
+        Draw(_size);
+        _scope.GroupByNext();
+        _picture = null;
+    }
+
+    /// <summary>The group that Enter opens: that of a label or of a cell; null for none.</summary>
+    private BoardGroup? FindGroupToOpen()
+    {
+        var layout = Layout;
+        if (layout.Size == AgentSize.Cell && Cursor.Agent is { } agent)
         {
-            var keys = BoardGroups.KeysOf(data);
-            var place = keys.IndexOrEnd(key => key == groups.Key);
-            _groupKey = keys[(place + 1) % keys.Count];
-            _picture = null;
+            return layout.Groups.FirstOrDefault(group => group.Agents.Contains(agent));
         }
+
+        return SelectedGroup;
+    }
+
+    private string? FindWordOfEnter() => Cursor.Kind switch
+    {
+        BoardKind.Jobs => "list jobs",
+        BoardKind.MoreTasks => "list tasks",
+        BoardKind.Group => "open",
+        _ => Cursor.Agent is not null && Layout.Size == AgentSize.Cell ? "open" : null,
+    };
+
+    private void OpenGroup(BoardGroup group)
+    {
+        var isOnLabel = Cursor.Kind == BoardKind.Group;
+        _scope.Open(group, isByLabel: isOnLabel);
+        _cursor.MoveTo(isOnLabel ? BoardTarget.Of(group.Agents[0]) : Cursor);
+        _picture = null;
+    }
+
+    private void CloseGroup()
+    {
+        if (_scope.Close() is { } label)
+        {
+            _cursor.MoveTo(label);
+        }
+
+        _picture = null;
     }
 
     private void FilterList(ConsoleContext context)
@@ -393,40 +462,51 @@ internal sealed class BoardPane(ConsoleSources sources, RatiosPane ratios) : Pan
 
     private void Open(ConsoleContext context)
     {
-        if (Picture.Selected is { Target.Kind: BoardKind.Offers })
+        var group = FindGroupToOpen();
+        if (Cursor is { Kind: BoardKind.Offers or BoardKind.MoreTasks, Agent: { } agent })
         {
-            context.Goto($"offers /agent:={ShortId.Of(_cursor.Id)}");
-            return;
+            var list = Cursor.Kind == BoardKind.Offers ? "offers" : "tasks";
+            context.Goto($"{list} /agent:={agent.Name}");
         }
-
-        Describe(context);
+        else if (group is not null)
+        {
+            OpenGroup(group);
+        }
+        else
+        {
+            Describe(context);
+        }
     }
 
     private void Describe(ConsoleContext context)
     {
-        if (Picture.Selected is null || _data?.View is not { } view)
+        if (Picture.Selected is null || _view is not { } view)
         {
-            context.Notify(NothingSelected, Tone.Lost);
-            return;
+            NotifyNoSelection(context);
         }
-
-        switch (_cursor.Kind)
+        else if (SelectedTask is { } task)
         {
-            case BoardKind.Task when _task is { } task:
-                TaskDescription.Open(task, view, context);
-                break;
-            case BoardKind.Framework when view.FindFramework(new(_cursor.Id)) is { } framework:
-                Explanations.OfFramework(framework, view, context);
-                break;
-            case BoardKind.Jobs when view.Tested?.Jobs is { } jobs:
-                context.Open(JobsPage.Of(jobs));
-                break;
-            case BoardKind.Group:
-                context.Open(new TextPage(_cursor.Id, Describe(Agents)));
-                break;
-            case BoardKind.Agent or BoardKind.Offers when CursorAgent is { } agent:
-                Explanations.OfAgent(agent, view, context);
-                break;
+            TaskDescription.Open(task, view, context);
+        }
+        else if (Cursor.Agent is { } agent)
+        {
+            Explanations.OfAgent(agent.View, view, context);
+        }
+        else if (SelectedGroup is { } group)
+        {
+            context.Open(new TextPage(group.Title, Describe(group.Targets)));
+        }
+        else if (Cursor.Kind == BoardKind.Jobs && view.Tested?.Jobs is { } jobs)
+        {
+            context.Open(JobsPage.Of(jobs));
+        }
+        else if (view.FindFramework(new(Cursor.Name)) is { } framework)
+        {
+            Explanations.OfFramework(framework, view, context);
+        }
+        else
+        {
+            NotifyNoSelection(context);
         }
     }
 }

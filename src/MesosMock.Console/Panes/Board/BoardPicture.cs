@@ -3,10 +3,19 @@ using System.Drawing;
 namespace MesosMock.Console.Panes;
 
 /// <summary>The board at one size: positioned texts, and the possible cursor positions.</summary>
-internal sealed class BoardPicture(Size size, BoardTarget cursor)
+/// <param name="size">The room inside the frame.</param>
+/// <param name="cursor">What the cursor is on.</param>
+/// <param name="selectedTask">The task under the cursor; null for none.</param>
+internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? selectedTask)
 {
+    public const string CursorMark = "▸";
+
+    // Characters from here on may take two columns.
+    private const char FirstWide = '\u2E80';
+
     private readonly List<PlacedText> _texts = [];
     private readonly List<BoardSpot> _spots = [];
+    private readonly List<BoardSpot> _clickOnly = [];
 
     public Size Size => size;
 
@@ -14,17 +23,46 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 
     public IReadOnlyList<PlacedText> Texts => _texts;
 
-    /// <summary>The possible cursor positions, in reading order within each row.</summary>
+    /// <summary>The positions that the keys can move the cursor to.</summary>
     public IReadOnlyList<BoardSpot> Spots => _spots;
-
-    /// <summary>A short note in the board's border, such as what a cell stands for.</summary>
-    public string Note { get; set; } = "";
 
     public BoardSpot? Selected { get; private set; }
 
+    /// <summary>The columns that a text takes at most.</summary>
+    public static int ColumnsOf(ReadOnlySpan<char> text)
+    {
+        var columns = text.Length;
+        foreach (var character in text)
+        {
+            if (character >= FirstWide && !char.IsSurrogate(character))
+            {
+                columns++;
+            }
+        }
+
+        return columns;
+    }
+
+    /// <summary>The look of a state, with or without the cursor. The cursor's own colour replaces
+    /// only that of something well.</summary>
+    public static RowLook LookOf(Tone tone, bool isAlarm, bool hasCursor)
+    {
+        if (!hasCursor)
+        {
+            return isAlarm ? RowLook.Alarm : RowLook.Normal;
+        }
+
+        var keepsColor = isAlarm || tone is Tone.Changing or Tone.Unreachable or Tone.Failed;
+        return keepsColor ? RowLook.SelectedAlarm : RowLook.Selected;
+    }
+
+    /// <returns>The agent's task under the cursor; null for none.</returns>
+    public TaskView? FindSelectedTask(BoardAgent agent) =>
+        cursor.Agent == agent ? selectedTask : null;
+
     public void Put(int x, int y, int width, ToneText text, RowLook look = RowLook.Normal)
     {
-        if (y < size.Height && x < size.Width)
+        if (y < size.Height && x < size.Width && width > 0)
         {
             _texts.Add(new(x, y, Math.Min(width, size.Width - x), text, look));
         }
@@ -34,33 +72,41 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
         Put(x, y, text.Length, ToneText.Of(tone, text));
 
     /// <summary>Adds a possible cursor position, and selects it if the cursor is there.</summary>
-    public void AddSpot(BoardSpot spot, bool hasCursor = false)
+    /// <param name="spot">The position.</param>
+    /// <param name="standsForCursor">Whether the position stands for more than its target, and also
+    /// for what the cursor is on.</param>
+    public void AddSpot(BoardSpot spot, bool standsForCursor = false)
     {
-        _spots.Add(spot);
-        var isSelected = Selected is null && (hasCursor || spot.Target == cursor);
-        if (isSelected)
+        if (spot.IsClickOnly)
         {
-            Selected = spot;
+            _clickOnly.Add(spot);
+            return;
+        }
+
+        _spots.Add(spot);
+        if (standsForCursor || spot.Target == cursor)
+        {
+            Selected ??= spot;
         }
     }
 
-    public bool IsSelected(BoardSpot spot) => ReferenceEquals(spot, Selected);
-
-    /// <summary>Adds a selectable line to the board. Its first character is reserved for the cursor
-    /// mark.</summary>
+    /// <summary>Adds a selectable text. Its first column is reserved for the cursor's mark.
+    /// </summary>
     public void Put(BoardSpot spot, TextLine text, bool isAlarm = false)
     {
-        AddSpot(spot);
-        var isSelected = IsSelected(spot);
         var finished = text.Finish();
-        var line = new TextLine().Add(finished.Runs[0].Tone, isSelected ? "▸" : " ").Add(finished);
-        var look = isSelected ? RowLook.Selected : RowLook.Normal;
-        if (isAlarm)
-        {
-            look = isSelected ? RowLook.SelectedAlarm : RowLook.Alarm;
-        }
+        var mark = spot.Target == cursor ? CursorMark : " ";
+        var marked = new TextLine().Add(finished.Runs[0].Tone, mark).Add(finished);
+        PutWithoutMark(spot, marked, isAlarm);
+    }
 
-        Put(spot.X, spot.Y, spot.Width, line.Finish(), look);
+    /// <summary>Adds a selectable text that shows the cursor only by its look.</summary>
+    public void PutWithoutMark(BoardSpot spot, TextLine text, bool isAlarm = false)
+    {
+        AddSpot(spot);
+        var finished = text.Finish();
+        var look = LookOf(finished.Runs[0].Tone, isAlarm, hasCursor: spot.Target == cursor);
+        Put(spot.X, spot.Y, spot.Width, finished, look);
     }
 
     /// <summary>The next cursor position to the left or right; at the end of a row, a position in
@@ -84,12 +130,19 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     /// one.</summary>
     public BoardSpot? FindBelow(BoardSpot from, int step) => _spots
         .Where(spot => IsAhead(spot.Y, from.Y, step))
-        .OrderBy(spot => HorizontalDistance(from, spot))
+        .OrderBy(spot => HorizontalDistance(from.Area, spot.Area))
         .ThenBy(spot => VerticalDistance(from, spot))
+        .ThenBy(spot => HorizontalDistance(from.Bounds, spot.Bounds))
         .FirstOrDefault();
 
-    public BoardSpot? FindAt(int x, int y) =>
-        _spots.Find(spot => spot.Y == y && x >= spot.X && x < spot.X + spot.Width);
+    /// <summary>What a click on a point selects; beside tasks and offers, that is their agent.
+    /// </summary>
+    public BoardSpot? FindAt(int x, int y)
+    {
+        List<BoardSpot> all = [.. _spots, .. _clickOnly];
+        return all.Find(spot => spot.Bounds.Contains(x, y))
+            ?? all.Find(spot => spot.Area.Contains(x, y));
+    }
 
     private BoardSpot? FindStartOfNextRow(BoardSpot from) => _spots
         .Where(spot => spot.Row > from.Row)
@@ -107,12 +160,11 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
     private static int VerticalDistance(BoardSpot first, BoardSpot second) =>
         Math.Abs(second.Y - first.Y);
 
-    /// <summary>The horizontal gap between two cursor positions; 0 if they share a
-    /// column.</summary>
-    private static int HorizontalDistance(BoardSpot first, BoardSpot second)
+    /// <summary>The horizontal gap between two areas; 0 if they share a column.</summary>
+    private static int HorizontalDistance(Rectangle first, Rectangle second)
     {
         var laterStart = Math.Max(first.X, second.X);
-        var earlierEnd = Math.Min(first.X + first.Width, second.X + second.Width) - 1;
+        var earlierEnd = Math.Min(first.Right, second.Right) - 1;
         return Math.Max(0, laterStart - earlierEnd);
     }
 }
@@ -120,29 +172,25 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor)
 /// <summary>A text that is truncated or padded to its width.</summary>
 internal sealed record PlacedText(int X, int Y, int Width, ToneText Text, RowLook RowLook);
 
-/// <summary>A possible cursor position. Left and right stay within one row of cards or
-/// cells.</summary>
-internal sealed record BoardSpot(BoardTarget Target, int X, int Y, int Width, int Row);
-
-/// <summary>Identifies the object under the cursor across snapshots.</summary>
-/// <param name="Kind">The kind of target.</param>
-/// <param name="Id">The agent's ID (also for a task or an offer), the framework's ID, or the
-/// group's name.</param>
-/// <param name="Task">The task; set only if the target is a task.</param>
-internal readonly record struct BoardTarget(BoardKind Kind, string Id, TargetKey Task = default);
-
-internal enum BoardKind
+/// <summary>A possible cursor position.</summary>
+/// <param name="Target">What the cursor is on there.</param>
+/// <param name="X">The first column.</param>
+/// <param name="Y">The line.</param>
+/// <param name="Width">The number of columns.</param>
+/// <param name="Area">The card, row, tile or cell that the position is part of.</param>
+internal sealed record BoardSpot(BoardTarget Target, int X, int Y, int Width, Rectangle Area)
 {
-    Nothing,
-    Framework,
+    public BoardSpot(BoardTarget target, Rectangle area)
+        : this(target, area.X, area.Y, area.Width, area)
+    {
+    }
 
-    /// <summary>The cursor is on the line that counts the jobs.</summary>
-    Jobs,
-    Group,
-    Agent,
-    Task,
+    /// <summary>Whether only the mouse reaches the position, since it depends on the cursor.
+    /// </summary>
+    public bool IsClickOnly { get; init; }
 
-    /// <summary>The cursor is on all offers of an agent, since offers change too fast to follow a
-    /// single one.</summary>
-    Offers,
+    public Rectangle Bounds => new(X, Y, Width, 1);
+
+    /// <summary>Left and right stay within one row of cards, or within one line.</summary>
+    public int Row => Area.Y;
 }

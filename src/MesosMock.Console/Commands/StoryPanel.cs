@@ -3,10 +3,9 @@ using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The lines of the two panels beside every pane: the stories of the actions, and the
-/// active outages, faults and ratios.</summary>
-internal sealed class SidePanels(
-    ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
+/// <summary>The lines of the panel beside every pane: the stories of the actions, warnings, and one
+/// hint.</summary>
+internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {
     private const int HeadLines = 1;
 
@@ -15,7 +14,7 @@ internal sealed class SidePanels(
 
     private ConsoleContext Context => app.Context;
 
-    public IReadOnlyList<ToneText> WriteStories(Size size)
+    public IReadOnlyList<ToneText> Write(Size size)
     {
         if (Context.View is not { } view)
         {
@@ -66,49 +65,69 @@ internal sealed class SidePanels(
             return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
         }
 
-        // While a story goes on, its steps matter more than the hint about the next check.
+        // While a story goes on, its steps matter more than a hint.
         var urgent = ExpectationKeys.SuggestUrgently(Context);
-        var ofStart = hasStories ? ExpectationKeys.SuggestAtStart(Context) : null;
-        var nextCheck = urgent ?? ofStart ?? Context.Checks.Suggest();
+        var hint = ChooseHint(view);
         StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
         var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
         var mayReplay = view.Scheduler is not null
             && outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
         var isHintDue = isOver || mayReplay || urgent is not null;
-        var reservesLastLine = nextCheck is not null && isHintDue && size.Height > 3;
+        var reservesLastLine = hint is not null && isHintDue && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
         AddStories(lines, view, size with { Height = height });
-        if (nextCheck is not null && lines.Count < size.Height)
+        if (hint is not null && lines.Count < size.Height)
         {
-            lines.Add(nextCheck);
+            lines.Add(hint);
         }
 
         return lines;
     }
 
-    public IReadOnlyList<ToneText> WriteActiveChanges(Size size)
+    /// <returns>Null if the user needs no hint, or if the newest story has its own.</returns>
+    private ToneText? ChooseHint(ClusterView view)
     {
-        if (Context.View is not { } view || view.ActiveChanges.Count == 0)
+        if (FindSuggesting() is not null)
         {
-            return [ToneText.Of(Tone.Dim, "nothing")];
+            return null;
         }
 
-        var all = view.ActiveChanges;
-        var shown = all.Count > size.Height ? size.Height - 1 : all.Count;
-        var lines = all.Take(shown).Select(item => new TextLine()
-            .Add(ActiveChangeText.ToneOf(item), ActiveChangeText.LineOf(item, view.Now))
-            .Add(Tone.Dim, $"  {item.Note}")
-            .Finish());
-        var more = shown < all.Count ? $"and {all.Count - shown} more" : "";
-        return [.. lines, ToneText.Of(Tone.Dim, more)];
+        // The ratios of a configuration have a story before the user has done anything.
+        var hasActed = view.Stories.Any(story => story.Source == StorySource.Action);
+        var mayStart = !hasActed && view.Frameworks.Count > 0;
+        return Context.Checks.Suggest() ?? (mayStart ? SuggestStart() : null);
     }
+
+    private ToneText SuggestStart()
+    {
+        if (Context.Sources.Demo is { IsFramework: true })
+        {
+            return DemoKeys.Welcome(Context);
+        }
+
+        var moves = Context.Hints.Moves;
+        return ToneText.Of(
+            Tone.Text, $"Break something: select with {moves}, then press one of the keys below.");
+    }
+
+    /// <returns>The newest story if its suggestion is the panel's hint; else null. The hints about
+    /// a problem of the framework come first.</returns>
+    private ActionStory? FindSuggesting() => Context.View?.Stories is [.., var story]
+        && story is { Suggestion: not null }
+        && story.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed)
+            ? story
+            : null;
 
     private List<ToneText> WriteInLowPanel(ActionStory story, int height)
     {
-        var hint = Context.Checks.Suggest();
-        var lines = ShowSuggestion() is { } suggestion ? [suggestion] : Summarize(story, height);
-        return [.. lines.Append(hint).OfType<ToneText>().Take(height)];
+        if (ShowSuggestion() is { } suggestion)
+        {
+            return [suggestion];
+        }
+
+        var lines = Summarize(story, height).Append(Context.Checks.Suggest());
+        return [.. lines.OfType<ToneText>().Take(height)];
     }
 
     /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
@@ -289,17 +308,23 @@ internal sealed class SidePanels(
     /// <summary>Writes the newest story's suggestion, and records that it was shown.</summary>
     private ToneText? ShowSuggestion()
     {
-        if (Context.View?.Stories is not [.., var story] || story.Suggestion is not { } suggestion)
+        if (FindSuggesting() is not { Suggestion: { } suggestion } story)
         {
             return null;
         }
 
         Context.SuggestingStory = story.Sequence;
-        return new TextLine()
+        var line = new TextLine()
             .Add(Tone.Changing, $"  {suggestion.Reason}; ")
             .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested))
-            .Add(Tone.Text, $" {suggestion.Text}")
-            .Finish();
+            .Add(Tone.Text, $" {suggestion.Text}");
+        if (story.LacksRunTime)
+        {
+            line.Add(", or ").Add(Tone.Key, app.KeyOf(ExpectationKeys.Name))
+                .Add(Tone.Text, " lets the tasks finish");
+        }
+
+        return line.Finish();
     }
 
     /// <summary>Writes the warnings: why frameworks launch nothing, their worst lint finding and
@@ -358,23 +383,7 @@ internal sealed class SidePanels(
 
         if (view.Frameworks.Count > 0)
         {
-            if (Context.Sources.Demo is { IsFramework: true })
-            {
-                yield return DemoKeys.Welcome(Context);
-            }
-
-            var moves = Context.Hints.Moves;
-            yield return ToneText.Of(Tone.Text, $"Break something: select with {moves}, "
-                + "then press one of the keys below.");
-            yield return ToneText.Of(Tone.Dim, "This panel then shows how the framework reacted, "
-                + "and whether it recovered.");
-            if (ExpectationKeys.SuggestUrgently(Context) is null
-                && ExpectationKeys.SuggestAtStart(Context) is { } offer)
-            {
-                yield return offer;
-            }
-
-            yield return Context.Checks.Suggest() ?? ToneText.Of(Tone.Dim, "");
+            yield return Context.Checks.Suggest() ?? SuggestStart();
             yield break;
         }
 

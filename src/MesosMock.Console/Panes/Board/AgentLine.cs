@@ -1,0 +1,329 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>Draws an agent in one line, from left to right: its name, its use or its trouble, its
+/// offers, and its tasks. A row names the tasks, and a tile has a symbol for each.</summary>
+internal sealed class AgentLine(
+    BoardPicture picture, ClusterView view, BoardAgent agent, Rectangle area)
+{
+    private const string OfferSign = "◇";
+
+    // The cursor's column, the symbol and a space stand before the name of a task in a row.
+    private const int BeforeTaskName = 3;
+    private const int TaskNameMin = 6;
+    private const int TaskColumn = 13;
+
+    // A row cuts names rather than show fewer tasks than this.
+    private const int NamedTasksMin = 2;
+
+    // The trouble of an agent takes no room from this many symbols.
+    private const int SymbolsMin = 3;
+
+    // From these widths beside the name on, a line has a wider bar, a bar, or a cell for the use.
+    private const int WideBarRoom = 48;
+    private const int BarRoom = 13;
+    private const int CellRoom = 9;
+
+    private readonly TaskChoice _tasks =
+        new(agent, picture.FindSelectedTask(agent), scrolls: false);
+    private int _x = area.X;
+
+    /// <summary>Whether only the mouse reaches the parts of the line.</summary>
+    public bool IsClickOnly { get; init; }
+
+    private int Room => area.Right - _x;
+
+    private AgentCondition Condition => agent.View.Condition;
+
+    private Tone AgentTone => ActiveChangeText.ToneOf(Condition);
+
+    private bool IsDead => AgentTone == Tone.Failed;
+
+    public void DrawRow(string name)
+    {
+        var namesWidth = _tasks.Ranked.Take(NamedTasksMin).Sum(WidthOf);
+        DrawAgent(name, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin), hasMarks: true);
+        if (!TryDrawNames())
+        {
+            DrawSymbols();
+        }
+
+        FillRest();
+    }
+
+    public void DrawTile(string name)
+    {
+        DrawAgent(name, tasksWidth: Math.Min(_tasks.Total, SymbolsMin), hasMarks: false);
+        DrawSymbols();
+        FillRest();
+    }
+
+    private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
+        + BoardPicture.ColumnsOf(ShortNames.Of(task.Id.Value));
+
+    /// <param name="name">The agent's name, padded to the width of all names.</param>
+    /// <param name="tasksWidth">The room that the agent's trouble should leave for tasks.</param>
+    /// <param name="hasMarks">Whether each part has a column for the cursor's mark. If not, the
+    /// mark stands before the agent's name.</param>
+    private void DrawAgent(string name, int tasksWidth, bool hasMarks)
+    {
+        var room = Room - name.Length;
+        var useWidth = room switch
+        {
+            >= WideBarRoom => 8,
+            >= BarRoom => 4,
+            >= CellRoom => 1,
+            _ => 0,
+        };
+        var hasMark = hasMarks
+            ? picture.Cursor == BoardTarget.Of(agent)
+            : picture.Cursor.Agent == agent;
+        var isWell = Condition == AgentCondition.Well;
+        var line = new TextLine().In(isWell ? Tone.Title : AgentTone)
+            .Add(hasMark ? BoardPicture.CursorMark : " ").Add(name);
+        if (isWell)
+        {
+            Put(BoardTarget.Of(agent), line, isAlarm: false);
+            DrawUse(useWidth);
+        }
+        else
+        {
+            // The words end where the use or the offer of other agents does.
+            var offerWidth = agent.MayHaveOffers ? 2 : 0;
+            var end = line.Span.Length + (useWidth == 0 ? 0 : useWidth + 1) + 2 - offerWidth;
+            var wordsRoom = Room - line.Span.Length - 1 - offerWidth - tasksWidth;
+            line.Add(' ').Add(FitCondition(wordsRoom)).PadTo(end);
+            Put(BoardTarget.Of(agent), line, isAlarm: Condition != AgentCondition.Removed);
+        }
+
+        // In the narrowest tile, the symbol of a trouble has taken the room of the offer.
+        if (agent.MayHaveOffers && Room >= 2 + Math.Min(_tasks.Total, 2))
+        {
+            DrawOffers(hasMarks);
+        }
+
+        if (!hasMarks && useWidth > 0 && Room > SymbolsMin)
+        {
+            PutGap();
+        }
+    }
+
+    private string FitCondition(int room)
+    {
+        var sign = ActiveChangeText.SignOf(Condition);
+        var word = AgentConditions.WordOf(Condition);
+        var countdown = ActiveChangeText.Countdown(agent.View.ReturnsAt, view.Now);
+        string[] texts = countdown.Length == 0
+            ? [$"{sign} {word}"]
+            : [$"{sign} {word} {countdown}", $"{sign} {countdown}"];
+        return Array.Find(texts, text => text.Length <= room) ?? sign;
+    }
+
+    private void DrawUse(int width)
+    {
+        if (width == 0)
+        {
+            return;
+        }
+
+        var line = new TextLine().Add(' ');
+        if (width == 1)
+        {
+            var (tone, sign) = AgentCells.SignOfUse(agent);
+            line.Add(tone, sign);
+        }
+        else
+        {
+            AgentLoad.OfCpus(agent.View, view).WriteUse(line, width);
+        }
+
+        picture.Put(_x, area.Y, line.Span.Length, line.Finish());
+        _x += line.Span.Length;
+    }
+
+    /// <summary>The place of offers stays while there is none, so that the cursor can wait there.
+    /// </summary>
+    private void DrawOffers(bool hasMark)
+    {
+        var target = BoardTarget.Of(agent, BoardKind.Offers);
+        var isRefused = agent.OfferNote?.RefusedTask is not null;
+        var sign = agent.View.Offers.Count > 0 ? OfferSign : " ";
+        var line = new TextLine().In(isRefused || IsDead ? Tone.Failed : Tone.Accent);
+        if (hasMark)
+        {
+            line.Add(MarkOf(target));
+        }
+        else
+        {
+            PutGap();
+        }
+
+        Put(target, line.Add(isRefused ? "✖" : sign), isAlarm: isRefused || IsDead);
+    }
+
+    /// <returns>False if the tasks that matter do not all fit with their names.</returns>
+    private bool TryDrawNames()
+    {
+        var count = CountWholeNames();
+        var nameRoom = Room;
+        var wanted = Math.Max(_tasks.Needed, _tasks.Ranked.Take(NamedTasksMin).Count());
+        for (; wanted > count; wanted--)
+        {
+            var share = ((Room - WidthOfRest(wanted)) / wanted) - BeforeTaskName;
+            if (share >= TaskNameMin)
+            {
+                count = wanted;
+                nameRoom = share;
+                break;
+            }
+        }
+
+        if (count < _tasks.Needed)
+        {
+            return false;
+        }
+
+        var shown = _tasks.Take(count);
+        var spare = Room - WidthOfRest(count) - shown.Sum(WidthOf);
+        var needsStates = Condition == AgentCondition.Well && shown.Any(TaskLook.IsTroubled);
+        foreach (var (place, task) in shown.Index())
+        {
+            var start = _x;
+            spare -= DrawName(task, nameRoom, spare);
+
+            // Spare room aligns the names of all rows, unless a state may need it.
+            var padding = Math.Max(TaskColumn - (_x - start), 0);
+            if (place < shown.Length - 1 && spare > 0 && !needsStates)
+            {
+                padding = Math.Min(padding, spare);
+                spare -= padding;
+                PutGap(padding);
+            }
+        }
+
+        if (_tasks.Total > count)
+        {
+            var rest = BoardTarget.Of(agent, BoardKind.MoreTasks);
+            DrawRest($"{MarkOf(rest)}+{_tasks.Total - count}", count);
+        }
+
+        return true;
+    }
+
+    private int CountWholeNames()
+    {
+        var count = 0;
+        var used = 0;
+        foreach (var (place, task) in _tasks.Ranked.Index())
+        {
+            used += WidthOf(task);
+            if (used > Room)
+            {
+                break;
+            }
+
+            if (used + WidthOfRest(place + 1) <= Room)
+            {
+                count = place + 1;
+            }
+        }
+
+        return count;
+    }
+
+    private int WidthOfRest(int shown) =>
+        _tasks.Total > shown ? $" +{_tasks.Total - shown}".Length : 0;
+
+    /// <returns>The spare room that the task's state has taken.</returns>
+    private int DrawName(TaskView task, int nameRoom, int spare)
+    {
+        var target = BoardTarget.Of(agent, task);
+        var look = TaskLook.Of(task, agent.View);
+        var mark = TaskLook.MarkOf(task);
+        var name = TaskLook.FitName(task, nameRoom - mark.Length, view);
+        var line = new TextLine().Add(look.Tone, MarkOf(target)).Add(look.Sign).Add(' ')
+            .Add(Tone.Accent, mark).Add(look.NameTone, name);
+        var width = Math.Min(BoardPicture.ColumnsOf(line.Span), BeforeTaskName + nameRoom);
+
+        // The trouble of an agent explains that of its tasks.
+        var needsState = TaskLook.IsTroubled(task) && Condition == AgentCondition.Well;
+        var state = needsState && look.State?.Length < spare ? $" {look.State}" : "";
+        Put(target, line.Add(state), look.IsAlarm, width + state.Length);
+        return state.Length;
+    }
+
+    private void DrawSymbols()
+    {
+        var count = Math.Min(_tasks.Ranked.Count(), Room);
+        while (count > 0 && count + WidthOfRest(count) - 1 > Room)
+        {
+            count--;
+        }
+
+        var rest = $"+{_tasks.Total - count}";
+        var needed = Math.Min(Math.Max(1, _tasks.Needed), _tasks.Ranked.Count());
+        if (count < needed)
+        {
+            // The symbols matter more than the number of the others.
+            count = Math.Min(needed, Math.Max(1, Room - 1));
+            rest = "+";
+        }
+
+        foreach (var task in _tasks.Take(count))
+        {
+            var look = TaskLook.Of(task, agent.View);
+            var sign = new TextLine().Add(look.Tone, look.Sign);
+            Put(BoardTarget.Of(agent, task), sign, look.IsAlarm);
+        }
+
+        if (_tasks.Total > count)
+        {
+            DrawRest(rest, count);
+        }
+    }
+
+    private void DrawRest(string text, int shown)
+    {
+        var tone = IsDead ? Tone.Failed : _tasks.ToneOfRest(shown);
+        var target = BoardTarget.Of(agent, BoardKind.MoreTasks);
+        Put(target, new TextLine().Add(tone, text), isAlarm: tone != Tone.Dim);
+    }
+
+    /// <summary>Fills the line of a lost agent like its card, so that it stands out.</summary>
+    private void FillRest()
+    {
+        if (IsDead)
+        {
+            picture.Put(_x, area.Y, Room, ToneText.Of(Tone.Failed, ""), RowLook.Alarm);
+        }
+        else if (AgentTone == Tone.Unreachable && Room > 1)
+        {
+            picture.Put(_x + 1, area.Y, Tone.Unreachable, new string('░', Room - 1));
+        }
+    }
+
+    private string MarkOf(BoardTarget target) =>
+        target == picture.Cursor ? BoardPicture.CursorMark : " ";
+
+    private void PutGap(int width = 1)
+    {
+        if (IsDead)
+        {
+            picture.Put(_x, area.Y, width, ToneText.Of(Tone.Failed, ""), RowLook.Alarm);
+        }
+
+        _x += width;
+    }
+
+    private void Put(BoardTarget target, TextLine text, bool isAlarm, int? width = null)
+    {
+        var columns = Math.Min(width ?? text.Span.Length, Room);
+        if (columns > 0)
+        {
+            var spot = new BoardSpot(target, _x, area.Y, columns, area);
+            picture.PutWithoutMark(spot with { IsClickOnly = IsClickOnly }, text, isAlarm);
+            _x += columns;
+        }
+    }
+}

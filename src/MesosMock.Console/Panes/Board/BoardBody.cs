@@ -1,0 +1,136 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>Draws the groups and the agents of a layout, and the line about the cursor below them.
+/// </summary>
+internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLayout layout)
+{
+    // A tile of this width beside its name has a line to its right.
+    private const int SeparatedRoom = 12;
+
+    private const int TotalsWidthMin = 24;
+
+    /// <param name="hint">Stands at the end of the line about the cursor; null for none.</param>
+    public void Draw(ToneText? hint)
+    {
+        foreach (var band in layout.Bands)
+        {
+            DrawLabel(band);
+            if (layout.Size == AgentSize.Cell)
+            {
+                new AgentCells(picture, layout).Draw(band);
+            }
+            else
+            {
+                Array.ForEach(band.Slots, DrawAgent);
+            }
+        }
+
+        if (layout.Size == AgentSize.Cell)
+        {
+            DrawTotals();
+        }
+
+        if (layout.Size != AgentSize.Card && layout.Area.Bottom < picture.Size.Height)
+        {
+            DrawCursorLine(hint);
+        }
+    }
+
+    private void DrawLabel(BoardBand band)
+    {
+        if (band.Group is not { } group)
+        {
+            return;
+        }
+
+        var area = band.Label;
+        var spot = new BoardSpot(BoardTarget.Of(group), area.X, area.Y, area.Width - 1, area);
+        picture.Put(spot, new TextLine().Add(Tone.Accent, group.Label));
+        for (var y = area.Y + 1; y < area.Bottom; y++)
+        {
+            picture.Put(area.X + 1, y, Tone.Accent, y < area.Bottom - 1 ? "│" : "╰");
+        }
+    }
+
+    /// <summary>Cells say little, so spare room to their right sums up each group.</summary>
+    private void DrawTotals()
+    {
+        var x = layout.Slots.Max(slot => slot.Area.Right);
+        var hasOneColumn = layout.Bands.All(band => band.Label.X == layout.Area.X);
+        if (!hasOneColumn || layout.Area.Right - x < TotalsWidthMin)
+        {
+            return;
+        }
+
+        foreach (var band in layout.Bands)
+        {
+            var agents = band.Slots.SelectMany(slot => slot.Agents);
+            var totals = new CursorText(view).SumUp([.. agents]);
+            picture.Put(x, band.Label.Y, layout.Area.Right - x - 1, totals);
+        }
+    }
+
+    private void DrawAgent(BoardSlot slot)
+    {
+        var agent = slot.Agents[0];
+        var area = slot.Area;
+        if (layout.Size == AgentSize.Card)
+        {
+            new AgentCards(picture, view).Draw(agent, area);
+            return;
+        }
+
+        if (area.Width - layout.NameWidth >= SeparatedRoom)
+        {
+            area.Width--;
+            if (slot.Area.Right + slot.Area.Width <= layout.Area.Right)
+            {
+                picture.Put(area.Right, area.Y, Tone.Border, "│");
+            }
+        }
+
+        var line = new AgentLine(picture, view, agent, area);
+        var name = agent.Name.PadRight(layout.NameWidth);
+        if (layout.Size == AgentSize.Row)
+        {
+            line.DrawRow(name);
+        }
+        else
+        {
+            line.DrawTile(name);
+        }
+    }
+
+    private void DrawCursorLine(ToneText? hint)
+    {
+        var area = new Rectangle(0, layout.Area.Bottom, picture.Size.Width - 1, 1);
+        if (hint is not null && hint.Text.Length < area.Width / 3)
+        {
+            area.Width -= hint.Text.Length + 1;
+            picture.Put(area.Right + 1, area.Y, hint.Text.Length, hint);
+        }
+
+        // A cell has no room for tasks and offers, so the agent under the cursor gets a row.
+        var hasCells = layout.Size == AgentSize.Cell;
+        if (hasCells && picture.Cursor.Agent is { } agent)
+        {
+            var row = new AgentLine(picture, view, agent, area) { IsClickOnly = true };
+            var withHost = $"{agent.Name} {agent.View.Hostname}";
+            row.DrawRow(withHost.Length <= area.Width / 3 ? withHost : agent.Name);
+            return;
+        }
+
+        var text = new CursorText(view).Describe(picture, layout);
+        if (text is null && hasCells)
+        {
+            text = ToneText.Of(Tone.Dim, AgentCells.Legend);
+        }
+
+        if (text is not null)
+        {
+            picture.Put(1, area.Y, area.Width - 1, text);
+        }
+    }
+}

@@ -1,0 +1,194 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The four sizes of an agent on the screen: what each shows, and what keys and clicks do
+/// there.</summary>
+public sealed class BoardSizeTests
+{
+    /// <summary>Numbers of agents that are cards, rows, tiles and cells in two racks at 120x35.
+    /// </summary>
+    public static TheoryData<int, string> Sizes =>
+        new() { { 6, "Card" }, { 24, "Row" }, { 60, "Tile" }, { 240, "Cell" } };
+
+    [Theory]
+    [InlineData(80, 24, 12, 1)]
+    [InlineData(80, 24, 12, 6)]
+    [InlineData(120, 35, 30, 1)]
+    [InlineData(200, 55, 80, 7)]
+    public void A_terminal_shows_many_agents_with_their_offers_and_the_names_of_their_tasks(
+        int width, int height, int agents, int racks)
+    {
+        var screen = new BoardConsole(new(agents, racks), width, height).Screen;
+
+        Assert.All(Enumerable.Range(0, agents), agent => Assert.Matches(
+            $@"S{agent} +■·+ ◇[ ▸]● web-{agent}\.0[ ▸]+● web-{agent}\.1", screen));
+    }
+
+    [Theory]
+    [InlineData(80, 24, 24, 1)]
+    [InlineData(80, 24, 50, 1)]
+    [InlineData(120, 35, 60, 6)]
+    [InlineData(200, 55, 200, 1)]
+    public void A_terminal_shows_more_agents_with_their_offers_and_a_symbol_for_each_task(
+        int width, int height, int agents, int racks)
+    {
+        var screen = new BoardConsole(new(agents, racks), width, height).Screen;
+
+        Assert.All(
+            Enumerable.Range(0, agents),
+            agent => Assert.Matches($"S{agent} [ ■·▃]*◇ ?●●", screen));
+    }
+
+    [Theory]
+    [MemberData(nameof(Sizes))]
+    public void Clicks_and_keys_work_on_a_task_an_offer_an_agent_and_a_group(
+        int agents, string size)
+    {
+        var console = new BoardConsole(new(agents, racks: 2), 120, 35);
+        Assert.Equal(size, $"{console.Board.Layout.Size}");
+
+        console.Click(BoardKind.Agent, target => target.Agent!.Name == "S1").Press("x i");
+        console.Click(BoardKind.Agent, target => target.Agent!.Name == "S2");
+        console.Click(BoardKind.Task, target => target.Task.Id == "web-2.1").Press("f d");
+        console.Click(BoardKind.Offers, target => target.Agent!.Name == "S2").Press("r");
+        console.Click(BoardKind.Group, target => target.Name == "rack r2").Press("K y");
+
+        Assert.Collection(
+            console.Lines,
+            line => Assert.Equal("agents deactivate agent(S1)", line),
+            line => Assert.Equal("tasks force task(web-2.1) DROPPED", line),
+            line => Assert.Equal("offers rescind offer(agent=S2)", line),
+            line => Assert.Equal("agents kill agent(rack=r2)", line));
+    }
+
+    [Theory]
+    [MemberData(nameof(Sizes))]
+    public void The_cursor_keeps_the_symbol_and_the_colour_of_a_dead_agent(int agents, string size)
+    {
+        var theme = new ThemeFiles().Find("terminal").Theme;
+        var console = new BoardConsole(new(agents, racks: 2), 120, 35, theme);
+        console.Click(BoardKind.Agent, target => target.Agent!.Name == "S1").Press("K y").Wait(2);
+
+        var area = console.Board.Picture.Selected!.Area;
+        var rows = console.Terminal.StyledScreen().Split('\n');
+
+        // The board begins in the fourth row, and the first line of a card has only its name.
+        var row = 2 * (3 + area.Y + (size == "Card" ? 1 : 0));
+        Assert.Contains("✖", rows[row].Substring(area.X + 1, area.Width));
+        Assert.Matches("#E83B3B/Bold, (Underline, )?Reverse", rows[row + 1]);
+    }
+
+    [Theory]
+    [InlineData(12, @"S3 .* ✖ web-3\.8.* \+\d")]
+    [InlineData(60, @"S3  ◇●?✖\+")]
+    public void A_troubled_task_is_not_among_those_that_a_number_stands_for(int agents, string line)
+    {
+        var console = new BoardConsole(new(agents, tasksEach: 9));
+
+        Assert.Matches(line, console.Act("tasks force task(web-3.8) FAILED").Screen);
+    }
+
+    [Fact]
+    public void Enter_on_the_number_of_further_tasks_lists_them()
+    {
+        var console = new BoardConsole(new(12, tasksEach: 9));
+
+        console.Click(BoardKind.MoreTasks, target => target.Agent!.Name == "S1").Press("Enter");
+
+        Assert.Contains("4 Tasks ─ 9 of 108", console.Screen);
+    }
+
+    [Fact]
+    public void A_shared_cell_shows_its_busiest_agent()
+    {
+        var cluster = new BoardCluster(1_000, tasksEach: 0);
+        var offers = cluster.Framework.Offers.Where(offer => offer.AgentId.Value
+            .EndsWith("01", StringComparison.Ordinal));
+        foreach (var offer in offers.ToArray())
+        {
+            cluster.Framework.Launch(offer, $"{ShortId.Of(offer.Id.Value)}", "cpus:8;mem:8");
+        }
+
+        var console = new BoardConsole(cluster).Wait(5);
+
+        Assert.Contains("3 in a cell", console.Screen);
+        Assert.Equal(9, console.Screen.AsSpan().Count('▇'));
+    }
+
+    [Theory]
+    [InlineData(6, "rack r1 (40 agents)")]
+    [InlineData(1, "S0 to S39 (40 agents)")]
+    public void Dialogs_and_the_story_name_a_group_as_the_user_chose_it(int racks, string name)
+    {
+        var console = new BoardConsole(new(240, racks), 80, 24).Press("Home Down");
+
+        Assert.Contains($"chaos · {name}", console.Press("x").Screen);
+        Assert.Contains($"on {name}", console.Press("Esc c").Screen);
+        Assert.Matches($@"#\d+ partition {Regex.Escape(name)}", console.Press("Enter").Screen);
+    }
+
+    [Fact]
+    public void An_opened_group_counts_the_trouble_outside_it_and_the_next_trouble_leaves_it()
+    {
+        var console = new BoardConsole(new(240, racks: 6)).Press("Home Down Down Enter");
+        Assert.Matches(
+            @"(?s)Board ─ rack r2 \(40 agents\).*▸S40 .*◇.*●●.*Esc back", console.Screen);
+
+        console.Act("tasks force task(web-200.1) FAILED");
+        Assert.Contains("trouble on 1 other agent", console.Screen);
+
+        Assert.Matches(@"(?s)by rack.*▸✖ web-200\.1 FAILED", console.Press("n").Screen);
+    }
+
+    [Fact]
+    public void Escape_returns_to_the_label_of_the_opened_group() => Assert.Contains(
+        "▸r2", new BoardConsole(new(240, racks: 6)).Press("Home Down Down Enter Down Esc").Screen);
+
+    [Fact]
+    public void Agents_are_grouped_by_state_only_on_request()
+    {
+        var console = new BoardConsole(new(12)).Act("agents kill agent(S7)");
+        Assert.DoesNotContain("by state", console.Screen);
+
+        Assert.Matches("(?s)by state.* dead +S7 .* well +.?S0", console.Press("s").Screen);
+        Assert.DoesNotContain("by state", console.Press("s").Screen);
+    }
+
+    [Fact]
+    public void A_long_note_and_the_first_job_move_no_agent()
+    {
+        var console = new BoardConsole(new(16));
+        var before = console.Board.Layout.Slots.Select(slot => slot.Area).ToArray();
+
+        console.Act("expect set run_for=1s", 5);
+        console.Terminal.App.Context.Notify(new string('x', 200));
+
+        Assert.Matches("(?s)jobs: .*x{70}\n x{70}", console.Screen);
+        Assert.Equal(before, console.Board.Layout.Slots.Select(slot => slot.Area));
+    }
+
+    [Fact]
+    public void The_cursor_waits_on_a_framework_that_a_new_master_does_not_know_yet()
+    {
+        var console = new BoardConsole(new(3)).Press("Home").Act("master failover --gap 9s", 1);
+
+        Assert.Contains("▸◌ shop", console.Screen);
+        Assert.Contains("the master does not know this framework", console.Press("c").Screen);
+    }
+
+    [Theory]
+    [InlineData("rack:r1", 8)]
+    [InlineData("rack:=r1", 2)]
+    [InlineData("!rack:r1 web-2", 2)]
+    [InlineData("r1", 0)]
+    public void The_list_of_tasks_is_filtered_by_an_attribute_of_their_agents(
+        string filter, int count)
+    {
+        var console = new BoardConsole(new(12, racks: 12)).Press("4 /");
+
+        console.Terminal.Type(filter);
+
+        Assert.Contains($"4 Tasks ─ {count} of 24", console.Press("Enter").Screen);
+    }
+}
