@@ -15,19 +15,44 @@ internal static class SpareAgents
     {
         var tasks = running.ToLookup(task => task.Agent);
         var sorts = running.ToLookup(task => task.Agent, task => TaskSorts.Of(task, simulator));
-        var active = simulator.AgentTable.All.Where(agent => agent.IsOfferable).ToList();
-        return sorts.All(lost => lost.CountBy(sort => sort).All(
-            needed => CountPlaces(needed.Key, lost.Key) >= needed.Value));
+        var homes = sorts.SelectMany(home => home.Distinct(), (home, sort) => (sort, home))
+            .ToLookup(pair => pair.sort, pair => pair.home);
+        Dictionary<TaskSort, (int CountMax, HashSet<TaskSort> Neighbours)> habits = [];
 
-        int CountPlaces(TaskSort sort, Agent lost)
+        // The emptiest agents come first, so that the search for places ends early.
+        var active = simulator.AgentTable.All.Where(agent => agent.IsOfferable)
+            .OrderBy(agent => tasks[agent].Count())
+            .ToList();
+        return sorts.All(lost => lost.CountBy(sort => sort).All(
+            needed => HasPlaces(needed.Key, needed.Value, lost.Key)));
+
+        bool HasPlaces(TaskSort sort, int needed, Agent lost)
         {
-            var homes = sorts.Where(home => home.Contains(sort)).ToList();
-            var countMax = homes.Max(home => home.Count(sort.Equals));
-            var neighbours = homes.SelectMany(home => home).ToHashSet();
-            return active
-                .Where(other => other != lost && neighbours.IsSupersetOf(sorts[other]))
-                .Where(other => CanHold(other, lost, tasks[lost]))
-                .Sum(other => countMax - sorts[other].Count(sort.Equals));
+            if (!habits.TryGetValue(sort, out var habit))
+            {
+                habit.CountMax = homes[sort].Max(home => home.Count(sort.Equals));
+                habit.Neighbours = [.. homes[sort].SelectMany(home => home)];
+                habits[sort] = habit;
+            }
+
+            var found = 0;
+            foreach (var other in active)
+            {
+                var places = habit.CountMax - sorts[other].Count(sort.Equals);
+                var isCandidate =
+                    other != lost && places > 0 && habit.Neighbours.IsSupersetOf(sorts[other]);
+                if (isCandidate && CanHold(other, lost, tasks[lost]))
+                {
+                    found += places;
+                }
+
+                if (found >= needed)
+                {
+                    return true;
+                }
+            }
+
+            return false;
         }
     }
 
