@@ -2,15 +2,27 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Draws agents as cells, with their use as height. A cell of several agents shows the
 /// one with the worst trouble, or else the busiest.</summary>
-internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
+/// <remarks>One object serves all keys until the next snapshot. Reading 10,000 agents anew for each
+/// key took 7 of the 50 ms from the key to the screen.</remarks>
+internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 {
     public const string Legend =
         "▃▅▇ use of CPUs  · no task  ! trouble of a task  ? cut off  ✖ dead";
 
     private const string ColumnMark = "▲";
+    private const int TotalsWidthMin = 24;
 
     // Lower blocks would look like an agent without tasks in ASCII.
     private static readonly string[] Heights = ["▃", "▄", "▅", "▆", "▇"];
+
+    private CellLine[] Lines => field ??=
+    [
+        .. from band in layout.Bands
+           from line in band.Slots.GroupBy(slot => slot.Area.Y)
+           select CreateLine(band, [.. line]),
+    ];
+
+    private PlacedText[] Totals => field ??= [.. SumUpGroups()];
 
     public static (Tone Tone, string Sign) SignOfUse(BoardAgent agent)
     {
@@ -23,11 +35,26 @@ internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
         return (Tone.Running, Heights[Math.Clamp(height, 1, Heights.Length) - 1]);
     }
 
-    public void Draw(BoardBand band)
+    public bool IsFor(BoardLayout other, ClusterView otherView) =>
+        ReferenceEquals(other, layout) && otherView == view;
+
+    public void Draw(BoardPicture picture)
     {
-        foreach (var line in band.Slots.GroupBy(slot => slot.Area.Y))
+        foreach (var line in Lines)
         {
-            DrawLine([.. line], band);
+            var cursor = FindCell(line, picture.Cursor.Agent);
+            picture.AddSpots(line.Spots, cursor);
+            var text = cursor is null ? line.Text : TextOf(line.Spots, cursor);
+            picture.Put(line.Spots[0].X, line.Spots[0].Y, text.Text.Length, text);
+            if (cursor is { Width: 1 })
+            {
+                MarkRowAndColumn(picture, cursor, line.Band);
+            }
+        }
+
+        foreach (var total in Totals)
+        {
+            picture.Put(total.X, total.Y, total.Width, total.Text);
         }
     }
 
@@ -59,29 +86,41 @@ internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
             ((int)agent.Trouble, agent.Use, agent.View.Tasks.Count);
     }
 
-    private void DrawLine(BoardSlot[] slots, BoardBand band)
+    private static CellLine CreateLine(BoardBand band, BoardSlot[] slots)
+    {
+        BoardSpot[] spots =
+            [.. slots.Select(slot => new BoardSpot(BoardTarget.Of(ChooseShown(slot)), slot.Area))];
+        return new(band, slots, spots, TextOf(spots, cursor: null));
+    }
+
+    /// <returns>Null unless the line has the agent.</returns>
+    private static BoardSpot? FindCell(CellLine line, BoardAgent? agent)
+    {
+        if (agent is null)
+        {
+            return null;
+        }
+
+        var place = Array.FindIndex(line.Slots, slot => slot.Agents.AsSpan().Contains(agent));
+        return place < 0 ? null : line.Spots[place];
+    }
+
+    private static ToneText TextOf(BoardSpot[] cells, BoardSpot? cursor)
     {
         var line = new TextLine();
         (Tone, RowLook)? style = null;
-        foreach (var slot in slots)
+        foreach (var cell in cells)
         {
-            var agent = ChooseShown(slot);
-            var hasCursor = picture.Cursor.Agent is { } selected
-                && slot.Agents.AsSpan().Contains(selected);
-            picture.AddSpot(new BoardSpot(BoardTarget.Of(agent), slot.Area), hasCursor);
-
-            var width = slot.Area.Width;
+            var hasCursor = ReferenceEquals(cell, cursor);
+            var width = cell.Width;
             if (width > 1)
             {
                 var mark = hasCursor ? BoardPicture.CursorMark : " ";
                 Add(hasCursor ? Tone.Title : Tone.Running, RowLook.Normal, mark);
                 width--;
             }
-            else if (hasCursor)
-            {
-                MarkRowAndColumn(slot, band);
-            }
 
+            var agent = cell.Target.Agent!; // Each cell has one.
             var (tone, sign) = SignOf(agent);
             var isWell = agent.Trouble == AgentTrouble.None;
             var isAlarm = !isWell && tone != Tone.Away;
@@ -91,7 +130,7 @@ internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
             Add(tone, BoardPicture.LookOf(tone, isAlarm, hasCursor), text);
         }
 
-        picture.Put(slots[0].Area.X, slots[0].Area.Y, line.Span.Length, line.Finish());
+        return line.Finish();
 
         void Add(Tone tone, RowLook look, string text)
         {
@@ -105,11 +144,29 @@ internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
         }
     }
 
+    /// <summary>Cells say little, so spare room to their right sums up each group.</summary>
+    private IEnumerable<PlacedText> SumUpGroups()
+    {
+        var x = Lines.Max(line => line.Slots[^1].Area.Right);
+        var width = layout.Area.Right - x - 1;
+        var hasOneColumn = layout.Bands.All(band => band.Label.X == layout.Area.X);
+        if (!hasOneColumn || width < TotalsWidthMin)
+        {
+            yield break;
+        }
+
+        foreach (var band in layout.Bands)
+        {
+            var text = new CursorText(view).SumUp([.. band.Slots.SelectMany(slot => slot.Agents)]);
+            yield return new PlacedText(x, band.Label.Y, width, text, RowLook.Normal);
+        }
+    }
+
     /// <summary>Narrow cells have no room for the cursor's mark, so marks at the edges point to the
     /// cell.</summary>
-    private void MarkRowAndColumn(BoardSlot slot, BoardBand band)
+    private void MarkRowAndColumn(BoardPicture picture, BoardSpot cell, BoardBand band)
     {
-        picture.Put(band.Label.Right - 1, slot.Area.Y, Tone.Title, BoardPicture.CursorMark);
+        picture.Put(band.Label.Right - 1, cell.Y, Tone.Title, BoardPicture.CursorMark);
         var freeRow = band.Label.Bottom;
         while (layout.Bands.FirstOrDefault(other => other.Label.Y == freeRow) is { } below)
         {
@@ -118,7 +175,11 @@ internal sealed class AgentCells(BoardPicture picture, BoardLayout layout)
 
         if (freeRow < layout.Area.Bottom)
         {
-            picture.Put(slot.Area.X, freeRow, Tone.Title, ColumnMark);
+            picture.Put(cell.X, freeRow, Tone.Title, ColumnMark);
         }
     }
+
+    /// <summary>A line of cells, with its text while the cursor is elsewhere.</summary>
+    private sealed record CellLine(
+        BoardBand Band, BoardSlot[] Slots, BoardSpot[] Spots, ToneText Text);
 }

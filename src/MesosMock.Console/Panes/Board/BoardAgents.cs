@@ -15,6 +15,11 @@ internal sealed class BoardAgents
     /// <summary>The places; another list whenever they or their attributes have changed.</summary>
     public IReadOnlyList<BoardAgent> All { get; private set; } = [];
 
+    public IReadOnlyList<BoardAgent> Troubled { get; private set; } = [];
+
+    /// <summary>The number of places whose agent is not removed.</summary>
+    public int PresentCount { get; private set; }
+
     public BoardAgent? Find(AgentId id) => _byId.GetValueOrDefault(id);
 
     public void Update(ClusterView view)
@@ -47,6 +52,9 @@ internal sealed class BoardAgents
         {
             Find(note.Agent)?.OfferNote = note;
         }
+
+        Troubled = [.. All.Where(agent => agent.Trouble != AgentTrouble.None)];
+        PresentCount = All.Count - Troubled.Count(one => one.View.Status == AgentStatus.Removed);
     }
 
     private static bool IsVacant(BoardAgent place, ClusterView view) =>

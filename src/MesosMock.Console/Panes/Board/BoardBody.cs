@@ -9,27 +9,18 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
     // A tile of this width beside its name has a line to its right.
     private const int SeparatedRoom = 12;
 
-    private const int TotalsWidthMin = 24;
-
+    /// <summary>Draws the labels and the agents; cells come from <see cref="AgentCells"/>.
+    /// </summary>
     /// <param name="hint">Stands at the end of the line about the cursor; null for none.</param>
     public void Draw(ToneText? hint)
     {
         foreach (var band in layout.Bands)
         {
             DrawLabel(band);
-            if (layout.Size == AgentSize.Cell)
-            {
-                new AgentCells(picture, layout).Draw(band);
-            }
-            else
+            if (layout.Size != AgentSize.Cell)
             {
                 Array.ForEach(band.Slots, DrawAgent);
             }
-        }
-
-        if (layout.Size == AgentSize.Cell)
-        {
-            DrawTotals();
         }
 
         if (layout.Size != AgentSize.Card && layout.Area.Bottom < picture.Size.Height)
@@ -51,24 +42,6 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         for (var y = area.Y + 1; y < area.Bottom; y++)
         {
             picture.Put(area.X + 1, y, Tone.Accent, y < area.Bottom - 1 ? "│" : "╰");
-        }
-    }
-
-    /// <summary>Cells say little, so spare room to their right sums up each group.</summary>
-    private void DrawTotals()
-    {
-        var x = layout.Slots.Max(slot => slot.Area.Right);
-        var hasOneColumn = layout.Bands.All(band => band.Label.X == layout.Area.X);
-        if (!hasOneColumn || layout.Area.Right - x < TotalsWidthMin)
-        {
-            return;
-        }
-
-        foreach (var band in layout.Bands)
-        {
-            var agents = band.Slots.SelectMany(slot => slot.Agents);
-            var totals = new CursorText(view).SumUp([.. agents]);
-            picture.Put(x, band.Label.Y, layout.Area.Right - x - 1, totals);
         }
     }
 

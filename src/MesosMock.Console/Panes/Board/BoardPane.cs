@@ -23,6 +23,7 @@ internal sealed class BoardPane : Pane
     private readonly BoardCursor _cursor;
 
     private ClusterView? _view;
+    private AgentCells? _cells;
     private BoardPicture? _picture;
     private Size _size = new(78, 11);
 
@@ -137,7 +138,7 @@ internal sealed class BoardPane : Pane
         if (_scope.Opened is { } group)
         {
             line.Add(group.Title);
-            var outside = _agents.All.Count(agent => IsTroubled(agent) && !_scope.Shows(agent));
+            var outside = _agents.Troubled.Count(agent => !_scope.Shows(agent));
             if (outside > 0)
             {
                 line.Add($" · trouble on {Counts.Of(outside, "other agent")}");
@@ -145,9 +146,8 @@ internal sealed class BoardPane : Pane
         }
         else
         {
-            var count = _agents.All.Count(agent => agent.View.Status != AgentStatus.Removed);
             var offers = view.Frameworks.Sum(framework => framework.Offers.Count);
-            line.Add(Counts.Of(count, "agent")).Add(" · ");
+            line.Add(Counts.Of(_agents.PresentCount, "agent")).Add(" · ");
             line.AddCount(BoardHead.CountRunning(view)).Add(" running · ");
             line.Add(Counts.Of(offers, "offer"));
         }
@@ -238,8 +238,6 @@ internal sealed class BoardPane : Pane
         KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToSpot(^1)),
     ];
 
-    private static bool IsTroubled(BoardAgent agent) => agent.Trouble != AgentTrouble.None;
-
     private static string Describe(AgentView[] agents)
     {
         List<string> lines = [];
@@ -289,8 +287,18 @@ internal sealed class BoardPane : Pane
         var layout = _scope.Arrange(new Rectangle(0, top, _size.Width, _size.Height - top));
         var hint = new TextLine().Add(Tone.Key, FindKey(NextTrouble))
             .Add(Tone.Dim, " next trouble");
-        var hasTrouble = _agents.All.Any(IsTroubled);
+        var hasTrouble = _agents.Troubled.Count > 0;
         new BoardBody(picture, view, layout).Draw(hasTrouble ? hint.Finish() : null);
+        if (layout.Size == AgentSize.Cell)
+        {
+            if (_cells is null || !_cells.IsFor(layout, view))
+            {
+                _cells = new AgentCells(layout, view);
+            }
+
+            _cells.Draw(picture);
+        }
+
         return picture;
     }
 
@@ -376,7 +384,7 @@ internal sealed class BoardPane : Pane
             : Array.IndexOf(shown, Cursor.Agent) + 1;
         var outside = _agents.All.Where(agent => !_scope.Shows(agent));
         var order = shown[start..].Concat(outside).Concat(shown[..start]);
-        if (order.FirstOrDefault(IsTroubled) is not { } next)
+        if (order.FirstOrDefault(agent => agent.Trouble != AgentTrouble.None) is not { } next)
         {
             context.Notify("no agent or task is in trouble");
             return;

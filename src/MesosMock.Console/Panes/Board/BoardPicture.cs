@@ -71,23 +71,13 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
     public void Put(int x, int y, Tone tone, string text) =>
         Put(x, y, text.Length, ToneText.Of(tone, text));
 
-    /// <summary>Adds a possible cursor position, and selects it if the cursor is there.</summary>
-    /// <param name="spot">The position.</param>
-    /// <param name="standsForCursor">Whether the position stands for more than its target, and also
-    /// for what the cursor is on.</param>
-    public void AddSpot(BoardSpot spot, bool standsForCursor = false)
+    /// <summary>Adds positions that each stand for more than their own target.</summary>
+    /// <param name="spots">The positions.</param>
+    /// <param name="selected">The one that stands for the cursor's subject; null for none.</param>
+    public void AddSpots(BoardSpot[] spots, BoardSpot? selected)
     {
-        if (spot.IsClickOnly)
-        {
-            _clickOnly.Add(spot);
-            return;
-        }
-
-        _spots.Add(spot);
-        if (standsForCursor || spot.Target == cursor)
-        {
-            Selected ??= spot;
-        }
+        _spots.AddRange(spots);
+        Selected ??= selected;
     }
 
     /// <summary>Adds a selectable text. Its first column is reserved for the cursor's mark.
@@ -103,7 +93,13 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
     /// <summary>Adds a selectable text that shows the cursor only by its look.</summary>
     public void PutWithoutMark(BoardSpot spot, TextLine text, bool isAlarm = false)
     {
-        AddSpot(spot);
+        var spots = spot.IsClickOnly ? _clickOnly : _spots;
+        spots.Add(spot);
+        if (spot.Target == cursor && !spot.IsClickOnly)
+        {
+            Selected = spot;
+        }
+
         var finished = text.Finish();
         var look = LookOf(finished.Runs[0].Tone, isAlarm, hasCursor: spot.Target == cursor);
         Put(spot.X, spot.Y, spot.Width, finished, look);
