@@ -113,9 +113,10 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     /// <summary>Lays out the screen, and updates a pane that was hidden before.</summary>
     /// <param name="body">The area between the tabs and the last action.</param>
-    /// <param name="noteRows">The rows at its end that a long note takes.</param>
+    /// <param name="noteRows">The rows at its end that a long note asks for.</param>
     /// <param name="view">The newest snapshot; null before the first one.</param>
-    public void Arrange(Rectangle body, int noteRows, ClusterView? view)
+    /// <returns>The rows that the note gets.</returns>
+    public int Arrange(Rectangle body, int noteRows, ClusterView? view)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
 
@@ -127,21 +128,23 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
             _ => 2,
         };
 
-        // A note must not move the board's agents, so it takes its rows from what is below them.
-        var free = body with { Height = Math.Max(0, body.Height - noteRows) };
+        // A note must neither move nor cover the board's agents. It takes its rows from the parts
+        // below the board, or else takes only the board's last line.
         var whole = ScreenLayout.Of(body, this, summaryRows);
+        var granted = whole.Board.Bottom == body.Bottom ? Math.Min(noteRows, 1) : noteRows;
+        var free = body with { Height = Math.Max(0, body.Height - granted) };
         Layout = whole.Board.IsEmpty
             ? ScreenLayout.Of(free, this, summaryRows)
             : whole.Above(free.Bottom);
-        if (view is null)
+        if (view is not null)
         {
-            return;
+            foreach (var pane in hidden.Where(IsShown))
+            {
+                pane.Update(view);
+            }
         }
 
-        foreach (var pane in hidden.Where(IsShown))
-        {
-            pane.Update(view);
-        }
+        return granted;
     }
 
     private bool IsShown(Pane pane)

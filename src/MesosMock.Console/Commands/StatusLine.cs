@@ -29,9 +29,11 @@ internal static class StatusLine
         // ratios.
         if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
-            var count = app.Context.View?.ActiveChanges.Count;
-            var summary = $"{count} active: {app.KeyOf(GlobalKeys.ActiveChanges)} lists them";
-            parts.Add(new Part(Summary, ToneText.Of(Tone.Changing, summary)));
+            var all = app.Context.View?.ActiveChanges ?? [];
+            var summary = $"{all.Count} active: {app.KeyOf(GlobalKeys.ActiveChanges)} lists them";
+            var hasFailure = all.Any(item => ActiveChangeText.ToneOf(item) == Tone.Failed);
+            var tone = hasFailure ? Tone.Failed : Tone.Changing;
+            parts.Add(new Part(Summary, ToneText.Of(tone, summary)));
         }
 
         while (WidthOf(parts) > room && parts.Exists(part => part.IsActive))

@@ -114,7 +114,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// <returns>The newest story if its suggestion is the panel's hint; else null. The hints about
     /// a problem of the framework come first.</returns>
     private ActionStory? FindSuggesting() => Context.View?.Stories is [.., var story]
-        && story is { Suggestion: not null }
+        && story is { Suggestion: not null, Verdict: not Verdict.Weak }
+        && story.Sequence == Context.View.StoriesByLastAction[^1].Sequence
         && story.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed)
             ? story
             : null;

@@ -36,8 +36,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
         return new(lost.Set.Add(shortage.TakenOf(agent.Unallocated.Set, agent.Total.Set)));
     }
 
-    /// <summary>Adds the board's bar. A full bar stays green there, since red means a failure.
-    /// </summary>
+    /// <summary>Adds the board's bar.</summary>
     public void WriteUse(TextLine line, int width)
     {
         if (Taken > 0)
@@ -46,8 +45,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
             return;
         }
 
-        var used = (int)Math.Ceiling(Math.Min(UsedShare, 1) * width);
-        line.Add(Tone.Running, new string('■', used)).Add(Tone.Dim, new string('·', width - used));
+        line.AddHeatBar(width, UsedShare);
     }
 
     /// <summary>Adds a bar showing the used, taken and free amounts. Any amount fills at least one

@@ -29,6 +29,10 @@ internal abstract record TableColumn(string Title, int Width)
     /// <summary>Whether the column is hidden until the user asks for it.</summary>
     public bool IsHiddenAtFirst { get; init; }
 
+    /// <summary>Whether the column is about another object than the row. Files leave it out, and
+    /// plain words of a filter do not search it.</summary>
+    public bool IsOfOtherObject { get; init; }
+
     /// <summary>In a narrow terminal, columns with the highest priority number are hidden first; 0
     /// is never hidden.</summary>
     public int Priority { get; init; }

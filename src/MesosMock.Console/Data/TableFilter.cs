@@ -138,9 +138,7 @@ internal sealed class TableFilter<TRow>
 
         foreach (var column in _columns)
         {
-            // A plain word must not find rows by attributes that the list does not show.
-            var isSearched = column.Attributes is null || !column.IsHiddenAtFirst;
-            var hasText = isSearched && CellMatches(column, row, word);
+            var hasText = !column.IsOfOtherObject && CellMatches(column, row, word);
             if (hasText || HasAttribute(column, row, word.Text))
             {
                 return true;

@@ -63,6 +63,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             new("ATTRIBUTES", 16, (task, line) => line.Add(AgentFacts.TextOf(AttributesOf(task))))
             {
                 IsHiddenAtFirst = true,
+                IsOfOtherObject = true,
                 Priority = 2,
                 Attributes = AttributesOf,
             },

@@ -77,10 +77,10 @@ internal sealed class MainWindow : Runnable
         var width = Frame.Width;
         var height = Frame.Height;
         var rowsMax = Math.Clamp(height / 5, 1, NoteRowsMax);
-        var rows = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
+        var wanted = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
         var bodyHeight = Math.Max(0, height - HeaderRows - EchoRows - KeyBarRows);
         var body = new Rectangle(0, HeaderRows, width, bodyHeight);
-        _app.Deck.Arrange(body, noteRows: rows - EchoRows, _app.Context.View);
+        var rows = EchoRows + _app.Deck.Arrange(body, wanted - EchoRows, _app.Context.View);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
         if (_echoRows != rows)

@@ -14,6 +14,22 @@ public sealed class AsciiTests
         PaneGoldenTests.Verify("ascii-80x24", console, isColored: false);
     }
 
+    [Theory]
+    [InlineData(12, @"S2 +#\.\.\. \* \+ web-2\.0")]
+    [InlineData(24, @"S2 +#\.\.\. \* \+\+")]
+    [InlineData(500, @"S0 +>?:x::")]
+    public void Each_size_of_the_board_has_ASCII_symbols(int agents, string line)
+    {
+        var cluster = new BoardCluster(agents);
+        cluster.Mesos.Act($"agents kill agent(S{(agents > 100 ? 2 : 1)})");
+        using var console = new HeadlessConsole(80, 24, isAscii: true);
+
+        console.App.Update(cluster.View);
+
+        Assert.Matches(line, console.Screen());
+        Assert.DoesNotContain("?", console.Screen().Replace("? help", ""));
+    }
+
     [Fact]
     public void In_ASCII_mode_console_panes_and_menus_use_only_ASCII_characters()
     {

@@ -1,5 +1,6 @@
 using System.Drawing;
 using MesosMock.Protocol.V1;
+using MesosMock.Tests.Transfer;
 
 namespace MesosMock.Tests.Console;
 
@@ -8,7 +9,6 @@ namespace MesosMock.Tests.Console;
 public sealed class BoardLawTests
 {
     private const int Rounds = 6;
-    private const string TroubleSigns = "✖?!◐◌";
 
     private static readonly string[] Failures =
     [
@@ -61,6 +61,7 @@ public sealed class BoardLawTests
     public void The_cursor_keeps_its_subject_in_each_terminal_and_one_key_visits_all_trouble(
         int block)
     {
+        var troubles = 0;
         foreach (var seed in Enumerable.Range(1_000 + (10 * block), 10))
         {
             var trial = new Trial(seed);
@@ -75,10 +76,14 @@ public sealed class BoardLawTests
             trial.CheckTrouble();
             var after = trial.Board.Picture.Cursor;
             var isCount = before.Kind == BoardKind.MoreTasks && after.Agent == before.Agent;
-            var isRange = before.Kind == BoardKind.Group && before.Name.StartsWith('S');
-            Assert.True(after == before || isCount || isRange, $"{trial}: {before} became {after}");
-            trial.CheckNextTrouble();
+            var isGroupGone = before.Kind == BoardKind.Group
+                && trial.Board.Layout.Groups.All(group => group.Name != before.Name)
+                && (before.Name.StartsWith('S') || trial.Board.Layout.Groups.Last().IsRest);
+            Assert.True(after == before || isCount || isGroupGone, $"{trial}: {before}, {after}");
+            troubles += trial.CheckNextTrouble();
         }
+
+        Assert.InRange(troubles, 2, int.MaxValue);
     }
 
     [Theory]
@@ -113,6 +118,9 @@ public sealed class BoardLawTests
         private readonly Random _random;
         private readonly BoardCluster _cluster;
         private readonly string[] _hosts;
+
+        // Brings the snapshots to a remote console; null for the mock's own.
+        private readonly Journey? _remote;
         private Rectangle _body;
         private ClusterView _view;
 
@@ -127,7 +135,8 @@ public sealed class BoardLawTests
             _cluster = new BoardCluster(count, racks, tasks, prefix);
             _view = _cluster.View;
             _hosts = [.. _view.AllAgents.Select(agent => agent.Hostname).Order()];
-            _app.Update(_view);
+            _remote = seed % 4 == 0 ? new Journey() : null;
+            _app.Update(_remote?.Send(new() { View = _view }).View ?? _view);
             Resize();
             if (racks > 1 && Board.Layout.GroupKey is null && Pick(true, false))
             {
@@ -169,7 +178,7 @@ public sealed class BoardLawTests
             _cluster.Mesos.Apply(new Command.Act(line));
             _cluster.Mesos.Advance(seconds);
             _view = _cluster.View;
-            _app.Update(_view);
+            _app.Update(_remote?.Send(new() { View = _view }).View ?? _view);
             Show();
         }
 
@@ -182,7 +191,10 @@ public sealed class BoardLawTests
             HashSet<Point> taken = [];
             foreach (var (area, agents) in layout.Slots)
             {
-                Check(new Rectangle(default, Board.Picture.Size).Contains(area), "a place outside");
+                // A note may take the bottom line of a card, which is only its frame.
+                var visible = _app.Deck.Layout.Board.Size - new Size(2, 2);
+                visible.Height += layout.Size == AgentSize.Card ? 1 : 0;
+                Check(new Rectangle(default, visible).Contains(area), "a place is covered");
                 Check(PointsOf(area).All(taken.Add), "two places overlap");
                 var name = layout.Size == AgentSize.Cell ? "" : agents[0].Name;
                 var text = TextOf(area, rows);
@@ -206,11 +218,13 @@ public sealed class BoardLawTests
             var troubled = FindTroubledHosts();
             foreach (var (area, agents) in Board.Layout.Slots)
             {
-                var hasTrouble = agents.Any(agent => troubled.Contains(agent.View.Hostname));
+                var worst = agents.Where(agent => troubled.Contains(agent.View.Hostname))
+                    .Select(agent => SignsOf(agent.View))
+                    .MinBy(signs => signs.Length);
                 var text = TextOf(area, rows);
                 var word = AgentConditions.WordOf(agents[0].View.Condition).ToUpperInvariant();
-                var showsTrouble = text.Any(TroubleSigns.Contains) || text.Contains(word);
-                Check(showsTrouble || !hasTrouble, $"the trouble at {agents[0].Name} is hidden");
+                var showsTrouble = worst is null || text.Any(worst.Contains) || text.Contains(word);
+                Check(showsTrouble, $"the trouble at {agents[0].Name} is hidden");
                 if (Board.Layout.Size != AgentSize.Cell)
                 {
                     CheckTasks(agents[0]);
@@ -220,17 +234,28 @@ public sealed class BoardLawTests
             return troubled.Count;
         }
 
-        public void CheckNextTrouble()
+        /// <returns>The number of troubled agents.</returns>
+        public int CheckNextTrouble()
         {
             var troubled = FindTroubledHosts();
             HashSet<string> visited = [];
-            for (var i = 0; i < troubled.Count; i++)
+            HashSet<BoardTarget> stops = [];
+            _app.Press("n");
+            while (troubled.Count > 0 && stops.Add(Board.Picture.Cursor))
             {
-                _app.Press("n");
                 visited.Add(Board.Picture.Cursor.Agent!.View.Hostname);
+                _app.Press("n");
             }
 
-            Check(visited.SetEquals(troubled), "the key has missed a trouble");
+            // An agent that follows one in the same outage needs no stop of its own.
+            var agents = Board.Layout.Slots.SelectMany(slot => slot.Agents).ToArray();
+            var firstOfRuns = agents.Where((agent, place) =>
+                agent.View.Condition == AgentCondition.Well
+                || agent.View.Condition != agents[place == 0 ? ^1 : place - 1].View.Condition);
+            var due = troubled.Intersect(firstOfRuns.Select(agent => agent.View.Hostname));
+            Check(visited.IsSupersetOf(due), "the key has missed a trouble");
+            Check(visited.IsSubsetOf(troubled), "the key has stopped without a trouble");
+            return troubled.Count;
         }
 
         private static IEnumerable<Point> PointsOf(Rectangle area) =>
@@ -240,6 +265,16 @@ public sealed class BoardLawTests
 
         private static string TextOf(Rectangle area, string[] rows) =>
             string.Concat(PointsOf(area).Select(point => rows[point.Y][point.X]));
+
+        /// <summary>The symbols that can stand for the trouble of an agent: its own, and worse.
+        /// </summary>
+        private static string SignsOf(AgentView agent) => agent.Condition switch
+        {
+            AgentCondition.Dead or AgentCondition.Gone => "✖",
+            AgentCondition.CutOff or AgentCondition.Disconnected => "✖?",
+            AgentCondition.Well => "✖?!",
+            _ => "✖?!◐◌",
+        };
 
         private static bool HasFailed(TaskView task) => task.State is TaskState.Failed
             or TaskState.Lost or TaskState.Dropped or TaskState.Unreachable or TaskState.Gone

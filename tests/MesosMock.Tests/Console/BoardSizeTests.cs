@@ -169,6 +169,92 @@ public sealed class BoardSizeTests
     }
 
     [Fact]
+    public void The_next_trouble_may_be_another_task_of_the_same_agent()
+    {
+        var console = new BoardConsole(new(12)).Act("tasks force task(web-3.*) FAILED");
+
+        Assert.Contains("▸✖ web-3.0", console.Press("n").Screen);
+        Assert.Contains("▸✖ web-3.1", console.Press("n").Screen);
+    }
+
+    [Fact]
+    public void Keys_hit_the_new_id_of_a_host_and_the_task_that_runs_there_again()
+    {
+        var console = new BoardConsole(new(12, tasksEach: 1))
+            .Click(BoardKind.Task, target => target.Task.Id == "web-3.0")
+            .Act("agents new-id agent(S3) --down 1s", 3);
+        var framework = console.Cluster.Framework;
+        var offer = framework.Offers.Last(one => ShortId.Of(one.AgentId.Value) is "S12");
+        Assert.Contains("on agent S12", console.Press("K").Screen);
+
+        framework.Launch(offer, "web-3.0");
+        console.Press("Esc").Wait(8).Press("f f");
+
+        Assert.Equal(["tasks force task(web-3.0) FAILED"], console.Lines);
+    }
+
+    [Fact]
+    public void The_board_forgets_a_mock_that_has_restarted()
+    {
+        var console = new BoardConsole(new(12)).Press("Down").Act("agents new-id agent(S3)", 9);
+        var restarted = new Cluster(TestCluster.Options(12), Instant.Epoch + TimeSpan.FromHours(1));
+
+        console.Terminal.App.Update(restarted.View);
+
+        Assert.Matches(@"(?s)S2 .*S3 .*S4 ", console.Screen);
+        Assert.DoesNotContain("web-", console.Screen);
+    }
+
+    [Fact]
+    public void A_key_that_a_release_has_left_free_keeps_its_configured_meaning()
+    {
+        var console = new BoardConsole(new(3));
+        console.Terminal.App.Context.Facts = new()
+        {
+            Keys = new Dictionary<string, string> { ["n"] = "key force" },
+        };
+
+        Assert.Contains("force state", console.Press("n").Screen);
+    }
+
+    [Fact]
+    public void A_dead_rack_is_one_trouble()
+    {
+        var console = new BoardConsole(new(240, racks: 6)).Press("Home");
+        console.Act("agents kill agent(rack=r2)").Act("agents kill agent(S200)");
+
+        Assert.Contains("▸S40 ", console.Press("n").Screen);
+        Assert.Contains("▸S200 ", console.Press("n").Screen);
+    }
+
+    [Fact]
+    public void The_arrows_reach_a_framework_that_has_no_room()
+    {
+        var console = new BoardConsole(new(3));
+        console.Cluster.Mesos.Subscribe("analytics-batch-prod");
+        console.Cluster.Mesos.Subscribe("analytics-stream-prod");
+        Assert.DoesNotContain("stream-prod", console.Wait(1).Screen);
+
+        Assert.Contains("▸● analytics-stream-prod", console.Press("Home Right Right").Screen);
+    }
+
+    [Theory]
+    [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "etl-18", "● etl-18")]
+    [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "task", "● 3f2a9c1e")]
+    [InlineData("payments-gateway-116.3f2a9c1e", "payments-gateway-116", "● payments-gateway-116 ")]
+    public void A_row_prefers_a_telling_name_to_a_random_id(string id, string name, string shown)
+    {
+        var cluster = new BoardCluster(12, tasksEach: 0);
+        var offer = cluster.Framework.Offers.First();
+        var task = TestFramework.TaskOf(offer, id) with { Name = name };
+
+        cluster.Framework.Accept(offer, TestFramework.LaunchOf(task));
+
+        var rows = new BoardConsole(cluster).Wait(8).Screen.Split('\n');
+        Assert.Contains(rows, row => row.Contains('■') && row.Contains(shown));
+    }
+
+    [Fact]
     public void The_cursor_waits_on_a_framework_that_a_new_master_does_not_know_yet()
     {
         var console = new BoardConsole(new(3)).Press("Home").Act("master failover --gap 9s", 1);

@@ -40,6 +40,10 @@ internal sealed record KeyBinding(
     /// </summary>
     public bool TakesOnlyFreeKeys { get; init; }
 
+    /// <summary>Whether the binding's key still counts as unused for
+    /// <see cref="TakesOnlyFreeKeys"/>, because a release has left it free.</summary>
+    public bool LeavesKeyFree { get; init; }
+
     public static KeyBinding InMenu(
         string name, string keys, char letter, string help, Action<ConsoleContext> run) =>
         Rare(name, keys, help, run) with { MenuLetter = letter };

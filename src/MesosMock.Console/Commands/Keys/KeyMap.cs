@@ -80,7 +80,8 @@ internal sealed class KeyMap(IReadOnlyDictionary<string, string> configured, boo
         }
 
         var named = bindings.Where(binding => binding.Name == name).ToArray();
-        var keepsMeaning = usual is not null && named.All(binding => binding.TakesOnlyFreeKeys);
+        var keepsMeaning = usual is { LeavesKeyFree: false }
+            && named.All(binding => binding.TakesOnlyFreeKeys);
         return keepsMeaning ? usual : named.FirstOrDefault(isEnabled);
     }
 

@@ -14,6 +14,9 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
     public const string UnknownTask =
         "nothing was done: the master does not know this task until its agent re-registers";
 
+    /// <summary>Whether the selection is a whole group of agents.</summary>
+    public Func<bool> IsOnGroup { get; init; } = () => false;
+
     public static KeyBinding CreateDescribe(Action<ConsoleContext> run) =>
         new(Describe, "d", "describe", "describes the row, with its cause and findings", run)
         {
@@ -30,11 +33,16 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         OnRows("cut-off", "c", "cut off agent",
             "partitions the agent for a minute; disconnects a framework", CutOff) with
         {
-            FindWord = () => findKind() == TargetKind.Framework ? "disconnect framework" : null,
+            FindWord = () => findKind() == TargetKind.Framework
+                ? "disconnect framework"
+                : FindWordForGroup("cut off"),
             FindRank = RankFor(TargetKind.Agent, TargetKind.Framework),
         },
         OnAgents("kill", "K", "kill agent", "kills the agent, also that of a task; asks first",
-            (rows, context) => ActOnAgents("agents kill", rows, context)),
+            (rows, context) => ActOnAgents("agents kill", rows, context)) with
+        {
+            FindWord = () => FindWordForGroup("kill"),
+        },
         OnRows("rescind", "r", "rescind offers",
             "rescinds the offer, or those of the agent or framework", Rescind) with
         {
@@ -65,11 +73,14 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
 
         var id = ShortId.Of(other.Id.Value);
         var owner = rows.Kind == TargetKind.Framework ? "framework" : "agent";
+        var subject = rows.Group?.Name ?? $"this {owner}";
         context.Suggest(new Suggestion(
-            $"this {owner} has no outstanding offer",
+            $"{subject} has no outstanding offer",
             $"rescinds one of {id}",
             $"offers rescind offer(agent={id})"));
     }
+
+    private string? FindWordForGroup(string verb) => IsOnGroup() ? $"{verb} group" : null;
 
     /// <summary>Ranks a binding for the key bar: one that acts on the selected row itself gets
     /// space first.</summary>

@@ -306,8 +306,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The rows for a file or the clipboard, where several rows show one item.</summary>
     protected virtual IReadOnlyList<TRow> WithoutRepeats(IReadOnlyList<TRow> rows) => rows;
 
-    private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) =>
-        new(Columns, WithoutRepeats(rows), IdOf, JsonOf);
+    private TableText<TRow> TextOf(IReadOnlyList<TRow> rows) => new(
+        [.. Columns.Where(column => !column.IsOfOtherObject)], WithoutRepeats(rows), IdOf, JsonOf);
 
     private void Follow()
     {

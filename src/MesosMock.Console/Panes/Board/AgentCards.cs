@@ -151,6 +151,9 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
         const int BarWidthMin = 4;
         var line = new TextLine();
         var barWidth = Math.Min(BarWidthMax, width - "  10.5/16 cpu".Length);
+
+        // Half of an odd width would look like more.
+        barWidth -= barWidth % 2;
         if (load.Taken > 0)
         {
             var free = $" {AgentLoad.TextOf(load.Free)} {unit} free";

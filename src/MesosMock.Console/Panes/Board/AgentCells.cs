@@ -127,7 +127,15 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
             var text = isWell
                 ? new string(sign[0], width)
                 : sign.PadLeft((width + 1) / 2).PadRight(width);
-            Add(tone, BoardPicture.LookOf(tone, isAlarm, hasCursor), text);
+            if (hasCursor && tone == Tone.Running)
+            {
+                // A background of the cursor's colour would look like a bar upside down.
+                Add(Tone.Title, RowLook.Normal, text);
+            }
+            else
+            {
+                Add(tone, BoardPicture.LookOf(tone, isAlarm, hasCursor), text);
+            }
         }
 
         return line.Finish();

@@ -42,7 +42,8 @@ internal sealed class AgentLine(
 
     public void DrawRow(string name)
     {
-        var namesWidth = _tasks.Ranked.Take(NamedTasksMin).Sum(WidthOf);
+        var namesWidth = _tasks.Ranked.Take(NamedTasksMin)
+            .Sum(task => Math.Min(WidthOf(task), TaskColumn - 1));
         DrawAgent(name, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin), hasMarks: true);
         if (!TryDrawNames())
         {
@@ -60,7 +61,7 @@ internal sealed class AgentLine(
     }
 
     private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
-        + BoardPicture.ColumnsOf(ShortNames.Of(task.Id.Value));
+        + BoardPicture.ColumnsOf(TaskLook.LabelOf(task));
 
     /// <param name="name">The agent's name, padded to the width of all names.</param>
     /// <param name="tasksWidth">The room that the agent's trouble should leave for tasks.</param>
@@ -241,7 +242,7 @@ internal sealed class AgentLine(
         var target = BoardTarget.Of(agent, task);
         var look = TaskLook.Of(task, agent.View);
         var mark = TaskLook.MarkOf(task);
-        var name = TaskLook.FitName(task, nameRoom - mark.Length, view);
+        var name = TaskLook.Fit(TaskLook.LabelOf(task), task, nameRoom - mark.Length, view);
         var line = new TextLine().Add(look.Tone, MarkOf(target)).Add(look.Sign).Add(' ')
             .Add(Tone.Accent, mark).Add(look.NameTone, name);
         var width = Math.Min(BoardPicture.ColumnsOf(line.Span), BeforeTaskName + nameRoom);

@@ -46,7 +46,7 @@ internal sealed class BoardAgent(AgentView first)
 
     public AgentTrouble Trouble => _trouble ??= FindTrouble();
 
-    /// <summary>Whether offers have a place beside the agent; one that is away gets none.</summary>
+    /// <summary>Whether offers have a place beside the agent; an outage takes it.</summary>
     public bool MayHaveOffers =>
         View.Condition < AgentCondition.Restarting || View.Offers.Count > 0;
 

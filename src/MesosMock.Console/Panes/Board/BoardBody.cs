@@ -38,7 +38,9 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
 
         var area = band.Label;
         var spot = new BoardSpot(BoardTarget.Of(group), area.X, area.Y, area.Width - 1, area);
-        picture.Put(spot, new TextLine().Add(Tone.Accent, group.Label));
+        var others = layout.Groups.Take(IdText.OthersMax).Select(other => other.Label);
+        var label = IdText.FitAmong(group.Label, spot.Width - 1, others);
+        picture.Put(spot, new TextLine().Add(Tone.Accent, label));
         for (var y = area.Y + 1; y < area.Bottom; y++)
         {
             picture.Put(area.X + 1, y, Tone.Accent, y < area.Bottom - 1 ? "│" : "╰");

@@ -34,7 +34,7 @@ internal sealed class BoardCursor(BoardAgents agents)
                 .MinBy(task => task.LaunchedAt);
             if (oldest is not null && agents.Find(oldest.AgentId) is { } place)
             {
-                Set(BoardTarget.Of(place, oldest));
+                Follow(place, oldest);
             }
         }
 
@@ -42,12 +42,29 @@ internal sealed class BoardCursor(BoardAgents agents)
             && agents.Find(replacement.AgentId) is { } agent
             && scope.Shows(agent))
         {
-            Set(BoardTarget.Of(agent, replacement));
+            Follow(agent, replacement);
         }
         else if (Task is not null)
         {
             Task = TaskRows.FindNewest(Task, view);
         }
+    }
+
+    /// <summary>Finds the trouble after the cursor. A run of agents in the same outage, such as a
+    /// dead rack, is one trouble.</summary>
+    /// <param name="order">All agents, beginning after the cursor.</param>
+    /// <returns>A target without an agent if there is no trouble.</returns>
+    public BoardTarget FindNextTrouble(BoardAgent[] order)
+    {
+        var onSameAgent = Target.Agent is { } current ? BoardTarget.OfTroubles(current) : [];
+        var others = order.SkipWhile(SharesOutage).Concat(order);
+        return onSameAgent.SkipWhile(target => target != Target).Skip(1)
+            .Concat(others.SelectMany(BoardTarget.OfTroubles))
+            .FirstOrDefault();
+
+        bool SharesOutage(BoardAgent agent) =>
+            agent.Trouble is not (AgentTrouble.None or AgentTrouble.Task)
+            && agent.View.Condition == Target.Agent?.View.Condition;
     }
 
     /// <summary>Takes the present subject for the user's choice.</summary>
@@ -68,6 +85,13 @@ internal sealed class BoardCursor(BoardAgents agents)
             Task = target.Agent?.Tasks.FirstOrDefault(task => TaskRows.KeyOf(task) == target.Task);
         }
     }
+
+    /// <summary>A replacement may have the id and the place of the task before it.</summary>
+    private void Follow(BoardAgent agent, TaskView task)
+    {
+        Target = BoardTarget.Of(agent, task);
+        Task = task;
+    }
 }
 
 /// <summary>Identifies something that the cursor can be on, across snapshots and layouts.</summary>
@@ -86,12 +110,19 @@ internal readonly record struct BoardTarget(
     public static BoardTarget Of(BoardAgent agent, TaskView task) =>
         new(BoardKind.Task, Agent: agent, Task: TaskRows.KeyOf(task));
 
-    /// <summary>The agent, or its first troubled task if that is its worst trouble.</summary>
-    public static BoardTarget OfTrouble(BoardAgent agent) =>
-        agent.Trouble == AgentTrouble.Task
-        && agent.Tasks.FirstOrDefault(TaskLook.IsTroubled) is { } task
-            ? Of(agent, task)
-            : Of(agent);
+    /// <summary>The agent if it is troubled, or its tasks if they are its worst trouble.</summary>
+    public static IEnumerable<BoardTarget> OfTroubles(BoardAgent agent)
+    {
+        if (agent.Trouble == AgentTrouble.None)
+        {
+            return [];
+        }
+
+        var tasks = agent.Trouble == AgentTrouble.Task ? agent.Tasks : [];
+        return tasks.Where(TaskLook.IsTroubled)
+            .Select(task => Of(agent, task))
+            .DefaultIfEmpty(Of(agent));
+    }
 }
 
 internal enum BoardKind

@@ -101,9 +101,8 @@ internal static class BoardGroups
             return new($"no {key}", "none", agents);
         }
 
-        return key == ByState
-            ? new(value, value, agents)
-            : new($"{key} {value}", value, agents) { Attribute = new(key, value) };
+        var name = key == ByState ? value : $"{key} {value}";
+        return new(name, value, agents) { Attribute = new(key, value) };
     }
 
     private static BoardGroup CreateRange(BoardAgent[] agents)
@@ -119,7 +118,8 @@ internal static class BoardGroups
 /// <param name="Agents">The agents, in the order of their places.</param>
 internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents)
 {
-    /// <summary>The attribute that makes an agent a member; null for another group.</summary>
+    /// <summary>The attribute or state that makes an agent a member; null for another group.
+    /// </summary>
     public KeyValuePair<string, string>? Attribute { get; init; }
 
     /// <summary>Whether the group stands for the groups that have no room of their own.</summary>

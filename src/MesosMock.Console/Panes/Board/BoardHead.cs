@@ -38,8 +38,9 @@ internal sealed class BoardHead(ConsoleSources sources)
     /// </returns>
     public int Draw(BoardPicture picture, ClusterView view)
     {
-        var end = DrawGraph(picture, view);
-        var x = DrawFrameworks(picture, view, end);
+        var entries = ListFrameworks(picture.Cursor, view);
+        var end = DrawGraph(picture, view, entries.Sum(entry => entry.Width) + OverflowWidth);
+        var x = DrawFrameworks(picture, entries, end);
         var unknown = DescribeUnknown(view);
         if (unknown is not null)
         {
@@ -65,7 +66,7 @@ internal sealed class BoardHead(ConsoleSources sources)
     }
 
     /// <returns>The column at which the frameworks must end.</returns>
-    private int DrawGraph(BoardPicture picture, ClusterView view)
+    private int DrawGraph(BoardPicture picture, ClusterView view, int frameworksWidth)
     {
         var hasFramework = view.Frameworks.Count > 0 || view.UnknownFrameworks.Count > 0;
         if (picture.Size.Width < GraphRoomMin || !hasFramework)
@@ -78,6 +79,11 @@ internal sealed class BoardHead(ConsoleSources sources)
         var graph = new TextLine().Add(Tone.Dim, $"0-{_running.Max:N0} running, {seconds} s ");
         graph.AddSparkline(GraphWidth, _running, sources.Theme.Symbols);
         var start = picture.Size.Width - graph.Span.Length - 1;
+        if (start < frameworksWidth)
+        {
+            return picture.Size.Width - 1;
+        }
+
         picture.Put(start, 0, graph.Span.Length, graph.Finish());
         return start;
     }
@@ -85,9 +91,8 @@ internal sealed class BoardHead(ConsoleSources sources)
     /// <summary>Draws the frameworks, the oldest first. If they do not fit, the one under the
     /// cursor and the disconnected ones stay.</summary>
     /// <returns>The first free column.</returns>
-    private static int DrawFrameworks(BoardPicture picture, ClusterView view, int end)
+    private static int DrawFrameworks(BoardPicture picture, List<FrameworkEntry> entries, int end)
     {
-        var entries = ListFrameworks(picture.Cursor, view);
         var mostImportantFirst = entries.OrderByDescending(entry => entry.Target == picture.Cursor)
             .ThenByDescending(entry => entry.IsAlarm);
         HashSet<FrameworkEntry> shown = [];
@@ -116,7 +121,13 @@ internal sealed class BoardHead(ConsoleSources sources)
             return x;
         }
 
-        picture.Put(x, 0, Tone.Dim, $" +{entries.Count - shown.Count}");
+        // The count leads to the next framework that it stands for; a click also to earlier ones.
+        var later = entries.Skip(entries.FindIndex(entry => entry.Target == picture.Cursor) + 1);
+        var next = later.FirstOrDefault(entry => !shown.Contains(entry));
+        var target = (next ?? entries.First(entry => !shown.Contains(entry))).Target;
+        var count = new TextLine().Add(Tone.Dim, $"+{entries.Count - shown.Count}");
+        var spot = new BoardSpot(target, new Rectangle(x, 0, OverflowWidth, 1));
+        picture.Put(spot with { IsClickOnly = next is null }, count);
         return x + OverflowWidth;
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Drawing;
 using MesosMock.Protocol.V1;
 
@@ -18,11 +19,12 @@ internal sealed class BoardPane : Pane
 
     private readonly RatiosPane _ratios;
     private readonly BoardHead _head;
-    private readonly BoardAgents _agents = new();
-    private readonly BoardScope _scope;
-    private readonly BoardCursor _cursor;
 
+    private BoardAgents _agents;
+    private BoardScope _scope;
+    private BoardCursor _cursor;
     private ClusterView? _view;
+    private string _troubleKey = "";
     private AgentCells? _cells;
     private BoardPicture? _picture;
     private Size _size = new(78, 11);
@@ -32,8 +34,7 @@ internal sealed class BoardPane : Pane
     {
         _ratios = ratios;
         _head = new(sources);
-        _scope = new(_agents);
-        _cursor = new(_agents);
+        StartAfresh();
     }
 
     public override TargetKind? Targets => Cursor.Kind switch
@@ -77,7 +78,10 @@ internal sealed class BoardPane : Pane
 
     private BoardTarget Cursor => _cursor.Target;
 
-    private RowKeys Keys => field ??= new(() => Picture.Selected is null ? null : Targets, Choose);
+    private RowKeys Keys => field ??= new(() => Picture.Selected is null ? null : Targets, Choose)
+    {
+        IsOnGroup = () => Cursor.Kind == BoardKind.Group,
+    };
 
     /// <summary>The group whose label is under the cursor; null for none.</summary>
     private BoardGroup? SelectedGroup => Cursor.Kind == BoardKind.Group
@@ -92,6 +96,15 @@ internal sealed class BoardPane : Pane
 
     public override void Update(ClusterView view)
     {
+        // Finding a key may need the picture, so it cannot be done while the picture is drawn.
+        _troubleKey = FindKey(NextTrouble);
+
+        // A remote mock may have restarted, and may use the same ids again.
+        if (_view is not null && _view.StartedAt != view.StartedAt)
+        {
+            StartAfresh();
+        }
+
         _view = view;
         _picture = null;
         _agents.Update(view);
@@ -106,11 +119,6 @@ internal sealed class BoardPane : Pane
             return null;
         }
 
-        if (SelectedTask is { } task)
-        {
-            return Selection.Of([task], view);
-        }
-
         if (Cursor.Kind == BoardKind.Framework)
         {
             var framework = view.FindFramework(new FrameworkId(Cursor.Name));
@@ -120,6 +128,12 @@ internal sealed class BoardPane : Pane
         var group = SelectedGroup;
         AgentView[] single = Cursor.Agent is { } agent ? [agent.View] : [];
         var agents = Selection.Of(group?.Targets ?? single, view);
+        if (SelectedTask is { } task)
+        {
+            // A lost task may name an earlier id of the agent beside which it stands.
+            return Selection.Of([task], view) with { Agents = single, Offers = agents.Offers };
+        }
+
         return agents with
         {
             Tasks = [.. agents.Tasks.Take(1)],
@@ -210,7 +224,7 @@ internal sealed class BoardPane : Pane
         new("group-by", "s", "", "groups the agents by the next attribute, by state, or not at all",
             _ => GroupByNext())
         {
-            FindWord = () => Layout.Groups.Any() ? "group agents" : null,
+            FindWord = () => Layout.Groups.Any() || _scope.HasUsualGroups ? "group agents" : null,
             FindRank = () => KeyRank.Last,
         },
         RowKeys.CreateDescribe(Describe),
@@ -229,7 +243,10 @@ internal sealed class BoardPane : Pane
             Applies = () => _scope.IsInGroup,
             FindRank = () => KeyRank.First,
         },
-        new(NextTrouble, "n", "", "goes to the next agent or task in trouble", GoToNextTrouble),
+        new(NextTrouble, "n", "", "goes to the next agent or task in trouble", GoToNextTrouble)
+        {
+            LeavesKeyFree = true,
+        },
         KeyBinding.Rare("up", "Up k", "moves up", _ => StepVertically(-1)),
         KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
@@ -254,6 +271,14 @@ internal sealed class BoardPane : Pane
         }
 
         return string.Join('\n', lines);
+    }
+
+    [MemberNotNull(nameof(_agents), nameof(_scope), nameof(_cursor))]
+    private void StartAfresh()
+    {
+        _agents = new();
+        _scope = new(_agents);
+        _cursor = new(_agents);
     }
 
     private Selection? Choose(ConsoleContext context)
@@ -285,8 +310,7 @@ internal sealed class BoardPane : Pane
 
         var top = _head.Draw(picture, view);
         var layout = _scope.Arrange(new Rectangle(0, top, _size.Width, _size.Height - top));
-        var hint = new TextLine().Add(Tone.Key, FindKey(NextTrouble))
-            .Add(Tone.Dim, " next trouble");
+        var hint = new TextLine().Add(Tone.Key, _troubleKey).Add(Tone.Dim, " next trouble");
         var hasTrouble = _agents.Troubled.Count > 0;
         new BoardBody(picture, view, layout).Draw(hasTrouble ? hint.Finish() : null);
         if (layout.Size == AgentSize.Cell)
@@ -310,9 +334,10 @@ internal sealed class BoardPane : Pane
     {
         var layout = _scope.Layout;
         var member = group?.Agents[0];
-        if (layout.Groups.FirstOrDefault(one => one.Agents.Contains(member)) is { } other)
+        var ranges = layout.GroupKey is null ? layout.Groups : [];
+        if (ranges.FirstOrDefault(one => one.Agents.Contains(member)) is { } range)
         {
-            return BoardTarget.Of(other);
+            return BoardTarget.Of(range);
         }
 
         var shown = layout.Slots.SelectMany(slot => slot.Agents);
@@ -383,19 +408,19 @@ internal sealed class BoardPane : Pane
             ? Array.IndexOf(shown, group.Agents[0])
             : Array.IndexOf(shown, Cursor.Agent) + 1;
         var outside = _agents.All.Where(agent => !_scope.Shows(agent));
-        var order = shown[start..].Concat(outside).Concat(shown[..start]);
-        if (order.FirstOrDefault(agent => agent.Trouble != AgentTrouble.None) is not { } next)
+        var next = _cursor.FindNextTrouble([.. shown[start..], .. outside, .. shown[..start]]);
+        if (next.Agent is null)
         {
             context.Notify("no agent or task is in trouble");
             return;
         }
 
-        if (!_scope.Shows(next))
+        if (!_scope.Shows(next.Agent))
         {
             _scope.CloseAll();
         }
 
-        _cursor.MoveTo(BoardTarget.OfTrouble(next));
+        _cursor.MoveTo(next);
         _picture = null;
     }
 
@@ -422,6 +447,7 @@ internal sealed class BoardPane : Pane
     {
         BoardKind.Jobs => "list jobs",
         BoardKind.MoreTasks => "list tasks",
+        BoardKind.Offers => null,
         BoardKind.Group => "open",
         _ => Cursor.Agent is not null && Layout.Size == AgentSize.Cell ? "open" : null,
     };

@@ -31,7 +31,8 @@ internal sealed class CardTaskRows
     {
         // A long task name may extend into the card's margin.
         var mark = TaskLook.MarkOf(task);
-        var name = TaskLook.FitName(task, _width + 1 - SignWidth - mark.Length, _view);
+        var nameRoom = _width + 1 - SignWidth - mark.Length;
+        var name = TaskLook.Fit(ShortNames.Of(task.Id.Value), task, nameRoom, _view);
         var look = TaskLook.Of(task, agent);
         var line = new TextLine().Add(look.Tone, look.Sign).Add(' ');
         if (agent.UnknownTasks.Contains(task))

@@ -10,7 +10,7 @@ internal sealed class CellLayout
     private const int PitchMax = 6;
 
     // Groups stand side by side as long as each has room for this many cells.
-    private const int CellsMin = 8;
+    private const int CellsMin = 3;
 
     private readonly Rectangle _area;
     private readonly int _height;
@@ -22,9 +22,15 @@ internal sealed class CellLayout
     private CellLayout(BoardGroup[] groups, Rectangle area)
     {
         _area = area;
-        _labelWidth = BoardLayout.LabelWidthOf(groups, area);
-        var lanesMax = Math.Max(2, area.Width / (_labelWidth + CellsMin));
-        var shown = BoardGroups.Limit(groups, lanesMax * area.Height);
+        var shown = groups;
+        _labelWidth = BoardLayout.LabelWidthOf(shown, area);
+        while (shown.Length > CountGroupsMax())
+        {
+            // The label of the merged groups may be wider than all others.
+            shown = BoardGroups.Limit(groups, CountGroupsMax());
+            _labelWidth = Math.Max(_labelWidth, BoardLayout.LabelWidthOf(shown, area));
+        }
+
         var lanes = Rounding.DivideUp(shown.Length, area.Height);
         _lanes = [.. shown.Chunk(Rounding.DivideUp(shown.Length, lanes))];
         _height = Math.Max(_lanes[0].Length, HeightAboveMark(area));
@@ -46,6 +52,9 @@ internal sealed class CellLayout
 
     /// <summary>The last row stays free for the mark of the cursor's column.</summary>
     private static int HeightAboveMark(Rectangle area) => Math.Max(1, area.Height - 1);
+
+    private int CountGroupsMax() =>
+        Math.Max(2, _area.Width / (_labelWidth + CellsMin)) * _area.Height;
 
     private BoardLayout Arrange()
     {

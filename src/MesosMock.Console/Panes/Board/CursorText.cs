@@ -42,8 +42,8 @@ internal sealed class CursorText(ClusterView view)
     /// <summary>Counts the tasks of some agents, and those agents that are not well.</summary>
     public ToneText SumUp(BoardAgent[] agents)
     {
-        var tasks = Counts.Of(agents.Sum(agent => agent.View.Tasks.Count), "task");
-        _line.Add(Tone.Dim, $"  {tasks}");
+        var tasks = agents.Sum(agent => agent.View.Tasks.Count + agent.View.UnknownTaskCount);
+        _line.Add(Tone.Dim, $"  {Counts.Of(tasks, "task")}");
         var conditions = agents.CountBy(agent => agent.View.Condition)
             .Where(pair => pair.Key != AgentCondition.Well)
             .OrderByDescending(pair => pair.Key);

@@ -33,12 +33,27 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 
     public static string MarkOf(TaskView task) => task.Process is null ? "" : RealMark;
 
-    /// <summary>The task's short id, cut so that it still differs from similar ones.</summary>
-    public static string FitName(TaskView task, int room, ClusterView view)
+    /// <summary>What a row calls the task: its short id, or a telling name in place of an id that
+    /// is only a number or a UUID.</summary>
+    public static string LabelOf(TaskView task)
     {
+        var name = NameBesideId(task);
+        return name.Length > 0 && HasTellingName(task) ? name : ShortNames.Of(task.Id.Value);
+    }
+
+    /// <summary>Cuts a task's label so that it still differs from similar ones. The random end of
+    /// an id goes before the name with which it begins.</summary>
+    public static string Fit(string label, TaskView task, int room, ClusterView view)
+    {
+        var name = task.Info.Name;
+        var beginsWithName = label.StartsWith(name, StringComparison.Ordinal);
         var others = view.FindFramework(task.FrameworkId)?.Tasks.Take(IdText.OthersMax) ?? [];
-        return IdText.FitAmong(
-            ShortNames.Of(task.Id.Value), room, others.Select(other => other.Id.Value));
+        if (label.Length > room && beginsWithName && HasTellingName(task))
+        {
+            return IdText.FitAmong(name, room, others.Select(other => other.Info.Name));
+        }
+
+        return IdText.FitAmong(label, room, others.Select(other => other.Id.Value));
     }
 
     /// <summary>The task's name if its id is only a number or a UUID; otherwise empty.</summary>
@@ -58,6 +73,9 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
         { Days: < 365 } age => $"up {age.Days / 7}w",
         var age => $"up {age.Days / 365}y",
     };
+
+    /// <summary>A name without a number is often that of all tasks.</summary>
+    private static bool HasTellingName(TaskView task) => task.Info.Name.Any(char.IsAsciiDigit);
 
     private static Tone ToneOf(TaskView task)
     {
@@ -85,49 +103,4 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 
         return TaskStateText.IsUnhealthy(task) ? "unhealthy" : null;
     }
-}
-
-/// <summary>Decides which tasks of an agent are shown if not all fit: the one under the cursor,
-/// then the troubled ones, then the others.</summary>
-internal sealed class TaskChoice
-{
-    private readonly IReadOnlyList<TaskView> _tasks;
-    private readonly int[] _ranking;
-
-    /// <param name="agent">The agent.</param>
-    /// <param name="selected">The agent's task under the cursor; null for none.</param>
-    /// <param name="scrolls">Whether the well tasks near the cursor come first, and not the
-    /// oldest.</param>
-    public TaskChoice(BoardAgent agent, TaskView? selected, bool scrolls)
-    {
-        _tasks = agent.TasksWith(selected);
-        var key = selected is null ? default : TaskRows.KeyOf(selected);
-        var cursor = _tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == key);
-        var centre = scrolls && selected is not null ? cursor : 0;
-        var places = Enumerable.Range(0, _tasks.Count);
-        _ranking =
-        [
-            .. places.OrderByDescending(place => place == cursor)
-                .ThenByDescending(place => TaskLook.IsTroubled(_tasks[place]))
-                .ThenBy(place => Math.Abs(place - centre)),
-        ];
-        Needed = places.Count(place => place == cursor || TaskLook.IsTroubled(_tasks[place]));
-        Total = _tasks.Count + agent.UnlistedTasks;
-    }
-
-    /// <summary>The number of all tasks, also of those that cannot be shown.</summary>
-    public int Total { get; }
-
-    /// <summary>The number of tasks that are troubled or under the cursor.</summary>
-    public int Needed { get; }
-
-    /// <summary>The tasks, the most important first.</summary>
-    public IEnumerable<TaskView> Ranked => _ranking.Select(place => _tasks[place]);
-
-    /// <summary>The most important tasks, in launch order.</summary>
-    public TaskView[] Take(int count) =>
-        [.. _ranking.Take(count).Order().Select(place => _tasks[place])];
-
-    /// <summary>The colour of the number that stands for the tasks beyond a count.</summary>
-    public Tone ToneOfRest(int count) => count < Needed ? Tone.Lost : Tone.Dim;
 }
