@@ -1,6 +1,5 @@
 using System.Drawing;
 using MesosMock.Protocol.V1;
-using MesosMock.Tests.Transfer;
 
 namespace MesosMock.Tests.Console;
 
