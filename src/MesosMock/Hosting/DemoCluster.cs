@@ -5,8 +5,9 @@ internal static class DemoCluster
 {
     private const int AgentCount = 5;
 
-    private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(8);
-    private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(20);
+    // A replay passes only after the jobs of its failure have ended, so long jobs slow the tour.
+    private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(6);
 
     /// <summary>
     /// Adapts settings to the demo: tasks start quickly, services run forever, and batch jobs take
