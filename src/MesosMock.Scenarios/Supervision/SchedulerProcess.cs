@@ -16,9 +16,6 @@ internal sealed class SchedulerProcess(
     // A report includes at most this many of the framework's last output lines.
     private const int ReportedLinesMax = 20;
 
-    // An action's story includes at most this many output lines from before the framework's exit.
-    private const int StoryLinesMax = 12;
-
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _lock = new();
@@ -378,7 +375,7 @@ internal sealed class SchedulerProcess(
         }
 
         await EndChildAsync();
-        var lastLines = FindLinesForStory();
+        var lastLines = CrashLines.Choose(_output.WrittenAfter(_startLine));
         lock (_lock)
         {
             // Do not report the framework's process as exited if a restart was requested meanwhile.
@@ -392,18 +389,6 @@ internal sealed class SchedulerProcess(
                 };
             }
         }
-    }
-
-    /// <summary>The output lines for an action's story. Space is short, so lines such as Python's
-    /// <c>^^^^</c> are left out.</summary>
-    private string[] FindLinesForStory()
-    {
-        var last = _output.WrittenAfter(_startLine)
-            .Where(line => line.Text.Any(char.IsLetterOrDigit))
-            .TakeLast(StoryLinesMax);
-
-        // Two pipes have no common order, so the stack trace on stderr is put last.
-        return [.. last.OrderBy(line => line.Source).Select(line => line.Text)];
     }
 
     private SchedulerView UpdateOutput()
