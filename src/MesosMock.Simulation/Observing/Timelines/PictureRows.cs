@@ -1,7 +1,8 @@
 namespace MesosMock.Simulation.Timelines;
 
 /// <summary>Arranges a timeline as the rows of a picture: streams, troubled agents, troubled work,
-/// and one row for the rest. Within each kind, what is still wrong comes first.</summary>
+/// and one row for the rest. Within each kind, what is still wrong comes first, and then what
+/// was wrong for longest.</summary>
 internal sealed class PictureRows(Timeline timeline, TimeWindow window)
 {
     // From this many failures on, their number says more than the last one.
@@ -106,8 +107,20 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
     [
         .. rows.OrderByDescending(lanes => At(lanes, _end)?.Kind > BarKind.Changing)
             .ThenByDescending(lanes => lanes[0].IsService)
+            .ThenByDescending(MeasureTrouble)
             .ThenByDescending(LastTroubleOf),
     ];
+
+    /// <summary>The seconds of the window in which a row did not simply run.</summary>
+    private double MeasureTrouble(Lane[] lanes)
+    {
+        var bars = BarsOf(lanes).SkipWhile(bar => bar.Kind == BarKind.Changing);
+        var seconds = bars.Where(bar => bar.Kind != BarKind.Running)
+            .Sum(bar => Math.Max(0, bar.To - Math.Max(bar.From, window.From)));
+
+        // Rows that differ by less than a label shows keep the order of their failures.
+        return Math.Round(seconds, 1);
+    }
 
     private double LastTroubleOf(Lane[] lanes) => lanes.SelectMany(lane => lane.Stretches)
         .Where(stretch => stretch.Phase is Phase.Away or Phase.Ended && stretch.From <= _end)
