@@ -51,7 +51,8 @@ internal sealed class KillEnded : FrameworkRule
         _kills.Set(id, (task.StateEntry, count));
         if (count >= KillsMin || RepeatsSuccessfulKill(task))
         {
-            Report(id, $"{id} has ended, and {Name} still kills it", task.StateEntry, seen.Entry);
+            var what = task.LaunchedAt is null ? "is unknown to the master" : "has ended";
+            Report(id, $"{id} {what}, and {Name} still kills it", task.StateEntry, seen.Entry);
         }
     }
 
