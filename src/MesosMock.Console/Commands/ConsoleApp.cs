@@ -58,6 +58,7 @@ internal sealed class ConsoleApp
         var successor = new ConsoleApp(createPanes, Context.Time) { IsMouseOn = IsMouseOn };
         successor.Context.Facts = Context.Facts;
         successor.Context.IsReadOnly = Context.IsReadOnly;
+        successor.Context.Verdicts = Context.Verdicts;
         foreach (var line in Context.LogLines)
         {
             successor.Context.Log(line);
@@ -177,6 +178,8 @@ internal sealed class ConsoleApp
     {
         Context.View = view;
         Context.Checks.Update();
+        Context.Verdicts.Update(view, Context.Checks.Runs);
+        Context.CheckUndo();
         BreakKeys.Follow(Context);
         return Deck.Update(view);
     }
@@ -316,7 +319,12 @@ internal sealed class ConsoleApp
         // steps.
         if (noun == "time" && _lastUndoable is { } earlier)
         {
-            return echo with { Undo = $"{key} undoes #{earlier}", UndoLine = $"undo {earlier}" };
+            return echo with
+            {
+                Undo = $"{key} undoes #{earlier}",
+                UndoLine = $"undo {earlier}",
+                Undoes = earlier,
+            };
         }
 
         if (result.UndoAction is null)
@@ -330,6 +338,7 @@ internal sealed class ConsoleApp
         {
             Undo = heals ? $"{key} heals" : $"{key} undoes",
             UndoLine = $"undo {result.Sequence} --if-last",
+            Undoes = result.Sequence,
         };
     }
 

@@ -10,6 +10,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     private readonly List<LogLine> _log = [];
     private LastAction? _lastDoneAction;
     private LastAction? _refusedAction;
+    private bool _isUndoRefused;
+    private long _undoCheckedAt;
 
     // The last submitted dialog, until the next key press. It reopens if the cluster refuses its
     // action line.
@@ -23,6 +25,8 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     /// <summary>How long typing is ignored after the console has refused a key press.</summary>
     public static readonly TimeSpan IgnoreTime = TimeSpan.FromSeconds(1);
+
+    private static readonly TimeSpan UndoCheckInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Real time, not the simulated time of the cluster.</summary>
     public TimeProvider Time => time;
@@ -49,6 +53,9 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public CheckSession Checks => field ??= new(this);
 
+    /// <summary>It outlives the cluster, since a replay replaces that.</summary>
+    public VerdictList Verdicts { get; set; } = new();
+
     public ConsoleSources Sources { get; } = new() { Time = time };
 
     public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];
@@ -71,9 +78,14 @@ internal sealed class ConsoleContext(TimeProvider time)
     public ClusterView? View { get; set; }
 
     /// <summary>The last action, or briefly a refused action; null if there is none.</summary>
-    public LastAction? LastAction => _refusedAction ?? _lastDoneAction;
+    public LastAction? LastAction =>
+        _refusedAction ?? (_isUndoRefused ? _lastDoneAction?.WithoutUndo() : _lastDoneAction);
 
-    public bool HasUndo => _lastDoneAction is { Undo.Length: > 0 };
+    public bool HasUndo => _lastDoneAction is { Undo.Length: > 0 } && !_isUndoRefused;
+
+    /// <summary>The number of the action that the undo key takes back; null if it would not work.
+    /// </summary>
+    public long? UndoableAction => HasUndo ? _lastDoneAction?.Undoes : null;
 
     public string UndoLine => _lastDoneAction?.UndoLine ?? "undo";
 
@@ -141,6 +153,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             _refusedAction = null;
             _lastDoneAction = echo;
+            _isUndoRefused = false;
+            _undoCheckedAt = time.GetTimestamp();
         }
 
         var text = echo.Undo.Length > 0 ? $"{echo.Effect} · {echo.Undo}" : echo.Effect;
@@ -154,6 +168,28 @@ internal sealed class ConsoleContext(TimeProvider time)
             _submitted = null;
             typed.Reason = echo.Effect;
             Open(typed);
+        }
+    }
+
+    /// <summary>Asks the cluster now and then whether the last action can still be undone, since
+    /// a failure may end by itself.</summary>
+    public void CheckUndo()
+    {
+        if (_lastDoneAction is not { Undo.Length: > 0 } last
+            || time.GetElapsedTime(_undoCheckedAt) < UndoCheckInterval)
+        {
+            return;
+        }
+
+        _undoCheckedAt = time.GetTimestamp();
+        Send(new Intent.Check([last.UndoLine], TakeReason));
+
+        void TakeReason(IReadOnlyList<string?> reasons)
+        {
+            if (ReferenceEquals(last, _lastDoneAction))
+            {
+                _isUndoRefused = reasons is [not null];
+            }
         }
     }
 

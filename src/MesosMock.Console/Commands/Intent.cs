@@ -44,6 +44,12 @@ internal sealed record LastAction(string Line, string Effect, string Undo, bool 
 {
     /// <summary>The line that undoes this action only, not later actions of other users.</summary>
     public string UndoLine { get; init; } = "undo";
+
+    /// <summary>The number of the action that <see cref="UndoLine"/> takes back; null for none.
+    /// </summary>
+    public long? Undoes { get; init; }
+
+    public LastAction WithoutUndo() => this with { Undo = "" };
 }
 
 internal sealed record LogLine(TimeOnly Time, Tone Tone, string Text);

@@ -115,18 +115,22 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     /// <param name="body">The area between the tabs and the last action.</param>
     /// <param name="noteRows">The rows at its end that a long note asks for.</param>
     /// <param name="view">The newest snapshot; null before the first one.</param>
+    /// <param name="hasOlderFailure">Whether a failure must stay in sight beside the newest story.
+    /// </param>
     /// <returns>The rows that the note gets.</returns>
-    public int Arrange(Rectangle body, int noteRows, ClusterView? view)
+    public int Arrange(
+        Rectangle body, int noteRows, ClusterView? view, bool hasOlderFailure = false)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
 
         // With a framework's process, a second row offers the next step towards a test.
         var summaryRows = view switch
         {
-            null or { Stories.Count: 0 } => 0,
+            null or { StoriesByLastAction.Count: 0 } => 0,
             { Scheduler: null } => 1,
             _ => 2,
         };
+        summaryRows += hasOlderFailure ? 1 : 0;
 
         // A note must neither move nor cover the board's agents. It takes its rows from the parts
         // below the board, or else takes only the board's last line.

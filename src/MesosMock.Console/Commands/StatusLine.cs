@@ -85,6 +85,7 @@ internal static class StatusLine
 
         var checkRank = context.Checks.Playing is null ? 4 : Essential;
         parts.Add(new Part(checkRank, context.Checks.Summarize()));
+        parts.Add(new Part(Essential, context.Verdicts.Count()));
         parts.Add(new Part(Essential, LintOf(view.Lint)));
         parts.Add(new Part(Rank: 8, ToneText.Of(Tone.Dim, CountsOf(view))));
         parts.RemoveAll(part => part.Text.Text.Length == 0);

@@ -8,9 +8,20 @@ namespace MesosMock.Console.Commands;
 internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList<string>> wrap)
 {
     private const int HeadLines = 1;
+    private const int FailureRowsMax = 4;
+
+    // The newest story needs its head, a step, its verdict and a hint.
+    private const int NewsRowsMin = 4;
+    private const string Separator = " · ";
+
+    // A passed story keeps its steps for this long after its verdict.
+    private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);
 
     // Each frame replaces it, since the width and the names change.
     private PanelLines _fitter = new(Width: 0, StoriesKey: "", wrap);
+
+    /// <summary>Whether the panel needs a row for a failure beside the newest story.</summary>
+    public bool HasOlderFailure => FindOlderFailures() is not [];
 
     private ConsoleContext Context => app.Context;
 
@@ -22,7 +33,45 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         _fitter = new PanelLines(size.Width, app.KeyOf(GlobalKeys.Stories), wrap).WithNamesOf(view);
+        var failures = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
+        var room = size with { Height = size.Height - failures.Count };
+        return room.Height > 0 ? [.. failures, .. WriteNews(view, room)] : failures;
+    }
 
+    /// <summary>The unopened failures, without one that the panel shows as its newest story.
+    /// </summary>
+    private List<StoryEntry> FindOlderFailures()
+    {
+        var verdicts = Context.Verdicts;
+        var newest = verdicts.Current is [.., var last] ? last : null;
+        return [.. verdicts.Unopened.Where(entry => !ReferenceEquals(entry, newest))];
+    }
+
+    /// <summary>The newest failures share the rows. The last one counts the others.</summary>
+    private List<ToneText> WriteFailures(int height)
+    {
+        var failures = FindOlderFailures();
+        var rowsEach = height / Math.Max(1, failures.Count);
+        List<ToneText> rows = [];
+        foreach (var entry in failures.TakeLast(height).Reverse())
+        {
+            var others = rows.Count == height - 1 ? failures.Count - height : 0;
+            var more = others > 0 ? $"+{others} more; " : "";
+            var hint = ToneText.Of(Tone.Dim, $" ({more}{app.KeyOf(GlobalKeys.Stories)} opens it)");
+            var text = new TextLine().Add((entry.Verdict with { Prefix = entry.Number }).Body)
+                .Add(Tone.Dim, Separator + entry.Title).Finish();
+            var whole = _fitter.Fit(new TextLine().Add(text).Add(hint).Finish());
+            var cut = (_fitter with { Width = _fitter.Width - hint.Text.Length }).Cut(text);
+            List<ToneText> wrapped = [.. whole.Wrap(_fitter.Width, wrap)];
+            rows.AddRange(
+                wrapped.Count <= rowsEach ? wrapped : [new TextLine().Add(cut).Add(hint).Finish()]);
+        }
+
+        return rows;
+    }
+
+    private IReadOnlyList<ToneText> WriteNews(ClusterView view, Size size)
+    {
         // A story explains an exit that followed an action.
         if (!IsExitInStory(view) && StartPanel.Write(Context, size, _fitter) is { } ofTrouble)
         {
@@ -45,12 +94,12 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return WriteCheck(run, view, size);
         }
 
-        if (size.Height <= 2 && view.StoriesByLastAction is [.., var newest])
+        if (size.Height <= 2 && Context.Verdicts.Current is [.., var newest])
         {
             return WriteInLowPanel(newest, size.Height);
         }
 
-        var hasStories = view.Stories.Count > 0;
+        var hasStories = view.StoriesByLastAction.Count > 0;
         var warningsMax = hasStories ? CountRowsForWarnings(view, size) : size.Height;
         if (IsExitInStory(view))
         {
@@ -95,7 +144,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         // The ratios of a configuration have a story before the user has done anything.
         var hasActed = view.Stories.Any(story => story.Source == StorySource.Action);
-        var mayStart = !hasActed && view.Frameworks.Count > 0;
+        var mayStart = !hasActed && view.Frameworks.Count > 0 && !Context.IsReadOnly;
         return Context.Checks.Suggest() ?? (mayStart ? SuggestStart() : null);
     }
 
@@ -116,18 +165,19 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private ActionStory? FindSuggesting() => Context.View?.Stories is [.., var story]
         && story is { Suggestion: not null, Verdict: not Verdict.Weak }
         && story.Sequence == Context.View.StoriesByLastAction[^1].Sequence
+        && !Context.IsReadOnly
         && story.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed)
             ? story
             : null;
 
-    private List<ToneText> WriteInLowPanel(ActionStory story, int height)
+    private List<ToneText> WriteInLowPanel(StoryEntry entry, int height)
     {
         if (ShowSuggestion() is { } suggestion)
         {
             return [suggestion];
         }
 
-        var lines = Summarize(story, height).Append(Context.Checks.Suggest());
+        var lines = Summarize(entry, height).Append(Context.Checks.Suggest());
         return [.. lines.OfType<ToneText>().Take(height)];
     }
 
@@ -198,31 +248,40 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     private void AddStories(List<ToneText> lines, ClusterView view, Size size)
     {
-        // The actions of one grade check share a line of the stories panel.
-        var entries = view.StoriesByLastAction.Reverse().DistinctBy(NumberOf);
-        foreach (var story in entries)
+        var entries = Context.Verdicts.Current;
+        var shownAbove = FindOlderFailures();
+        foreach (var entry in entries.Reverse())
         {
             if (lines.Count >= size.Height)
             {
                 break;
             }
 
-            var isNewest = ReferenceEquals(story, view.StoriesByLastAction[^1]);
-            var room = size with { Height = size.Height - lines.Count };
-            var isOfCheck = Context.Checks.FindByStory(story.Sequence) is not null;
+            if (entry.Story is not { } story || shownAbove.Contains(entry))
+            {
+                continue;
+            }
+
             const int HeadAndEndLines = 2;
+            var isNewest = ReferenceEquals(entry, entries[^1]);
+            var room = size with { Height = size.Height - lines.Count };
             var fits = story.Steps.Count + HeadAndEndLines < room.Height;
-            var isShownWhole = fits && !isOfCheck;
-            if (isNewest || isShownWhole)
-            {
-                lines.AddRange(WriteStory(story, view.Now, room, isNewest));
-            }
-            else
-            {
-                lines.AddRange(Summarize(story, room.Height));
-            }
+            var isWhole = entry.Run is null && !IsFolded(entry, isNewest, view)
+                && (isNewest || fits);
+            lines.AddRange(isWhole
+                ? WriteStory(story, view.Now, room, isNewest)
+                : Summarize(entry, room.Height));
         }
     }
+
+    /// <summary>A pass folds when the next story comes, or when the user has had time to read it.
+    /// </summary>
+    private static bool IsFolded(StoryEntry entry, bool isNewest, ClusterView view) =>
+        entry.State == CheckState.Pass
+        && (!isNewest || view.Now - entry.Story?.EndedAt >= FoldTime * view.Clock.Speed);
+
+    private VerdictLine VerdictOf(ActionStory story) =>
+        StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
 
     /// <summary>The story of a check, its verdict, and the next check.</summary>
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
@@ -265,29 +324,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return steps.Prepend(head).Take(height);
     }
 
-    /// <summary>The journal number of a story's action; for a <c>grade</c> check, that of the
-    /// action that injected its failure.</summary>
-    private long NumberOf(ActionStory story)
+    private List<ToneText> Summarize(StoryEntry entry, int height)
     {
-        if (Context.Checks.FindByStory(story.Sequence) is not { } run)
+        var verdict = entry is { Run: null, Story: { } story } ? VerdictOf(story) : entry.Verdict;
+        var rowsMax = entry.State == CheckState.Pass ? 1 : height;
+        var rows = _fitter.Fit(verdict with { Prefix = entry.Number }, rowsMax);
+        if (entry.Run is null && rows[^1].Text.Length + Separator.Length < _fitter.Width)
         {
-            return story.Sequence;
-        }
-
-        var failure = CheckStory.FindFailure(run, Context.View?.Stories ?? []);
-        return failure?.Sequence ?? story.Sequence;
-    }
-
-    private List<ToneText> Summarize(ActionStory story, int height)
-    {
-        const string Separator = " · ";
-        var run = Context.Checks.FindByStory(story.Sequence);
-        var verdict = run is null ? StoryText.VerdictOf(story) : CheckText.VerdictOf(run);
-        var number = $"#{NumberOf(story)}";
-        var rows = _fitter.Fit(verdict with { Prefix = number }, height);
-        if (run is null && rows[^1].Text.Length + Separator.Length < _fitter.Width)
-        {
-            rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + story.Title).Finish();
+            rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + entry.Title).Finish();
         }
 
         return rows;
@@ -296,7 +340,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
-        var footer = _fitter.Fit(StoryText.VerdictOf(story), room.Height - HeadLines);
+        var footer = _fitter.Fit(VerdictOf(story), room.Height - HeadLines);
         if (isNewest && ShowSuggestion() is { } suggestion)
         {
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
@@ -384,7 +428,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         if (view.Frameworks.Count > 0)
         {
-            yield return Context.Checks.Suggest() ?? SuggestStart();
+            var start = Context.IsReadOnly
+                ? ToneText.Of(Tone.Dim, "no action has a story yet")
+                : SuggestStart();
+            yield return Context.Checks.Suggest() ?? start;
             yield break;
         }
 

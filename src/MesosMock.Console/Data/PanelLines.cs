@@ -13,12 +13,19 @@ internal sealed record VerdictLine(
     /// <summary>Stands before the sign, such as the story's number.</summary>
     public string Prefix { get; init; } = "";
 
+    /// <summary>The key that ends the verdict's wait, with what it does; null for none.</summary>
+    public ToneText? KeyHint { get; init; }
+
+    /// <summary>What follows the text, and is never cut.</summary>
+    public ToneText Tail =>
+        new TextLine().Add(Tone, Countdown).Add(KeyHint ?? ToneText.Of(Tone, "")).Finish();
+
     public Tone Tone => CheckText.ToneOf(State);
 
     public ToneText Body => new TextLine().Add(Tone.Dim, Prefix)
         .Add(Tone, $"  {CheckText.SignOf(State)} {ShortNames.Of(Text)}").Finish();
 
-    public ToneText Whole => new TextLine().Add(Body).Add(Countdown).Finish();
+    public ToneText Whole => new TextLine().Add(Body).Add(Tail).Finish();
 }
 
 /// <summary>Fits the lines of stories to a panel. The names of frameworks give way first, then
@@ -37,13 +44,16 @@ internal sealed partial record PanelLines(
     private const int FrameworkWidthMin = 12;
     private const int TaskWidthMin = 14;
 
+    // Some frameworks take their command line as their name, which then stands in every step.
+    private const int FrameworkWidthMax = 25;
+
     // Bounds the work of a frame in a large cluster.
     private const int NamesMax = 200;
 
-    /// <summary>The names of frameworks, which are read only if a line is too long.</summary>
+    /// <summary>The names of frameworks.</summary>
     public IEnumerable<string> Frameworks { get; init; } = [];
 
-    /// <summary>The same for the names and ids of tasks.</summary>
+    /// <summary>The names and ids of tasks, which are read only if a line is too long.</summary>
     public IEnumerable<string> Tasks { get; init; } = [];
 
     private string[] LongFrameworks => field ??= FindLong(Frameworks);
@@ -72,6 +82,25 @@ internal sealed partial record PanelLines(
     /// </summary>
     public ToneText Fit(ToneText line) => Fit(line, Width);
 
+    /// <summary>Like <see cref="Fit(ToneText)"/>, and then cuts what is still too long.</summary>
+    public ToneText Cut(ToneText line)
+    {
+        var fitted = Fit(line);
+        if (TextLine.ColumnsOf(fitted.Text) <= Width)
+        {
+            return fitted;
+        }
+
+        var length = Math.Clamp(Width - 1, 0, fitted.Text.Length);
+        while (length > 0 && (TextLine.ColumnsOf(fitted.Text.AsSpan(0, length)) >= Width
+            || char.IsHighSurrogate(fitted.Text[length - 1])))
+        {
+            length--;
+        }
+
+        return new TextLine().Add(fitted).CutTo(length).Add('…').Finish();
+    }
+
     public ToneText Fit(StoryStep step) =>
         step.Kind == StoryStepKind.Output ? StoryText.LineOf(step) : Fit(StoryText.LineOf(step));
 
@@ -80,7 +109,12 @@ internal sealed partial record PanelLines(
     {
         rowsMax = Math.Clamp(rowsMax, 1, RowsMax);
         var see = $" (see {StoriesKey})";
-        var room = Width - verdict.Countdown.Length;
+
+        // A key that would leave the verdict less than half of a row gives way.
+        var tail = verdict.Tail.Text.Length > Width / 2 && verdict.KeyHint is not null
+            ? (verdict with { KeyHint = null }).Tail
+            : verdict.Tail;
+        var room = Width - tail.Text.Length;
         var body = Fit(verdict.Body, verdict.HasMore ? room - see.Length : room);
         List<ToneText> rows = [.. body.Wrap(Width, Wrap)];
         if (rows[^1].Text.Length > room)
@@ -97,8 +131,7 @@ internal sealed partial record PanelLines(
 
         string[] pointers = isCut || verdict.HasMore ? [$" (more in {StoriesKey})", see] : [];
         var pointer = Array.Find(pointers, text => rows[^1].Text.Length + text.Length <= room);
-        rows[^1] = new TextLine().Add(rows[^1]).Add(verdict.Countdown).Add(Tone.Dim, pointer)
-            .Finish();
+        rows[^1] = new TextLine().Add(rows[^1]).Add(tail).Add(Tone.Dim, pointer).Finish();
         return rows;
     }
 
@@ -111,11 +144,7 @@ internal sealed partial record PanelLines(
 
     private ToneText Fit(ToneText line, int room)
     {
-        if (line.Text.Length > room)
-        {
-            line = Shorten(line, room, LongFrameworks, FrameworkWidthMin);
-        }
-
+        line = Shorten(line, room, LongFrameworks, FrameworkWidthMin, FrameworkWidthMax);
         if (line.Text.Length <= room)
         {
             return line;
@@ -123,10 +152,11 @@ internal sealed partial record PanelLines(
 
         // The cluster may have forgotten a task that a story names.
         var ids = LongId().Matches(line.Text).Select(id => id.Value);
-        return Shorten(line, room, [.. LongTasks.Union(ids)], TaskWidthMin);
+        return Shorten(line, room, [.. LongTasks.Union(ids)], TaskWidthMin, widthMax: room);
     }
 
-    private static ToneText Shorten(ToneText line, int room, string[] names, int widthMin)
+    private static ToneText Shorten(
+        ToneText line, int room, string[] names, int widthMin, int widthMax)
     {
         // The longest name goes first, since it may contain another.
         List<string> shown = [];
@@ -137,7 +167,7 @@ internal sealed partial record PanelLines(
             message = message.Replace(name, "", StringComparison.Ordinal);
         }
 
-        var width = Math.Max(widthMin, room - message.Length);
+        var width = Math.Max(widthMin, Math.Min(widthMax, room - message.Length));
         while (width > widthMin
             && message.Length + shown.Sum(name => Math.Min(name.Length, width)) > room)
         {

@@ -38,17 +38,18 @@ internal static class StoryText
     public static ToneText OutputLineOf(string text) =>
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
+    public static CheckState StateOf(ActionStory story) => story.Verdict switch
+    {
+        Verdict.Pass => CheckState.Pass,
+        Verdict.Weak => CheckState.Weak,
+        Verdict.Fail => CheckState.Fail,
+        Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
+        _ => CheckState.Playing,
+    };
+
     /// <summary>The story's verdict in one line.</summary>
     public static VerdictLine VerdictOf(ActionStory story)
     {
-        var state = story.Verdict switch
-        {
-            Verdict.Pass => CheckState.Pass,
-            Verdict.Weak => CheckState.Weak,
-            Verdict.Fail => CheckState.Fail,
-            Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
-            _ => CheckState.Playing,
-        };
         var left = CountdownOf(
             story.Outcome == StoryOutcome.Disturbed ? story.TimeLeft : null,
             isWeakAtWorst: story.Judgement?.Problem?.AtWorst is not null);
@@ -56,7 +57,7 @@ internal static class StoryText
             || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
             || story.Steps.Any(step => step.IsDetail);
         var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
-        return new(state, text, hasMore, left);
+        return new(StateOf(story), text, hasMore, left);
     }
 
     /// <returns>Empty if no time limit runs.</returns>

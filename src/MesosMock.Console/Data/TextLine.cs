@@ -80,6 +80,9 @@ internal sealed class TextLine
     // Enough space for any formatted number.
     private const int RoomMin = 64;
 
+    // Characters from here on may take two columns.
+    private const char FirstWide = '\u2E80';
+
     private char[] _text = new char[RoomMin];
     private readonly List<TextRun> _runs = [];
     private int _length;
@@ -99,6 +102,21 @@ internal sealed class TextLine
             var isPrefixSetApart = Span[..prefixLength].EndsWith(' ');
             return isPrefixSetApart ? words : Span;
         }
+    }
+
+    /// <summary>The columns that a text takes at most.</summary>
+    public static int ColumnsOf(ReadOnlySpan<char> text)
+    {
+        var columns = text.Length;
+        foreach (var character in text)
+        {
+            if (character >= FirstWide && !char.IsSurrogate(character))
+            {
+                columns++;
+            }
+        }
+
+        return columns;
     }
 
     public ToneText Finish() => new(ToString(), [.. _runs]);
@@ -183,6 +201,13 @@ internal sealed class TextLine
         }
 
         return Add(time.Minutes, "00").Add(':').Add(time.Seconds, "00");
+    }
+
+    public TextLine CutTo(int length)
+    {
+        _length = Math.Min(_length, length);
+        _runs.RemoveAll(run => run.Start > _length);
+        return this;
     }
 
     public TextLine PadTo(int length)

@@ -217,7 +217,7 @@ internal sealed class TimelineFeed(int rowsMax)
         JournalKind.Note when entry.Type != ProcessEntries.Type => entry.Framework is not null
             || entry.Agent is not null || entry.Type == JournalEntry.OfMaster,
         JournalKind.Draw => IsDrawnProblem(entry),
-        _ => entry is { EventType: EventType.Error },
+        _ => entry is { EventType: EventType.Error } or { KillsUnknownTask: true },
     };
 
     /// <summary>Whether there may be thousands of such entries per second: task updates, and calls

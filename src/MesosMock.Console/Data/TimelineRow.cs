@@ -69,6 +69,11 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     private string CreateText()
     {
+        if (entry.KillsUnknownTask)
+        {
+            return $"{entry.Framework} sent KILL for unknown task {entry.Task}";
+        }
+
         if (_count == 1)
         {
             return ShortNames.OfAgents(entry.Text + _effect);

@@ -322,6 +322,11 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         {
             line.Add(Tone.Dim, $"every {every}");
         }
+        else if (row == _rows.ElementAtOrDefault(Model.Selected) && row != RatioRow.Rest)
+        {
+            // A digit opens a pane, so the row says how to type a value.
+            line.Add(Tone.Key, FindKey("open")).Add(Tone.Text, " edits");
+        }
     }
 
     private double? SeenOf(RatioRow row) =>

@@ -422,6 +422,10 @@ internal sealed class PageView : DialogView
         _search.TextChanged += (_, _) => page.Search(_search.Text);
         Height = AllRows;
         Add(_list, _keys, _search);
+        if (page.Heading is not null)
+        {
+            AddHeadingAndFooting(look);
+        }
     }
 
     protected override int WidthWanted => int.MaxValue;
@@ -439,6 +443,36 @@ internal sealed class PageView : DialogView
         }
 
         base.Show();
+    }
+
+    private void AddHeadingAndFooting(Func<Look> look)
+    {
+        const int FootingRows = 3;
+        _list.Y = 1;
+        _list.Height = Dim.Fill(FootingRows + 1);
+        Add(new LineView(look, (index, line) => Write(_page.Heading, index, line))
+        {
+            X = 2,
+            Width = Dim.Fill(1),
+        });
+        Add(new LineView(look, (index, line) => Write(_page.Footing, index, line))
+        {
+            Y = Pos.AnchorEnd(FootingRows + 1),
+            Width = Dim.Fill(1),
+            Height = FootingRows,
+        });
+
+        static bool Write(ToneText? text, int index, TextLine line)
+        {
+            var rows = text?.Wrap(Math.Max(10, line.Room), ToneDrawing.Wrap);
+            if (rows?.ElementAtOrDefault(index) is not { } row)
+            {
+                return false;
+            }
+
+            line.Add(row);
+            return true;
+        }
     }
 
     private bool WriteKeys(int index, TextLine line)

@@ -80,7 +80,8 @@ internal sealed class MainWindow : Runnable
         var wanted = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
         var bodyHeight = Math.Max(0, height - HeaderRows - EchoRows - KeyBarRows);
         var body = new Rectangle(0, HeaderRows, width, bodyHeight);
-        var rows = EchoRows + _app.Deck.Arrange(body, wanted - EchoRows, _app.Context.View);
+        var rows = EchoRows
+            + _app.Deck.Arrange(body, wanted - EchoRows, _app.Context.View, _panel.HasOlderFailure);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
         if (_echoRows != rows)

@@ -9,7 +9,7 @@ internal static class AsciiFallbacks
     // Pairs of a symbol and its replacement.
     private const string Pairs =
         "─-│|╭+╮+╰+╯+├+┤+┌+┐+└+┘+┬+┴+┼+═=║#╔#╗#╚#╝#╠#╣#╦#╩#╬#╞#╡#╤#╧#╟#╢#╥#╨#╌-╎:"
-        + "━=■#█#▉#▊#▋#▌=▍=▎-▏|▕|▓%▒:░.▁.▂.▃:▄:▅|▆|▇#◇*"
+        + "┓+┗+┏+┛+━=■#█#▉#▊#▋#▌=▍=▎-▏|▕|▓%▒:░.▁.▂.▃:▄:▅|▆|▇#◇*"
         + "●+◐~✖x◌o▸>▾v▼v▲^▶>►>◀<◄<⟦[⟧]→>←<↑^↓v·.…~—-–-×x±~‖=Δd┃!✓+⇧^∞~≤<≥>Σs“\"”\"";
 
     private static readonly Dictionary<char, char> Fallbacks = Pairs.Chunk(2)

@@ -26,6 +26,9 @@ internal sealed class LivePlay(
     /// <summary>The <c>grade</c> profile, which determines the check's timeout.</summary>
     public Profile Profile { get; init; } = Profile.Standard;
 
+    /// <summary>Receives what the check waits for, and for how long; null for nothing.</summary>
+    public Action<string?> OnWait { get; init; } = _ => { };
+
     /// <summary>Runs a check that needs a fresh cluster; null to request a replay.</summary>
     public Func<GradePlan, FrameworkFacts, Task<CheckResult>>? PlayFromStart { get; init; }
 
@@ -109,8 +112,9 @@ internal sealed class LivePlay(
         };
 
         // The test bed owns the runner, and disposes it.
+        var runPlan = new RunPlan { OnProgress = progress => OnWait(progress.Wait) };
         var runner = new LiveRunner(
-            _watched.CreateRunner(new RunPlan(), _framework.Facts.HasProcess), _framework);
+            _watched.CreateRunner(runPlan, _framework.Facts.HasProcess), _framework);
         MockStarter useRunner = (_, _, _) => Task.FromResult<IScenarioRunner>(runner);
         await using var bed = new TestBed(plan, useRunner, check.Id, cancellationToken);
         await bed.StartAsync(_framework.Facts.Kind);

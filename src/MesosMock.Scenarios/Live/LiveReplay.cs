@@ -13,6 +13,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     private const string OnlyStarted =
         "the framework has started, but the configuration had injected no failure to play again";
 
+    private const string WithoutMessageChange = "; the edit or drop of a message was left out";
+
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
@@ -59,7 +61,11 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
         var ofUser = await watched.FindUserActionsAsync();
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
-        return outcome with { Sentence = outcome.Sentence + runner.FindWorkAdvice(result) };
+        var caveat = played.LacksMessageChange ? WithoutMessageChange : "";
+        return outcome with
+        {
+            Sentence = outcome.Sentence + caveat + runner.FindWorkAdvice(result),
+        };
     }
 
     public static PlayOutcome Conclude(ScenarioResult result)

@@ -25,7 +25,8 @@ internal sealed class ReplayRequest : IReplayHost
             Story = story ?? StoryChoice.FindFailed(view)?.Sequence,
         };
         var (scenario, problem) = ScenarioWriter.Write(source);
-        if (scenario is { LacksMessageChange: true })
+        var chosen = view.Stories.FirstOrDefault(known => known.Sequence == source.Story);
+        if (chosen?.NeedsMessageChange ?? scenario is { LacksMessageChange: true })
         {
             return "an edit or a drop of one message cannot be played again; "
                 + "use an action such as tasks drop";
@@ -33,8 +34,15 @@ internal sealed class ReplayRequest : IReplayHost
 
         if (scenario is not null)
         {
-            return Replay(
-                new(scenario.What, scenario.Body) { IsAboutWeakness = scenario.IsAboutWeakness });
+            var played = view.Scheduler?.Played;
+            var isOfPlayed = source.Story is { } number && played?.HasMade(number) is true;
+            var earlier = isOfPlayed ? played : null;
+            return Replay(new(scenario.What, scenario.Body)
+            {
+                IsAboutWeakness = scenario.IsAboutWeakness,
+                LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
+                Repeats = FindRepeated(chosen, earlier, view),
+            });
         }
 
         var isUntouched = source.Story is null
@@ -52,6 +60,23 @@ internal sealed class ReplayRequest : IReplayHost
         }
 
         return _replay.TrySetResult(played) ? null : "a fresh cluster is starting already";
+    }
+
+    /// <param name="chosen">The story to play again; null for all.</param>
+    /// <param name="earlier">The scenario that has made the story; null for none.</param>
+    /// <param name="view">The cluster.</param>
+    private static StoryId[] FindRepeated(
+        ActionStory? chosen, PlayedScenario? earlier, ClusterView view)
+    {
+        if (earlier is not null)
+        {
+            var made = view.Stories.Where(story => earlier.HasMade(story.Sequence));
+            var all = earlier.Repeats.Concat(made.Select(story => story.Id));
+            return [.. all.TakeLast(KeptStories.StoriesMax)];
+        }
+
+        var stories = chosen is null ? view.Stories : StoryChoice.WithOverlapping(chosen, view);
+        return [.. stories.Select(story => story.Id)];
     }
 
     /// <summary>Writes a scenario that tests only the framework's start, since it may die before

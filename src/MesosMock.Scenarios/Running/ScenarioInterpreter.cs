@@ -247,6 +247,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
+        _run.StepDueAt = due;
         while ((_run.Cluster.Now < due && !IsDecidedByExit) || _run.Stops.IsStopped)
         {
             yield return true;

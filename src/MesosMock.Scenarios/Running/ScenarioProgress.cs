@@ -11,8 +11,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
     /// <summary>Whether a step waits for a framework that has launched nothing.</summary>
     public bool AwaitsWork { get; init; }
 
-    /// <summary>Why the framework is not steady; null if it is.</summary>
-    public Problem? Problem { get; init; }
+    /// <summary>What the current step waits for, and for how long; null if it does not wait.
+    /// </summary>
+    public string? Wait { get; init; }
 
     /// <inheritdoc cref="Watch.TimeLeft"/>
     public TimeSpan? TimeLeft { get; init; }
@@ -24,7 +25,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         {
             Framework = run.Subject.Name,
             AwaitsWork = run.CurrentWatch is { AsksJudge: true } && run.Subject.LacksWork,
-            Problem = run.Subject.Problem,
+            Wait = run.IsOver ? null : WaitText.Of(run),
             TimeLeft = run.CurrentWatch?.TimeLeft is { } left
                 ? run.Cluster.Simulator.Observers.Cut(left)
                 : null,
@@ -86,7 +87,8 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         if (run.CurrentWatch is { } watch)
         {
             var time = $"{seconds} of {DurationText.Format(step.Late ?? step.Within)}";
-            return ShortId.Words(string.Join("; ", watch.Unmet.Prepend(time)));
+            var unmet = watch.Unmet is [] && WaitText.Of(run) is { } wait ? [wait] : watch.Unmet;
+            return ShortId.Words(string.Join("; ", unmet.Prepend(time)));
         }
 
         return step switch

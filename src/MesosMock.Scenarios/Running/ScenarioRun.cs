@@ -74,6 +74,9 @@ internal sealed class ScenarioRun(
     /// <summary>The value of <see cref="Now"/> when the current step began.</summary>
     public TimeSpan StepBegan { get; set; }
 
+    /// <summary>When the <c>after</c> or the <c>at</c> of the current step is over.</summary>
+    public Instant StepDueAt { get; set; }
+
     /// <summary>What the current step waits for; null for nothing.</summary>
     public Watch? CurrentWatch { get; set; }
 

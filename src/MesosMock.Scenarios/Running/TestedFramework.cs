@@ -115,6 +115,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>Whether this scenario has restarted or paused the framework's process.</summary>
     public bool WasStopped { get; private set; }
 
+    /// <inheritdoc cref="JobJudge.DescribeWatch"/>
+    public string? JobWatch => _judge?.Jobs.DescribeWatch();
+
     public bool IsStarted => host.IsStarted;
 
     /// <summary>The framework's exit code; null while the process runs, or if its supervisor

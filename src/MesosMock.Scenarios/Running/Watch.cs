@@ -51,6 +51,12 @@ internal sealed class Watch(
     /// that it must end itself.</summary>
     public TimeSpan? TimeLeft { get; private set; }
 
+    /// <summary>What kept the step from passing at the last poll; null for nothing.</summary>
+    public Problem? Pending { get; private set; }
+
+    /// <summary>The real time until the step gives up; null while no limit runs.</summary>
+    public TimeSpan? LimitLeft { get; private set; }
+
     /// <inheritdoc cref="StepResult.Watched"/>
     public TimeSpan Watched { get; private set; }
 
@@ -129,7 +135,9 @@ internal sealed class Watch(
         var decision = Recovery.Decide(history, question with { Revival = revival });
         var isHarmed = step.Verb == Verb.Expect
             && decision.Judgement.Problem is { EndsByItself: false, AtWorst: null };
-        TimeLeft = isHarmed ? decision.Judgement.TimeLeft : null;
+        Pending = decision.Judgement.Problem;
+        LimitLeft = decision.Judgement.TimeLeft;
+        TimeLeft = isHarmed ? LimitLeft : null;
         if (decision is { SoFar: not null, LintError: null })
         {
             if (decision.Judgement.Problem is { Kind: ProblemKind.JobNotOver })

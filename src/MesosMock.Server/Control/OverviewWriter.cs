@@ -33,6 +33,11 @@ internal sealed class OverviewWriter(
     // meanwhile.
     private const int EntriesMax = 4000;
 
+    public required IReadOnlyList<FrameworkHealth> Health { get; init; }
+
+    private HashSet<(FrameworkId Framework, TaskId Task)> Copies => field ??=
+        [.. Health.SelectMany(one => one.Copies.Select(copy => (one.Id, copy.Task)))];
+
     /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
     /// <param name="notes">Why frameworks get no new offer.</param>
     /// <param name="timeline">The cluster's timeline; null for none.</param>
@@ -54,6 +59,7 @@ internal sealed class OverviewWriter(
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
         JobsJson.Write(tested?.Jobs, json);
+        json.WriteObjects(HealthJson.Member, Health, one => HealthJson.Write(one, view, json));
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
@@ -64,7 +70,7 @@ internal sealed class OverviewWriter(
         WriteList(
             "stories",
             view.StoriesByLastAction.TakeLast(StoriesMax).Reverse(),
-            view.Stories.Count,
+            view.StoriesByLastAction.Count,
             story => StoryHandlers.Write(story, json));
         WriteTimeline(timeline);
         WriteEvents(services.Journal);
@@ -272,6 +278,7 @@ internal sealed class OverviewWriter(
         json.WriteString("id"u8, task.Id.Value);
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+        json.WriteBoolean("twice"u8, Copies.Contains((task.FrameworkId, task.Id)));
     }
 
     private void Write(OfferNote note)

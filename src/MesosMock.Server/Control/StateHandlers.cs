@@ -14,7 +14,7 @@ internal sealed class StateHandlers(EndpointServices services)
     private static readonly string[] Parts =
     [
         "seed", "clock", "ratios", "agents", "frameworks", "tasks", "offers", "faults",
-        StateWriter.NoOffers, "waits", "messages", "masters", JobsJson.Member,
+        StateWriter.NoOffers, "waits", "messages", "masters", JobsJson.Member, HealthJson.Member,
     ];
 
     private readonly string _run = Guid.NewGuid().ToString("N");
@@ -61,6 +61,9 @@ internal sealed class StateHandlers(EndpointServices services)
     private async Task<ControlAnswer?> ShowAsync(
         string[] parts, int offset, int limit, OverviewQuery? overview)
     {
+        var health = overview is not null || parts.Contains(HealthJson.Member)
+            ? await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveHealth())
+            : [];
         var view = await services.Loop.TakeViewAsync();
         var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync(parts) : [];
         var notes = overview is null
@@ -82,6 +85,7 @@ internal sealed class StateHandlers(EndpointServices services)
             {
                 Reasons = reasons,
                 Jobs = jobs,
+                Health = health,
             };
             foreach (var part in parts)
             {
@@ -90,7 +94,7 @@ internal sealed class StateHandlers(EndpointServices services)
 
             if (overview is not null)
             {
-                new OverviewWriter(view, json, overview, tested)
+                new OverviewWriter(view, json, overview, tested) { Health = health }
                     .Write(_run, notes, timeline, services);
             }
         });

@@ -14,6 +14,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
     /// <summary>The jobs of the framework under test; null if it has had none.</summary>
     public JobsView? Jobs { get; init; }
 
+    /// <summary>The present health of the frameworks, which snapshots for programs lack.</summary>
+    public IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
+
     public static string StateOf(FrameworkView framework) =>
         framework.IsConnected ? "connected" : "disconnected";
 
@@ -56,6 +59,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
                 break;
             case JobsJson.Member:
                 JobsJson.Write(Jobs, json);
+                break;
+            case HealthJson.Member:
+                WriteList(part, Health, health => HealthJson.Write(health, view, json));
                 break;
             default:
                 WriteList(part, view.Waits, Write);

@@ -36,6 +36,8 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteNumberOrNull("time_left", story.TimeLeft is { } left ? SecondsOf(left) : null);
         json.WriteString("verdict"u8, TextTypes.WordOf(story.Verdict));
         json.WriteString("summary"u8, story.Summary);
+        json.WriteBoolean("heal"u8, story.IsHeal);
+        json.WriteNumber("tasks_hit"u8, story.TasksHit);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

@@ -15,6 +15,7 @@ const TONES = {
   withheld: "busy", gone: "over", removed: "over", connected: "good",
   armed: "bad", spent: "over", disarmed: "over",
   open: "busy", pass: "good", weak: "warn", unclear: "warn",
+  steady: "good", recovering: "warn", failing: "bad",
   error: "bad", warning: "warn", hint: "busy", ignored: "over",
 };
 
@@ -56,6 +57,7 @@ function showCluster(overview) {
   showList(byId("tasks"), tasks.items, task => keyOf(task) + task.launched, taskRow);
   showList(byId("frameworks"), frameworks.items, keyOf, frameworkRow);
   showList(byId("waits"), withoutRepeatedAdvice(waits), wait => wait.place, waitRow);
+  showHealth(overview);
   showJobs(overview);
   showNoOffers(overview);
   showStories(overview);
@@ -158,9 +160,12 @@ function taskCell() {
   const node = element("span");
   return [node, task => {
     const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
-    setClass(node, task.unknown ? "cell good unknown" : `cell ${toneOf(task.state)}`);
-    setText(node, count <= NAMED_CELLS_MAX ? shorten(task.id) : "");
-    node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : task.state}`;
+    const tone = task.twice ? "bad" : toneOf(task.state);
+    const state = task.twice ? "runs twice" : task.state;
+    const name = count <= NAMED_CELLS_MAX ? shorten(task.id) : "";
+    setClass(node, task.unknown ? "cell good unknown" : `cell ${tone}`);
+    setText(node, task.twice && name ? `${name} twice` : name);
+    node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : state}`;
     node.dataset.chosen = isChosen("task", task);
     node.onclick = () => choose("task", task);
   }];
@@ -178,6 +183,8 @@ function taskRow() {
     button.title = `Select task ${task.id}`;
     if (task.unknown) {
       setBadge(badge, "over", "unknown to the master");
+    } else if (task.twice) {
+      setBadge(badge, "bad", "runs twice");
     } else {
       setBadge(badge, toneOf(task.state), wordOf(task.state));
     }
@@ -196,6 +203,22 @@ function frameworkRow() {
     setBadge(badge, toneOf(framework.state), framework.state);
     const counts = `${counted(framework.tasks, "task")}, ${counted(framework.offers, "offer")}`;
     setText(note, framework.expects ? `${counts}; the mock ${framework.expects}` : counts);
+  }];
+}
+
+function showHealth({ health }) {
+  byId("health").hidden = health.length === 0;
+  showList(byId("health"), health, line => line.framework_id, healthRow);
+}
+
+function healthRow() {
+  const name = element("b");
+  const badge = element("span");
+  const text = element("span");
+  return [element("li", "", badge, name, text), line => {
+    setBadge(badge, toneOf(line.state), line.state);
+    setText(name, line.name);
+    setText(text, shorten(line.text));
   }];
 }
 
@@ -272,7 +295,7 @@ function storyRow() {
     showEarlier(counted(folded, "earlier step"), happened.slice(0, folded));
     showList(steps, happened.slice(folded), step => step.place, stepRow);
     const left = story.time_left === null ? "" : `; ${Math.ceil(story.time_left)} s left`;
-    setText(end, story.end + left);
+    setText(end, (story.verdict === "open" ? story.summary : story.end) + left);
     showDetails("Details", all.filter(step => step.detail));
     setText(note, [
       story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,

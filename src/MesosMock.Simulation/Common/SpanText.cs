@@ -50,6 +50,10 @@ internal static class SpanText
             : Number(span.TotalSeconds, "s");
     }
 
+    /// <summary>A measured duration, such as <c>0.6 s</c>.</summary>
+    public static string Tenths(TimeSpan span) => string.Create(
+        CultureInfo.InvariantCulture, $"{Math.Max(0, span.TotalSeconds):0.0} s");
+
     /// <summary>The time that is left, as <c>4:57</c>; rounded up.</summary>
     public static string Countdown(TimeSpan left)
     {

@@ -78,6 +78,9 @@ public readonly record struct JournalEntry
     /// expressions read them.</summary>
     internal Repeated<string> LaunchedNames { get; init; }
 
+    /// <summary>Whether the entry is a KILL for an id of which the master knows no task.</summary>
+    internal bool KillsUnknownTask { get; init; }
+
     /// <summary>Whether the store has cut the entry's texts and lists to save memory.</summary>
     internal bool IsShortened { get; init; }
 

@@ -183,7 +183,10 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
             TaskNames.Remember(task);
         }
 
-        return TaskNames.AddTo(entry, entry.Task is null ? null : FindFramework(call.FrameworkId));
+        var framework = entry.Task is null ? null : FindFramework(call.FrameworkId);
+        var named = TaskNames.AddTo(entry, framework);
+        var isUnknown = framework is not null && named.TaskName is null;
+        return named with { KillsUnknownTask = isUnknown && call.Type == CallType.Kill };
     }
 
     private Framework? FindFramework(FrameworkId? id) =>

@@ -169,6 +169,10 @@ internal sealed class ClusterTask
     /// <summary>Whether the account of jobs has the task. Only observers use it.</summary>
     public bool IsAccounted { get; set; }
 
+    /// <summary>Whether its framework's health has counted the task's present failure. Only
+    /// observers use it.</summary>
+    public bool IsFailureCounted { get; set; }
+
     public (double Cpus, double Mem) Size => (ResourcesView.Cpus, ResourcesView.Mem);
 
     /// <summary>The user that the task's command names; null if none.</summary>

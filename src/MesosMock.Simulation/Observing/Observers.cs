@@ -80,6 +80,13 @@ internal sealed class Observers
     /// <summary>The jobs of <see cref="ObserveTested"/>, without its walk over all tasks.</summary>
     public JobsView? ObserveJobs() => Jobs.Describe(_judges.Tested?.Id);
 
+    /// <inheritdoc cref="HealthLines.Read"/>
+    public IReadOnlyList<FrameworkHealth> ObserveHealth()
+    {
+        Stories.PollForReader();
+        return _judges.Lines.Read();
+    }
+
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
     public TimeSpan? Cut(TimeSpan? timeLeft) =>
@@ -225,6 +232,7 @@ internal sealed class Observers
         FinishedWork.OnTaskChanged(task);
         Jobs.OnState(task, task.State);
         Timeline?.OnTaskChanged(task);
+        _judges.Lines.OnTaskChanged(task);
     }
 
     /// <summary>A real task has finished, and nobody has told it to.</summary>

@@ -216,6 +216,7 @@ internal static class RecordCopies
         Value = codec.Real(source.Value),
         StreamChange = codec.Number<StreamChange>(source.StreamChange),
         Content = CopyNoteContent(codec, source.Content),
+        KillsUnknownTask = codec.Flag(source.KillsUnknownTask),
     };
 
     /// <summary>Serializes a note's content with one optional property per type of content; at most

@@ -41,5 +41,7 @@ internal static class SchedulerCopies
             LastEntry = codec.Number(source?.LastEntry),
             HasSeenExit = codec.Flag(source?.HasSeenExit),
             IsAboutWeakness = codec.Flag(source?.IsAboutWeakness),
+            Repeats = codec.List(source?.Repeats, StoryCopies.CopyId),
+            LacksMessageChange = codec.Flag(source?.LacksMessageChange),
         };
 }

@@ -34,7 +34,16 @@ internal static class StoryCopies
         LacksRunTime = codec.Flag(source?.LacksRunTime),
         JobsBefore = codec.Number(source?.JobsBefore),
         HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
+        IsHeal = codec.Flag(source?.IsHeal),
+        NeedsMessageChange = codec.Flag(source?.NeedsMessageChange),
+        TasksHit = codec.Number(source?.TasksHit),
+        TimeToRecover = codec.NumberOrNull(source?.TimeToRecover),
+        Awaits = codec.PartOrNull(source?.Awaits, CopyWait),
     };
+
+    public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time));
 
     public static SeenWork CopyWork(ViewCodec codec, SeenWork? source) => new(
         codec.Number(source?.Running),
@@ -51,6 +60,10 @@ internal static class StoryCopies
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),
     };
+
+    private static StoryWait CopyWait(ViewCodec codec, StoryWait? source) => new(
+        codec.NumberOrNull(source?.Change),
+        codec.Number(source?.ReturningAgents));
 
     private static ToldFailure CopyTold(ViewCodec codec, ToldFailure? source) => new(
         codec.Name(source?.Framework),
@@ -96,7 +109,7 @@ internal static class StoryCopies
         Weakness = codec.PartOrNull(source?.Weakness, CopyProblem),
     };
 
-    private static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
+    public static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
         codec.Number(source?.Kind),
         codec.Text(source?.Framework))
     {
@@ -111,7 +124,7 @@ internal static class StoryCopies
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
     };
 
-    private static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(
+    public static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(
         codec.Number(source?.Kind),
         codec.Text(source?.Subject),
         codec.TextOrNull(source?.EndLine))

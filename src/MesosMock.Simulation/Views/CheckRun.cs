@@ -74,8 +74,7 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <see cref="IsOfCommand"/>.</summary>
     public IReadOnlyList<StepView> Steps { get; init; } = [];
 
-    /// <summary>What must happen before the check injects its failure; null if the check does not
-    /// say.</summary>
+    /// <summary>What the run waits for, and for how long; null if it does not say.</summary>
     public string? Note { get; init; }
 
     /// <summary>The real time until the framework's problem fails a replay; null if no limit runs.

@@ -95,9 +95,10 @@ public sealed partial class ClusterView
     internal IReadOnlyList<AgentView> ListedAgents =>
         field ??= [.. AllAgents.Where(agent => agent.Status != AgentStatus.Removed)];
 
-    /// <summary>The stories by <see cref="ActionStory.Rank"/>, the most recent last.</summary>
+    /// <summary>The stories that get a verdict, by <see cref="ActionStory.Rank"/>, the most recent
+    /// last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
-        field ??= [.. Stories.OrderBy(story => story.Rank)];
+        field ??= [.. Stories.Where(story => !story.IsHeal).OrderBy(story => story.Rank)];
 
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
@@ -125,6 +126,10 @@ public sealed partial class ClusterView
     /// <summary>The framework under test; null if the snapshot is not for a console, or comes from
     /// an older mock.</summary>
     internal TestedWork? Tested { get; init; }
+
+    /// <summary>The present health of each framework, the oldest first; empty if the snapshot is
+    /// not for a console, or comes from an older mock.</summary>
+    internal IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
 
     /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
@@ -261,12 +266,18 @@ public sealed partial class ClusterView
     internal int CountUnreachableAgents() => UnreachableAgents.Count + _forgottenUnreachable;
 
     /// <inheritdoc cref="Cluster.ViewForConsole"/>
-    internal static ClusterView ForConsole(Simulator simulator, string? described) => new(simulator)
+    internal static ClusterView ForConsole(Simulator simulator, string? described)
     {
-        OfferReport = OfferReport.Of(simulator, described),
-        Timeline = simulator.Observers.Timeline?.Read(),
-        Tested = simulator.Observers.ObserveTested(),
-    };
+        // The health comes first, so that the stories show the same poll.
+        var health = simulator.Observers.ObserveHealth();
+        return new(simulator)
+        {
+            OfferReport = OfferReport.Of(simulator, described),
+            Timeline = simulator.Observers.Timeline?.Read(),
+            Tested = simulator.Observers.ObserveTested(),
+            Health = health,
+        };
+    }
 
     /// <summary>The same snapshot, with a different MasterInfo.</summary>
     public ClusterView With(MasterInfo master)

@@ -126,5 +126,11 @@ internal sealed record PlayedScenario(string Title, string Body)
     /// <inheritdoc cref="ScenarioText.IsAboutWeakness"/>
     public bool IsAboutWeakness { get; init; }
 
+    /// <summary>The stories of earlier clusters that the scenario plays again.</summary>
+    public IReadOnlyList<StoryId> Repeats { get; init; } = [];
+
+    /// <inheritdoc cref="ScenarioText.LacksMessageChange"/>
+    public bool LacksMessageChange { get; init; }
+
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }

@@ -48,6 +48,7 @@ public sealed partial class ClusterView
         Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
+        Health = codec.List(source?.Health, HealthCopies.Of);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -258,14 +258,15 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private void ShowReplay(ScenarioProgress progress)
     {
         var advice = Advise(progress);
-        var start = progress.Problem is { } problem
-            ? $"it waits until {progress.Framework} is steady: {ShortId.Words(problem.Text)}"
-            : "the failure comes next";
-        Checks.ChangeFirst(run => run with
+        var start = advice ?? progress.Wait ?? "the failure comes next";
+        Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });
+
+        string? NoteOf(CheckRun run) => run.State switch
         {
-            Note = run.State == CheckState.Learning ? advice ?? start : null,
-            TimeLeft = progress.TimeLeft,
-        });
+            CheckState.Learning => start,
+            CheckState.Playing => progress.Wait,
+            _ => null,
+        };
     }
 
     /// <summary>Pauses the cluster while the framework waits at a debugger prompt.</summary>

@@ -18,7 +18,7 @@ internal sealed class BoardCluster
         {
             Agents = [.. Enumerable.Range(0, Math.Min(racks, agents)).Select(RackOf)],
         };
-        Mesos = new TestCluster(options, new KeptJournal());
+        Mesos = new TestCluster(options, Journal);
         Framework = Mesos.Subscribe(
             TestCluster.InfoOf("shop", null, FrameworkInfoCapabilityType.PartitionAware) with
             {
@@ -38,6 +38,8 @@ internal sealed class BoardCluster
 
         Mesos.Advance(8);
     }
+
+    public KeptJournal Journal { get; } = new();
 
     public TestCluster Mesos { get; }
 

@@ -232,10 +232,11 @@ public sealed class BoardSizeTests
     {
         var console = new BoardConsole(new(3));
         console.Cluster.Mesos.Subscribe("analytics-batch-prod");
+        console.Cluster.Mesos.Subscribe("analytics-batch-test");
         console.Cluster.Mesos.Subscribe("analytics-stream-prod");
         Assert.DoesNotContain("stream-prod", console.Wait(1).Screen);
 
-        Assert.Contains("▸● analytics-stream-prod", console.Press("Home Right Right").Screen);
+        Assert.Contains("▸✓ analytics-stream-prod", console.Press("Home Down Down Down").Screen);
     }
 
     [Theory]
@@ -259,7 +260,7 @@ public sealed class BoardSizeTests
     {
         var console = new BoardConsole(new(3)).Press("Home").Act("master failover --gap 9s", 1);
 
-        Assert.Contains("▸◌ shop", console.Screen);
+        Assert.Contains("▸◐ shop", console.Screen);
         Assert.Contains("the master does not know this framework", console.Press("c").Screen);
     }
 

@@ -26,10 +26,10 @@ public sealed class BoardTests
             // After a partition the story shows the sign for an open verdict, since the agent is
             // not back yet.
             var verdict = keys == "c"
-                ? "◐ open: recovered so far; S0 has yet to return"
+                ? "◐ open: recovered in 7.3 s; S0 returns in 0:45, u brings it back now"
                 : "✓ pass: recovered, 3 of 3 running";
             Assert.Contains(verdict, console.Screen);
-            Assert.Matches(@"recovered after \d\.\d s, 3 of 3", console.Press("W").Screen);
+            Assert.Matches(@"recovered after \d\.\d s, 3 of 3", console.Press("W Enter").Screen);
         }
     }
 

@@ -97,7 +97,7 @@ public sealed class CheckListTests
         const string Pass = "(?s)FAILED.*✓ check task-failed, pass: ";
         Assert.Matches($@"{Pass}.* survived it \(more in W\){Next}", console.Screen);
         Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
-        Assert.Matches(Pass + Recovered + Next, console.Press("W").Screen);
+        Assert.Matches(Pass + Recovered + Next, console.Press("W Enter").Screen);
     }
 
     [Fact]
@@ -277,15 +277,19 @@ public sealed class CheckListTests
 
     private static string[] ReadStories(PlayedConsole console)
     {
-        var page = new StoriesPage(console.Terminal.App.Context);
-        page.Fit(200, (text, _) => [text]);
-        return [.. Enumerable.Range(0, page.Count).Select(Read)];
+        var context = console.Terminal.App.Context;
+        return [.. context.Verdicts.All.Reverse().SelectMany(Read)];
 
-        string Read(int place)
+        IEnumerable<string> Read(StoryEntry entry)
         {
-            var line = new TextLine();
-            page.Write(place, line);
-            return line.Finish().Text;
+            var page = new StoryPage(entry, context);
+            page.Fit(200, (text, _) => [text]);
+            for (var place = 0; place < page.Count; place++)
+            {
+                var line = new TextLine();
+                page.Write(place, line);
+                yield return line.Finish().Text;
+            }
         }
     }
 

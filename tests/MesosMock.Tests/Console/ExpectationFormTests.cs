@@ -9,7 +9,7 @@ public sealed class ExpectationFormTests
     public void The_form_marks_what_is_guessed_and_fits_a_small_screen()
     {
         var console = new PlayedConsole();
-        Assert.Contains("expects 3 services back within 2 min", console.Screen);
+        Assert.Contains("3/3 services  time limit 2 min", console.Screen);
 
         console.Press("V");
 
@@ -22,7 +22,8 @@ public sealed class ExpectationFormTests
         var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab Tab 9 s Enter");
 
         Assert.Equal(["expect set replicas=4 timeout=9s"], console.Lines);
-        Assert.Contains("expects 4 services back within 9 s", console.Screen);
+        Assert.Contains("3/4 services  1 missing", console.Screen);
+        Assert.Equal(9, console.Run.Cluster.View.Options.Design.Timeout?.TotalSeconds);
         Assert.DoesNotContain("4 (guessed)", console.Press("V").Screen);
     }
 
@@ -45,7 +46,7 @@ public sealed class ExpectationFormTests
 
         Assert.Empty(console.Lines);
         Assert.Contains("kind: ", console.Screen);
-        Assert.Contains("expects 3 services back within 2 min", console.Screen);
+        Assert.Contains("3/3 services  time limit 2 min", console.Screen);
     }
 
     [Fact]

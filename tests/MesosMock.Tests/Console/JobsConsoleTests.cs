@@ -54,7 +54,6 @@ public sealed class JobsConsoleTests
         var screen = LoseJob(Start(Dropping, agents: 5)).Screen;
 
         Assert.Matches(OneLost, screen);
-        Assert.Contains("expects jobs to go on", screen);
         Assert.Contains("╭ S4", screen);
     }
 
@@ -126,7 +125,7 @@ public sealed class JobsConsoleTests
         Assert.Null(Difference.Find(view.Tested, came.Tested));
     }
 
-    private static PlayedConsole Start(FrameworkTraits traits, int agents = 3)
+    internal static PlayedConsole Start(FrameworkTraits traits, int agents = 3)
     {
         var console = new PlayedConsole(agents: agents, traits: traits);
         console.Run.Act("expect set run_for=5s", 0);

@@ -100,7 +100,7 @@ public sealed class LanePictureTests
         console.Run.Act(Fail, 3600);
         var present = console.Wait(0).Press("8").Screen;
 
-        var opened = console.Press("1 W Enter").Screen;
+        var opened = console.Press("1 W 8").Screen;
 
         Assert.DoesNotMatch("━✖", present);
         Assert.Matches("▼ force FAILED(.*\n){2}.*━✖.*back after", opened);

@@ -53,7 +53,7 @@ public sealed class LiveDemoTests
 
         Assert.Equal(title, StoryChoice.Of(story).Title);
         Assert.Contains($"#{story.Sequence} {title} ", console.Wait(0).Screen);
-        Assert.Contains($"#{story.Sequence} {title} ", console.Press("W").Screen);
+        Assert.Contains($"#{story.Sequence} {title} ", console.Press("W Enter").Screen);
     }
 
     [Fact]

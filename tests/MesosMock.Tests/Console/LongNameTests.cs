@@ -30,10 +30,10 @@ public sealed class LongNameTests
         Assert.Contains($"still missing: {Work} (more in W)", Fail(width: 108).Screen);
 
     [Fact]
-    public void The_page_of_stories_cuts_nothing()
+    public void The_page_of_a_story_cuts_nothing()
     {
-        var console = Fail(width: 80).Press("W");
-        var page = Assert.IsType<StoriesPage>(console.Terminal.App.Context.Dialog);
+        var console = Fail(width: 80).Press("W Enter");
+        var page = Assert.IsType<StoryPage>(console.Terminal.App.Context.Dialog);
         Assert.Contains(Work, console.Screen);
 
         var text = new TextLine();

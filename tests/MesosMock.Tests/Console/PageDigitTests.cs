@@ -10,6 +10,7 @@ public sealed class PageDigitTests
         Page[] pages =
         [
             new StoriesPage(app.Context),
+            new StoryPage(new(new(1, default, "", ""), Run: null), app.Context),
             new TextPage("text", "text"),
             new LogPage(app.Context),
             new DescriptionPage("description"),

@@ -30,7 +30,7 @@ public sealed class StoryToneTests
         console.Run.Act(Fail, 130);
 
         var panel = console.Wait(0).Screen;
-        var page = console.Press("W").Screen;
+        var page = console.Press("W Enter").Screen;
 
         Assert.Contains("told", panel);
         Assert.DoesNotContain("guessed", panel);

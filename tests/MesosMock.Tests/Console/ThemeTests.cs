@@ -108,12 +108,9 @@ public sealed class ThemeTests
     public void A_console_theme_chooses_the_characters_that_sparklines_are_drawn_with(
         object symbols, bool isAscii)
     {
-        var history = new History(8);
-        history.Add(1);
+        var sign = Graphs.SignOf(1, 1, (GraphSymbols)symbols);
 
-        var graph = new TextLine().AddSparkline(4, history, (GraphSymbols)symbols).ToString();
-
-        Assert.Equal(isAscii, graph[3] is > ' ' and <= '~');
+        Assert.Equal(isAscii, sign is > ' ' and <= '~');
     }
 
     [Fact]

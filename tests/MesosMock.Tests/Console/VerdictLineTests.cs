@@ -49,7 +49,7 @@ public sealed class VerdictLineTests
         console.Run.Act("master failover", 40);
 
         var panel = console.Wait(0).Screen;
-        var page = console.Press("W").Screen;
+        var page = console.Press("W Enter").Screen;
 
         Assert.DoesNotContain("verified", panel);
         Assert.Matches("(?s)recovered after .* not verified:", page);

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Grading;
 /// <summary><c>grade</c> does not blame correct frameworks of common designs.</summary>
 public sealed class DesignTests
 {
-    private static readonly Dictionary<string, FrameworkTraits> Designs = new()
+    internal static readonly Dictionary<string, FrameworkTraits> Designs = new()
     {
         ["batch job"] = new(Purpose: Purpose.Batch),
         ["pods"] = new() { Design = Design.Pod },

@@ -75,7 +75,7 @@ internal static class HistoryText
     {
         var step = new PlannedStep("S0 has yet to return", Instant.Epoch)
         {
-            IsReturn = true,
+            ReturningAgents = 1,
             IsDefaultReturn = isDefault,
         };
         return poll with { Failures = poll.Failures with { Planned = step } };

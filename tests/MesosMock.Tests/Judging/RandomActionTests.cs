@@ -11,7 +11,7 @@ public sealed class RandomActionTests
 
     private static readonly double[] Pauses = [0, 1, 4, 15, 40, 140];
 
-    private static readonly string[] Lines =
+    internal static readonly string[] Lines =
     [
         $"tasks force task(state=RUNNING) FAILED {Any}",
         $"tasks force task(state=RUNNING) LOST {Any}",

@@ -206,7 +206,7 @@ public sealed class EverydayTroubleTests
         var before = run.Act("agents maintenance agent({agent}) --in 3m", 170);
         var after = run.Wait(60);
 
-        Assert.True(before.End.Contains("has not begun"), $"{before.End} / {after.End}");
+        Assert.True(before.End.Contains("window begins in 0:10"), $"{before.End} / {after.End}");
         Assert.StartsWith("recovered", after.End);
     }
 

@@ -16,6 +16,13 @@ internal abstract class Page : ListDialog
         .. KeyBinding.CreateMoves(() => this, (place, _) => Select(place)),
     ];
 
+    /// <summary>The titles of a table's columns, which do not scroll; null for a plain page.
+    /// </summary>
+    public virtual ToneText? Heading => null;
+
+    /// <summary>What a table says about its selected row; null for nothing.</summary>
+    public virtual ToneText? Footing => null;
+
     public string Wanted { get; private set; } = "";
 
     public bool IsFound { get; private set; }

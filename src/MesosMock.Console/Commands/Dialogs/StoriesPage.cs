@@ -1,125 +1,111 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The dialog with the full story of each action, newest first. It updates live.</summary>
+/// <summary>The table of the stories, the newest first, so that failures can be compared. It
+/// updates live.</summary>
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
-    private readonly List<ToneText> _lines = [];
+    private const int VerdictWidth = 12;
+    private const int TasksWidth = 9;
+    private const int RecoveryWidth = 14;
+    private const int ActionWidthMin = 10;
+    private const int ActionWidthMax = 56;
 
-    // The story that each displayed line belongs to; null for a grade check that has run no action.
-    private readonly List<ActionStory?> _storiesByLine = [];
-    private (ClusterView? View, IReadOnlyList<CheckRun>? Runs, int Width) _linesMadeFor;
+    private StoryEntry[] _entries = [];
+    private IReadOnlyList<StoryEntry>? _listed;
+    private PanelLines _action = new(ActionWidthMin, StoriesKey: "", (text, _) => [text]);
 
-    public override string Title => "what followed (→ caused by the action, · came later)";
+    public override string Title => "what followed";
 
-    public override int Count => _lines.Count;
+    public override int Count => Math.Max(1, _entries.Length);
 
-    public override void Write(int place, TextLine line) => line.Add(_lines[place]);
+    public override ToneText Heading => new TextLine().In(Tone.Dim)
+        .PadTo(NumberWidth).Add("ACTION").PadTo(NumberWidth + _action.Width + 2).Add("VERDICT")
+        .PadTo(NumberWidth + _action.Width + 2 + VerdictWidth)
+        .Add("TASKS HIT").Add("RECOVERED IN".PadLeft(RecoveryWidth)).Finish();
+
+    /// <summary>The selected story's verdict in words.</summary>
+    public override ToneText? Footing => SelectedEntry?.Verdict.Whole;
+
+    private int NumberWidth => _entries.Select(entry => entry.Number.Length).Append(2).Max() + 1;
+
+    private StoryEntry? SelectedEntry => _entries.ElementAtOrDefault(Selected);
+
+    /// <summary>A test of <c>--console</c> is all that its user wants to see.</summary>
+    public static void Open(ConsoleContext context)
+    {
+        var test = context.Verdicts.Current is [{ Run.IsOfCommand: true } only] ? only : null;
+        context.Open(test is null ? new StoriesPage(context) : new StoryPage(test, context));
+    }
+
+    public override void Write(int place, TextLine line)
+    {
+        if (_entries.ElementAtOrDefault(place) is not { } entry)
+        {
+            line.Add(Tone.Dim, "no action has a story yet");
+            return;
+        }
+
+        var title = _action.Cut(ToneText.Of(Tone.Text, entry.Title));
+        var wideColumns = TextLine.ColumnsOf(title.Text) - title.Text.Length;
+        var verdictStart = NumberWidth + _action.Width + 2 - wideColumns;
+        line.Add(Tone.Dim, entry.Number).PadTo(NumberWidth).Add(title).PadTo(verdictStart)
+            .Add(CheckText.ToneOf(entry.State), DescribeVerdict(entry))
+            .PadTo(verdictStart + VerdictWidth)
+            .Add(Tone.Text, $"{entry.Story?.TasksHit:N0}".PadLeft(TasksWidth))
+            .Add(DescribeRecovery(entry).PadLeft(RecoveryWidth));
+    }
 
     public override void Fit(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
-        var checks = context.Checks;
-        var isUpToDate = _linesMadeFor == (context.View, checks.Runs, width);
-        if (isUpToDate)
+        // A new story must not slip under the cursor, where a key would hit it.
+        if (!ReferenceEquals(_listed, context.Verdicts.All))
         {
-            return;
+            var before = SelectedEntry;
+            var selected = before is null ? null : context.Verdicts.FindNewest(before) ?? before;
+            _listed = context.Verdicts.All;
+            _entries = [.. _listed.Reverse()];
+            Select(Math.Max(0, Array.FindIndex(_entries, one => ReferenceEquals(one, selected))));
         }
 
-        if (context.View is not { } view)
+        var others = NumberWidth + 2 + VerdictWidth + TasksWidth + RecoveryWidth;
+        var actionWidth = Math.Clamp(width - others, ActionWidthMin, ActionWidthMax);
+        _action = new PanelLines(actionWidth, StoriesKey: "", wrap);
+        if (context.View is { } view)
         {
-            return;
-        }
-
-        _linesMadeFor = (view, checks.Runs, width);
-        List<(long Sequence, ActionStory? Story, IEnumerable<ToneText> Lines)> sections = [];
-        foreach (var story in view.Stories)
-        {
-            if (checks.FindByStory(story.Sequence) is null)
-            {
-                var lines = LinesOf(story, view.Now)
-                    .Append(StoryText.VerdictOf(story).Whole)
-                    .Append(StoryText.DetailsOf(story));
-                sections.Add((story.LastAction, story, lines));
-            }
-        }
-
-        foreach (var run in checks.Runs)
-        {
-            var failure = CheckStory.FindFailure(run, view.Stories);
-            var lines = StepLines.All(run.Steps).Concat(CheckLinesOf(run, view));
-            sections.Add((run.LastEntry, failure, lines));
-        }
-
-        _lines.Clear();
-        _storiesByLine.Clear();
-        var newestFirst = sections.OrderBy(section => section.Sequence).Reverse();
-        foreach (var section in newestFirst)
-        {
-            _lines.AddRange(section.Lines.SelectMany(line => line.Wrap(width, wrap)));
-            _lines.Add(ToneText.Of(Tone.Text, ""));
-            var addedLines = _lines.Count - _storiesByLine.Count;
-            _storiesByLine.AddRange(Enumerable.Repeat(section.Story, addedLines));
-        }
-
-        if (_lines.Count == 0)
-        {
-            _lines.Add(ToneText.Of(Tone.Dim, "no action has a story yet"));
+            _action = _action.WithNamesOf(view);
         }
     }
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "timeline", "shows the selected story in the Timeline",
-            _ => LeaveWithStory(story => context.GotoStory("timeline", story)))
+        new("open", "Enter", "steps", "shows the steps of the selected story", _ => OpenSteps())
         {
-            Applies = () => _storiesByLine.ElementAtOrDefault(Selected) is not null,
+            Applies = () => SelectedEntry is not null,
         },
-        new(SchedulerKeys.Output, "o", "output", "shows the output from the story's start",
-            _ => LeaveWithStory(story => context.GotoStory("output", story)))
-        {
-            Applies = () => context.View?.Scheduler is not null,
-        },
-        new(GlobalKeys.Export, "E", "keep as a test", "writes the selected story as a test",
-            _ => LeaveWithStory(Export)),
-        new(SchedulerKeys.Replay, ".", "play again", "plays the selected story again",
-            _ => LeaveWithStory(Replay)),
+        .. new StoryKeys(context, () => SelectedEntry).Create(),
     ];
 
-    private void LeaveWithStory(Action<ActionStory> use)
+    private static string DescribeRecovery(StoryEntry entry) => entry.Story switch
     {
-        if (_storiesByLine.ElementAtOrDefault(Selected) is not { } story)
-        {
-            context.Notify("no story is selected", Tone.Lost);
-            return;
-        }
+        { TimeToRecover: { } time } => SpanText.Tenths(time),
+        { Outcome: StoryOutcome.Unharmed } => "no harm",
+        _ => "-",
+    };
 
-        context.Close(this);
-        use(story);
+    private string DescribeVerdict(StoryEntry entry)
+    {
+        var word = entry is { Run: null, Story: { } story }
+            ? TextTypes.WordOf(story.Verdict)
+            : CheckText.WordOf(entry.State);
+        var mark = context.Verdicts.IsUnopened(entry) ? ", new" : "";
+        return $"{CheckText.SignOf(entry.State)} {word}{mark}";
     }
 
-    private void Export(ActionStory story) =>
-        context.Open(ScenarioExport.FormOf(StoryChoice.Of(story), context));
-
-    private void Replay(ActionStory story) =>
-        context.Act($"{SchedulerActions.Replay} {story.Sequence}");
-
-    private static IEnumerable<ToneText> LinesOf(ActionStory story, Instant now) =>
-        story.Steps.Select(StoryText.LineOf).Prepend(StoryText.HeadOf(story, now));
-
-    /// <summary>The lines shown for a <c>grade</c> check that has run no action, and so has only a
-    /// verdict.</summary>
-    private IEnumerable<ToneText> CheckLinesOf(CheckRun run, ClusterView view) =>
-        CheckStory.Of(run, view.Stories) is { } story
-            ? LinesOf(story, view.Now).Concat(VerdictOf(run))
-            : VerdictOf(run);
-
-    /// <summary>The lines of a check's verdict. The newest verdict is followed by a hint about the
-    /// next check.</summary>
-    private IEnumerable<ToneText> VerdictOf(CheckRun run)
+    private void OpenSteps()
     {
-        yield return CheckText.LineOf(run);
-        if (run == context.Checks.Runs[^1] && context.Checks.Suggest() is { } next)
+        if (SelectedEntry is { } entry)
         {
-            yield return new TextLine().Add("  ").Add(next).Finish();
+            context.Open(new StoryPage(entry, context));
         }
     }
 }

@@ -19,17 +19,29 @@ internal static class SchedulerKeys
     ];
 
     /// <summary>A hint on what to do after a failure.</summary>
-    public static ToneText HintAfterFailure(ConsoleContext context) =>
-        DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
+    public static ToneText HintAfterFailure(ConsoleContext context)
+    {
+        if (!CanReplay(context))
+        {
+            return HintBeforeVerdict(context);
+        }
+
+        return DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
             .Add(Tone.Key, context.KeyOf(ChooseOutputKey(context), context.Everywhere))
             .Add(Tone.Dim, " shows its output; fix your code, and ")
             .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
             .Add(Tone.Dim, " plays this again")
             .Finish();
+    }
 
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
-    public static ToneText HintBeforeVerdict(ConsoleContext context) =>
-        Hint(context, (ChooseOutputKey(context), "shows its output"), (Replay, "plays this again"));
+    public static ToneText HintBeforeVerdict(ConsoleContext context)
+    {
+        var output = (ChooseOutputKey(context), "shows its output");
+        return CanReplay(context)
+            ? Hint(context, output, (Replay, "plays this again"))
+            : Hint(context, output);
+    }
 
     /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
     /// runs.</summary>
@@ -76,6 +88,19 @@ internal static class SchedulerKeys
     /// that task's output.</summary>
     public static string ChooseOutputKey(ConsoleContext context) =>
         context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
+
+    /// <summary>No scenario repeats the edit or the drop of one message.</summary>
+    private static bool CanReplay(ConsoleContext context)
+    {
+        if (context.View is not { } view)
+        {
+            return false;
+        }
+
+        var chosen = StoryChoice.FindFailed(view)?.Sequence;
+        var played = view.Stories.Where(story => chosen is null || story.Sequence == chosen);
+        return !played.Any(story => story.NeedsMessageChange);
+    }
 
     private static Action<string>? FindDebugger(ConsoleContext context) =>
         context.IsReadOnly ? null : context.Sources.TypeToDebugger;

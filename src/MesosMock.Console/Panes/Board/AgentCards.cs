@@ -48,7 +48,7 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
         foreach (var (place, task) in shown.Index())
         {
             var target = BoardTarget.Of(agent, task);
-            rows.Draw(task, agent.View, new(target, area.X, area.Y + place, area.Width, card));
+            rows.Draw(task, agent, new(target, area.X, area.Y + place, area.Width, card));
         }
 
         for (var y = area.Y + shown.Length; y < area.Bottom; y++)

@@ -61,7 +61,7 @@ internal sealed class AgentLine(
     }
 
     private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
-        + BoardPicture.ColumnsOf(TaskLook.LabelOf(task));
+        + TextLine.ColumnsOf(TaskLook.LabelOf(task));
 
     /// <param name="name">The agent's name, padded to the width of all names.</param>
     /// <param name="tasksWidth">The room that the agent's trouble should leave for tasks.</param>
@@ -187,7 +187,7 @@ internal sealed class AgentLine(
 
         var shown = _tasks.Take(count);
         var spare = Room - WidthOfRest(count) - shown.Sum(WidthOf);
-        var needsStates = Condition == AgentCondition.Well && shown.Any(TaskLook.IsTroubled);
+        var needsStates = Condition == AgentCondition.Well && shown.Any(agent.IsTroubled);
         foreach (var (place, task) in shown.Index())
         {
             var start = _x;
@@ -240,15 +240,15 @@ internal sealed class AgentLine(
     private int DrawName(TaskView task, int nameRoom, int spare)
     {
         var target = BoardTarget.Of(agent, task);
-        var look = TaskLook.Of(task, agent.View);
+        var look = TaskLook.Of(task, agent);
         var mark = TaskLook.MarkOf(task);
         var name = TaskLook.Fit(TaskLook.LabelOf(task), task, nameRoom - mark.Length, view);
         var line = new TextLine().Add(look.Tone, MarkOf(target)).Add(look.Sign).Add(' ')
             .Add(Tone.Accent, mark).Add(look.NameTone, name);
-        var width = Math.Min(BoardPicture.ColumnsOf(line.Span), BeforeTaskName + nameRoom);
+        var width = Math.Min(TextLine.ColumnsOf(line.Span), BeforeTaskName + nameRoom);
 
         // The trouble of an agent explains that of its tasks.
-        var needsState = TaskLook.IsTroubled(task) && Condition == AgentCondition.Well;
+        var needsState = agent.IsTroubled(task) && Condition == AgentCondition.Well;
         var state = needsState && look.State?.Length < spare ? $" {look.State}" : "";
         Put(target, line.Add(state), look.IsAlarm, width + state.Length);
         return state.Length;
@@ -273,7 +273,7 @@ internal sealed class AgentLine(
 
         foreach (var task in _tasks.Take(count))
         {
-            var look = TaskLook.Of(task, agent.View);
+            var look = TaskLook.Of(task, agent);
             var sign = new TextLine().Add(look.Tone, look.Sign);
             Put(BoardTarget.Of(agent, task), sign, look.IsAlarm);
         }

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
@@ -10,6 +11,7 @@ internal sealed class BoardAgent(AgentView first)
     private const int TasksMax = 200;
 
     private List<TaskView>? _departed;
+    private HashSet<TargetKey>? _copies;
     private TaskView[]? _tasks;
     private AgentTrouble? _trouble;
     private TaskSummary? _summary;
@@ -66,6 +68,7 @@ internal sealed class BoardAgent(AgentView first)
         View = agent;
         OfferNote = null;
         _departed = null;
+        _copies = null;
         _tasks = null;
         _trouble = null;
     }
@@ -77,6 +80,21 @@ internal sealed class BoardAgent(AgentView first)
         _departed ??= [];
         _departed.Add(task);
     }
+
+    /// <summary>Marks a task that does the same work as another.</summary>
+    public void AddCopy(FrameworkId framework, TaskId id)
+    {
+        var task = View.Tasks.FirstOrDefault(one => one.Id == id && one.FrameworkId == framework);
+        if (task is not null)
+        {
+            _copies ??= [];
+            _copies.Add(TaskRows.KeyOf(task));
+        }
+    }
+
+    public bool IsCopy(TaskView task) => _copies?.Contains(TaskRows.KeyOf(task)) is true;
+
+    public bool IsTroubled(TaskView task) => TaskLook.IsTroubled(task) || IsCopy(task);
 
     /// <summary>The tasks, with one that stays on the board because the cursor is on it.</summary>
     public IReadOnlyList<TaskView> TasksWith(TaskView? kept)
@@ -118,7 +136,8 @@ internal sealed class BoardAgent(AgentView first)
 
         // The list decides, since a new task may have taken the id of one that has failed.
         var hasLostTask = _departed is not null && Tasks.Any(TaskLook.IsTroubled);
-        if (hasLostTask || Summary.HasTrouble || OfferNote?.RefusedTask is not null)
+        var hasTroubledTask = hasLostTask || Summary.HasTrouble || _copies is not null;
+        if (hasTroubledTask || OfferNote?.RefusedTask is not null)
         {
             return AgentTrouble.Task;
         }
@@ -152,8 +171,8 @@ internal enum AgentTrouble
     /// </summary>
     OutOfService,
 
-    /// <summary>A task has failed, is unhealthy or unreachable, or its launch was refused.
-    /// </summary>
+    /// <summary>A task has failed, is unhealthy or unreachable, runs twice, or its launch was
+    /// refused.</summary>
     Task,
     CutOff,
     Dead,

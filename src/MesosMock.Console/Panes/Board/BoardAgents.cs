@@ -48,6 +48,14 @@ internal sealed class BoardAgents
         }
 
         AddDepartedTasks(view);
+        foreach (var health in view.Health)
+        {
+            foreach (var copy in health.Copies)
+            {
+                Find(copy.Agent)?.AddCopy(health.Id, copy.Task);
+            }
+        }
+
         foreach (var note in view.OfferReport?.Agents ?? [])
         {
             Find(note.Agent)?.OfferNote = note;

@@ -119,7 +119,7 @@ internal readonly record struct BoardTarget(
         }
 
         var tasks = agent.Trouble == AgentTrouble.Task ? agent.Tasks : [];
-        return tasks.Where(TaskLook.IsTroubled)
+        return tasks.Where(agent.IsTroubled)
             .Select(task => Of(agent, task))
             .DefaultIfEmpty(Of(agent));
     }

@@ -30,6 +30,9 @@ internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Band
     /// <summary>The length of the longest name of an agent.</summary>
     public int NameWidth { get; init; }
 
+    /// <summary>The room that the agents leave to the chart; empty for none.</summary>
+    public Rectangle Chart { get; init; }
+
     /// <summary>How many agents share a cell.</summary>
     public int AgentsPerCell { get; init; } = 1;
 
@@ -75,7 +78,7 @@ internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Band
 
     public static int LabelWidthOf(IEnumerable<BoardGroup> groups, Rectangle area)
     {
-        var longest = groups.Max(group => BoardPicture.ColumnsOf(group.Label));
+        var longest = groups.Max(group => TextLine.ColumnsOf(group.Label));
         return Math.Min(longest + LabelMargins, Math.Min(LabelWidthMax, area.Width / 4));
     }
 

@@ -11,29 +11,30 @@ internal sealed class BoardPane : Pane
     private const string NextTrouble = "next-trouble";
     private const string NothingSelected = "nothing is selected: the board is empty";
 
-    // The dialog that describes an agent group lists at most this many agents.
-    private const int ListedMax = 1_000;
-
     // This many cards fit above a list without taking rows from it.
     private const int FewAgentsMax = 10;
 
+    private readonly ConsoleSources _sources;
     private readonly RatiosPane _ratios;
-    private readonly BoardHead _head;
 
+    private BoardHead _head;
+    private Trends _trends = new();
+    private Instant? _watchedRun;
     private BoardAgents _agents;
     private BoardScope _scope;
     private BoardCursor _cursor;
     private ClusterView? _view;
     private string _troubleKey = "";
     private AgentCells? _cells;
+    private Trend? _charted;
     private BoardPicture? _picture;
     private Size _size = new(78, 11);
 
     public BoardPane(ConsoleSources sources, RatiosPane ratios)
         : base('1', "Board")
     {
+        _sources = sources;
         _ratios = ratios;
-        _head = new(sources);
         StartAfresh();
     }
 
@@ -92,7 +93,16 @@ internal sealed class BoardPane : Pane
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
 
-    public override void Watch(ClusterView view) => _head.Watch(view);
+    public override void Watch(ClusterView view)
+    {
+        if (_watchedRun != view.StartedAt)
+        {
+            _watchedRun = view.StartedAt;
+            _trends = new();
+        }
+
+        _trends.Watch(view);
+    }
 
     public override void Update(ClusterView view)
     {
@@ -107,6 +117,7 @@ internal sealed class BoardPane : Pane
 
         _view = view;
         _picture = null;
+        _head.Update(view);
         _agents.Update(view);
         _scope.OnNewStates();
         _cursor.Update(view, _scope);
@@ -238,6 +249,11 @@ internal sealed class BoardPane : Pane
             FindWord = FindWordOfEnter,
             FindRank = () => KeyRank.First,
         },
+        ExpectationKeys.Create() with
+        {
+            Word = "expectation",
+            Applies = () => Cursor.Kind is BoardKind.Framework or BoardKind.Jobs,
+        },
         new("back", "Esc", "back", "leaves the opened group", _ => CloseGroup())
         {
             Applies = () => _scope.IsInGroup,
@@ -255,27 +271,10 @@ internal sealed class BoardPane : Pane
         KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToSpot(^1)),
     ];
 
-    private static string Describe(AgentView[] agents)
-    {
-        List<string> lines = [];
-        foreach (var agent in agents.Take(ListedMax))
-        {
-            var condition = AgentConditions.WordOf(agent.Condition);
-            var tasks = Counts.Of(agent.Tasks.Count + agent.UnknownTaskCount, "task");
-            lines.Add($"{ShortId.Of(agent.Id.Value)}  {agent.Hostname}  {condition}, {tasks}");
-        }
-
-        if (agents.Length > ListedMax)
-        {
-            lines.Add($"and {agents.Length - ListedMax:N0} more");
-        }
-
-        return string.Join('\n', lines);
-    }
-
-    [MemberNotNull(nameof(_agents), nameof(_scope), nameof(_cursor))]
+    [MemberNotNull(nameof(_head), nameof(_agents), nameof(_scope), nameof(_cursor))]
     private void StartAfresh()
     {
+        _head = new(_sources);
         _agents = new();
         _scope = new(_agents);
         _cursor = new(_agents);
@@ -308,8 +307,15 @@ internal sealed class BoardPane : Pane
             return picture;
         }
 
-        var top = _head.Draw(picture, view);
+        var top = _head.CountRows(_size, view);
         var layout = _scope.Arrange(new Rectangle(0, top, _size.Width, _size.Height - top));
+        var charted = layout.Chart.IsEmpty ? null : FindChartedTrend(view);
+        _head.Draw(picture, view, one => one.Id == charted?.Id ? null : _trends.Find(one.Id));
+        if (charted is not null)
+        {
+            new TrendChart(charted, layout.Chart).Draw(picture, _trends.Marks);
+        }
+
         var hint = new TextLine().Add(Tone.Key, _troubleKey).Add(Tone.Dim, " next trouble");
         var hasTrouble = _agents.Troubled.Count > 0;
         new BoardBody(picture, view, layout).Draw(hasTrouble ? hint.Finish() : null);
@@ -326,12 +332,35 @@ internal sealed class BoardPane : Pane
         return picture;
     }
 
+    /// <summary>The history of the framework under the cursor, also by one of its tasks. On an
+    /// agent, the chart stays with the framework that it had.</summary>
+    private Trend? FindChartedTrend(ClusterView view)
+    {
+        var isOnLine = Cursor.Kind is BoardKind.Framework or BoardKind.Jobs;
+        FrameworkId?[] wanted =
+        [
+            isOnLine ? new FrameworkId(Cursor.Name) : SelectedTask?.FrameworkId,
+            _charted?.Id,
+            view.Health is [var oldest, ..] ? oldest.Id : null,
+        ];
+        _charted = wanted.OfType<FrameworkId>().Select(_trends.Find).OfType<Trend>()
+            .FirstOrDefault();
+        return _charted;
+    }
+
     /// <summary>What is nearest to a subject that the board no longer has; null if it is empty.
     /// </summary>
     /// <param name="picture">The picture without the subject.</param>
     /// <param name="group">The group that the cursor was on; null for none.</param>
     private BoardTarget? FindSubstitute(BoardPicture picture, BoardGroup? group)
     {
+        if (Cursor.Kind is BoardKind.Framework or BoardKind.Jobs
+            && picture.Spots.Where(spot => spot.Target.Kind == BoardKind.Framework).ToList()
+                is [var top, ..] lines)
+        {
+            return (lines.Find(spot => spot.Target.Name == Cursor.Name) ?? top).Target;
+        }
+
         var layout = _scope.Layout;
         var member = group?.Agents[0];
         var ranges = layout.GroupKey is null ? layout.Groups : [];
@@ -514,31 +543,9 @@ internal sealed class BoardPane : Pane
 
     private void Describe(ConsoleContext context)
     {
-        if (Picture.Selected is null || _view is not { } view)
-        {
-            NotifyNoSelection(context);
-        }
-        else if (SelectedTask is { } task)
-        {
-            TaskDescription.Open(task, view, context);
-        }
-        else if (Cursor.Agent is { } agent)
-        {
-            Explanations.OfAgent(agent.View, view, context);
-        }
-        else if (SelectedGroup is { } group)
-        {
-            context.Open(new TextPage(group.Title, Describe(group.Targets)));
-        }
-        else if (Cursor.Kind == BoardKind.Jobs && view.Tested?.Jobs is { } jobs)
-        {
-            context.Open(JobsPage.Of(jobs));
-        }
-        else if (view.FindFramework(new(Cursor.Name)) is { } framework)
-        {
-            Explanations.OfFramework(framework, view, context);
-        }
-        else
+        var isOpen = Picture.Selected is not null && _view is { } view
+            && new BoardDescription(view, context).TryOpen(_cursor, SelectedGroup);
+        if (!isOpen)
         {
             NotifyNoSelection(context);
         }

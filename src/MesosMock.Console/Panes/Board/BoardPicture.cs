@@ -10,9 +10,6 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
 {
     public const string CursorMark = "▸";
 
-    // Characters from here on may take two columns.
-    private const char FirstWide = '\u2E80';
-
     private readonly List<PlacedText> _texts = [];
     private readonly List<BoardSpot> _spots = [];
     private readonly List<BoardSpot> _clickOnly = [];
@@ -27,21 +24,6 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
     public IReadOnlyList<BoardSpot> Spots => _spots;
 
     public BoardSpot? Selected { get; private set; }
-
-    /// <summary>The columns that a text takes at most.</summary>
-    public static int ColumnsOf(ReadOnlySpan<char> text)
-    {
-        var columns = text.Length;
-        foreach (var character in text)
-        {
-            if (character >= FirstWide && !char.IsSurrogate(character))
-            {
-                columns++;
-            }
-        }
-
-        return columns;
-    }
 
     /// <summary>The look of a state, with or without the cursor. The cursor's own colour replaces
     /// only that of something well.</summary>

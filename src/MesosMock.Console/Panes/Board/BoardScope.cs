@@ -38,7 +38,7 @@ internal sealed class BoardScope(BoardAgents all)
         _arrangedFor = (all.All, room, level);
         _shown = [.. agents];
         Opened = level.Opened is { } group ? group with { Agents = agents } : null;
-        Layout = BoardLayout.Of(agents, level.Request ?? usual, room);
+        Layout = ChartRoom.Arrange(agents, level.Request ?? usual, room);
         return Layout;
     }
 

@@ -27,7 +27,7 @@ internal sealed class CardTaskRows
         ChooseColumns(tasks);
     }
 
-    public void Draw(TaskView task, AgentView agent, BoardSpot spot)
+    public void Draw(TaskView task, BoardAgent agent, BoardSpot spot)
     {
         // A long task name may extend into the card's margin.
         var mark = TaskLook.MarkOf(task);
@@ -35,7 +35,7 @@ internal sealed class CardTaskRows
         var name = TaskLook.Fit(ShortNames.Of(task.Id.Value), task, nameRoom, _view);
         var look = TaskLook.Of(task, agent);
         var line = new TextLine().Add(look.Tone, look.Sign).Add(' ');
-        if (agent.UnknownTasks.Contains(task))
+        if (agent.View.UnknownTasks.Contains(task))
         {
             _picture.Put(spot, line.Add(name));
             return;

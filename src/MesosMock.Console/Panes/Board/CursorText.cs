@@ -64,7 +64,7 @@ internal sealed class CursorText(ClusterView view)
 
     private ToneText Describe(TaskView task, BoardAgent agent)
     {
-        var look = TaskLook.Of(task, agent.View);
+        var look = TaskLook.Of(task, agent);
         var name = $"{ShortNames.Of(task.Id.Value)} {TaskLook.NameBesideId(task)}".TrimEnd();
         _line.Add(look.Tone, look.Sign).Add(' ').Add(Tone.Title, name)
             .Add(Tone.Dim, $" on {agent.Name}");

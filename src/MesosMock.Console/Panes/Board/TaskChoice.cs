@@ -21,10 +21,10 @@ internal sealed class TaskChoice
         _ranking =
         [
             .. places.OrderByDescending(place => place == cursor)
-                .ThenByDescending(place => TaskLook.IsTroubled(_tasks[place]))
+                .ThenByDescending(place => agent.IsTroubled(_tasks[place]))
                 .ThenBy(place => Math.Abs(place - centre)),
         ];
-        Needed = places.Count(place => place == cursor || TaskLook.IsTroubled(_tasks[place]));
+        Needed = places.Count(place => place == cursor || agent.IsTroubled(_tasks[place]));
         Total = _tasks.Count + agent.UnlistedTasks;
     }
 

@@ -8,6 +8,9 @@ namespace MesosMock.Console.Panes;
 /// <param name="State">The state in a word; null for a task that simply runs.</param>
 internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 {
+    // The Timeline has the same sign for two copies.
+    private const string CopySign = "2";
+
     /// <summary>The prefix of a task that runs as a process, like a shell prompt.</summary>
     private const string RealMark = "$ ";
 
@@ -16,8 +19,14 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 
     public Tone NameTone => Tone == Tone.Running ? Tone.Text : Tone;
 
-    public static TaskLook Of(TaskView task, AgentView agent)
+    public static TaskLook Of(TaskView task, BoardAgent place)
     {
+        var agent = place.View;
+        if (place.IsCopy(task))
+        {
+            return new(Tone.Lost, CopySign, "twice");
+        }
+
         if (agent.UnknownTasks.Contains(task))
         {
             return new(Tone.Dim, TaskStateText.SignOf(Tone.Running), State: null);

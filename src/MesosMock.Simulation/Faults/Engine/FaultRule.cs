@@ -22,6 +22,7 @@ internal sealed class FaultRule
     private readonly TargetMode _mode;
     private HashSet<Agent>? _agentsOfTarget;
     private int _forcedFirings;
+    private int? _lastTargetCount;
 
     public FaultRule(
         int number, FaultDefinition definition, FaultOptions options, Simulator simulator)
@@ -110,6 +111,14 @@ internal sealed class FaultRule
         return isPassive && asksForOne && rule.Max != 1
             ? $"mode {rule.Mode} does not limit a passive fault; name one target, or set max=1"
             : null;
+    }
+
+    /// <summary>How many targets the rule has last acted on, or may affect now.</summary>
+    public int CountTargets()
+    {
+        var limit = _mode.Count is { } count and > 1 ? count : int.MaxValue;
+        var concerned = FaultTargets.All(Definition.Target, Simulator).Where(one => Concerns(one));
+        return _lastTargetCount ?? concerned.Take(limit).Count();
     }
 
     /// <summary>When the fault rule last acts, as planned; null if nothing is planned, or the rule
@@ -423,6 +432,7 @@ internal sealed class FaultRule
             return 0;
         }
 
+        _lastTargetCount = targets.Count;
         var names = string.Join(", ", targets.Select(target => target.Text));
         Simulator.FailureSources.BeforeFiring(this, targets);
         RecordFiring(reportPrefix + names);

@@ -21,7 +21,15 @@ internal sealed class CallRate
     /// <summary>Calls per second when the framework was steady.</summary>
     public double Usual { get; set; }
 
-    public bool IsFlood => Current > (FloodFactor * Usual) + FloodMargin;
+    /// <returns>Null unless the framework floods the master.</returns>
+    public Problem? FindFlood(string framework) => Current > (FloodFactor * Usual) + FloodMargin
+        ? new(ProblemKind.CallFlood, framework) { Found = Current, Expected = Usual }
+        : null;
+
+    /// <summary>Estimates a usual rate that was not measured: the framework's average, plus one
+    /// call a second for each replica.</summary>
+    public void EstimateUsual(long calls, TimeSpan age, int replicas) =>
+        Usual = (calls / Durations.Max(age, Window).TotalSeconds) + replicas;
 
     public void Sample(TimeSpan now, long calls)
     {

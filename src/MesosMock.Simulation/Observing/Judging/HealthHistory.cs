@@ -190,6 +190,7 @@ internal sealed record Poll(TimeSpan At)
     /// <summary>The problem of a healthy framework whose calm time is not over.</summary>
     public Problem LackOfCalm => new(ProblemKind.RecentChange, Framework)
     {
+        Found = Calm.TotalSeconds,
         Expected = CalmNeeded.TotalSeconds,
         Detail = HasStatedHealth
             ? $"it has not stayed healthy for {SpanText.Rough(CalmNeeded)}"

@@ -15,6 +15,8 @@ internal sealed class HealthyTasks(Simulator simulator)
     private Problem? _harm;
 
     private long _launchesAtLastPoll;
+    private long _launchesWhenSteady;
+    private bool _wasUnhealthyAfterKill;
 
     // How many of the framework's healthy tasks had ended at its last launch.
     private int _endedAtLaunch;
@@ -34,6 +36,8 @@ internal sealed class HealthyTasks(Simulator simulator)
         Tasks = tasks.Services;
         _stream = presence.Stream;
         _launchesAtLastPoll = presence.Framework.Launches;
+        _launchesWhenSteady = presence.Framework.Launches;
+        _wasUnhealthyAfterKill = false;
         _ended.Clear();
         _endedAtLaunch = 0;
         _steadyAt = simulator.Now;
@@ -110,6 +114,15 @@ internal sealed class HealthyTasks(Simulator simulator)
 
         _harm = DescribeHarm(framework, hasKilledHealthyTask ? killed : [], copies);
         return _harm;
+    }
+
+    /// <summary>Under a stated condition, kills count as harm only if the framework also launched
+    /// tasks and became unhealthy: a scale-down launches nothing, and a careful rollout stays
+    /// healthy.</summary>
+    public bool HasHurtStatedHealth(Framework framework, Problem? workProblem)
+    {
+        _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
+        return _wasUnhealthyAfterKill && framework.Launches != _launchesWhenSteady;
     }
 
     private Problem? DescribeHarm(

@@ -58,8 +58,17 @@ internal sealed record FailureState
 /// <param name="At">When the step comes; null if it needs another action.</param>
 internal sealed record PlannedStep(string Text, Instant? At)
 {
-    /// <summary>Whether the failure's scheduled event is an agent's return.</summary>
-    public bool IsReturn { get; init; }
+    /// <summary>The words before a countdown, such as <c>S0 returns</c>.</summary>
+    public string Coming { get; init; } = "";
+
+    /// <summary>The kind of active change that ends with the step; null for none.</summary>
+    public ActiveChangeKind? Change { get; init; }
+
+    /// <summary>How many agents have yet to return, if the step is the return of the first.
+    /// </summary>
+    public int ReturningAgents { get; init; }
+
+    public bool IsReturn => ReturningAgents > 0;
 
     /// <summary>Whether the scheduled event ends a partition for which the user gave no
     /// duration.</summary>
@@ -70,6 +79,10 @@ internal sealed record PlannedStep(string Text, Instant? At)
     /// <returns>Null without a step.</returns>
     public static PlannedStep? Earliest(IEnumerable<PlannedStep?> steps) =>
         steps.OfType<PlannedStep>().MinBy(step => step.At?.Ticks ?? long.MaxValue);
+
+    /// <summary>Such as <c>S0 returns in 0:41</c>, in simulated time.</summary>
+    public string Describe(Instant now) =>
+        At is { } at ? $"{Coming} in {SpanText.Countdown(at - now)}" : Text;
 
     /// <summary>The real time until the step; null if it needs another action, or the cluster's
     /// time stands still.</summary>

@@ -55,6 +55,20 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public bool IsWatching =>
         (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
+    /// <summary>What <see cref="IsWatching"/> waits for, and for how long.</summary>
+    public string DescribeWatch()
+    {
+        if (_awaitsExitUntil is { } until)
+        {
+            return $"it waits for the exit code, at most {SpanText.Countdown(until - Now)}";
+        }
+
+        return _awaited is [_, ..]
+            ? $"it waits for the end of {Counts.Of(_awaited.Count, "job")}, "
+                + $"at most {SpanText.Countdown(_watchLimit - Now)}"
+            : JudgementText.VerdictIn(_watchesUntil - Now);
+    }
+
     /// <summary>Whether the framework has left, and its process still runs.</summary>
     public bool LacksExitCode => _awaitsExitUntil is not null;
 

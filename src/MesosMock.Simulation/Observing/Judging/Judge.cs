@@ -19,14 +19,13 @@ internal sealed class Judge
     private readonly HealthRecorder _recorder;
     private readonly CallRate _calls = new();
     private ExpectedWork? _workload;
+    private Problem? _workProblem;
     private TaskSurvey _tasks;
 
     // The statements and the observations by which the baseline has counted services.
     private (FrameworkDesign Design, DurationDistribution? RunTime) _countedBy;
     private ServiceBasis _countedOn;
     private TimeSpan _changedAt;
-    private long _launchesWhenSteady;
-    private bool _wasUnhealthyAfterKill;
 
     // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
@@ -90,6 +89,14 @@ internal sealed class Judge
 
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem { get; private set; }
+
+    /// <summary>The same without harm that is over, such as a healthy task that was killed and
+    /// runs again.</summary>
+    public Problem? PresentProblem =>
+        Problem is { IsOfHealthyTask: true } && Jobs.Harm is null ? _workProblem : Problem;
+
+    /// <summary>How many services ran at the last poll.</summary>
+    public int Running => _tasks.Running;
 
     /// <summary>Why the framework is not to blame for its problem; null if it is, or has no
     /// problem.</summary>
@@ -213,10 +220,7 @@ internal sealed class Judge
                 || LacksOffersFor(_tasks.Services[0]);
         }
 
-        // The framework's usual call rate was not measured, so estimate it: its average, plus one
-        // call a second for each replica.
-        var span = Durations.Max(realAge, CallRate.Window);
-        _calls.Usual = (Framework.Metrics.AllCalls / span.TotalSeconds) + steady.Replicas;
+        _calls.EstimateUsual(Framework.Metrics.AllCalls, realAge, steady.Replicas);
         Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
         _recorder.Write(this);
@@ -336,7 +340,8 @@ internal sealed class Judge
         var mayChangeId = !keepsTasks || (HasNoWork && !IsQueue) || isUnused;
         var absence = _presence.Poll(mayChangeId);
         SurveyTasks();
-        _health.Update(Framework, isTested: !Expected.IsBystander, Expectation.LacksRunTime);
+        var isTested = Expected is { IsBystander: false, OnlyWatches: false };
+        _health.Update(Framework, isTested, Expectation.LacksRunTime);
         _calls.Sample(Now, Framework.Metrics.AllCalls);
 
         // If the user defined a health condition, tasks may come and go as long as it holds.
@@ -413,8 +418,6 @@ internal sealed class Judge
     private void OnSteady()
     {
         _excuses.OnSteady();
-        _wasUnhealthyAfterKill = false;
-        _launchesWhenSteady = Framework.Launches;
         _healthy.OnSteady(_tasks, _presence);
         _workload?.OnSteady(_simulator.Now);
         Jobs.OnSteady();
@@ -440,6 +443,7 @@ internal sealed class Judge
         workload.TakesCensus = TakesCensus;
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
+        _workProblem = workProblem;
         var harm = TrackHarm(workload.Baseline, workProblem);
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
         if (hasOnlyJobs && hasLeft && absence is not null)
@@ -469,11 +473,11 @@ internal sealed class Judge
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
         var silence = FindSilence();
         return _answers.FindLateAcknowledgement()
-            ?? (wasFlooding ? FindFlood() : null)
+            ?? (wasFlooding ? _calls.FindFlood(Name) : null)
             ?? (silence is { Kind: ProblemKind.Unanswered } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
             ?? silence
-            ?? FindFlood();
+            ?? _calls.FindFlood(Name);
     }
 
     /// <summary>Asks for a sign of life from a failure until the framework is steady after its last
@@ -504,12 +508,8 @@ internal sealed class Judge
             return harm;
         }
 
-        // Kills count as harm only if the framework also launched tasks and became unhealthy: a
-        // scale-down launches nothing, and a careful rollout stays healthy.
-        _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
-        var hasLaunched = Framework.Launches != _launchesWhenSteady;
         Evidence.ToleratedKills = harm.Tasks;
-        return hasLaunched && _wasUnhealthyAfterKill ? harm : null;
+        return _healthy.HasHurtStatedHealth(Framework, workProblem) ? harm : null;
     }
 
     /// <summary>Why the framework's steady workload cannot be learned yet; null if it
@@ -582,10 +582,6 @@ internal sealed class Judge
         var pending = HasStatedHealth ? _health.TrackPending() : null;
         return pending is null ? null : new(ProblemKind.RecentChange, Name) { Detail = pending };
     }
-
-    private Problem? FindFlood() => _calls.IsFlood
-        ? new(ProblemKind.CallFlood, Name) { Found = _calls.Current, Expected = _calls.Usual }
-        : null;
 
     private Doubt? FindDoubt(Problem problem, HostFacts host)
     {

@@ -85,6 +85,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
 
+    /// <summary>The calm time that is missing, if that is the problem; else zero.</summary>
+    public TimeSpan CalmLeft =>
+        Kind == ProblemKind.RecentChange ? TimeSpan.FromSeconds(Expected - Found) : TimeSpan.Zero;
+
     /// <summary>Whether the user's condition or probe has found the problem.</summary>
     public bool IsOfStatedHealth => Kind is ProblemKind.Unhealthy or ProblemKind.ProbeFailed;
 

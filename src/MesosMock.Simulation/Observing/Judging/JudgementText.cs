@@ -32,6 +32,10 @@ internal static class JudgementText
     public static string NotVerified(IReadOnlyList<string> unverified, string separator = "; ") =>
         unverified is [] ? "" : $"{separator}not verified: {string.Join(", and ", unverified)}";
 
+    /// <summary>The wait of a framework that only has to stay steady.</summary>
+    public static string VerdictIn(TimeSpan left) =>
+        $"the verdict comes in {SpanText.Countdown(left)}";
+
     /// <summary>What a pass has not verified after an outage was shortened.</summary>
     public static string FullOutage(TimeSpan length) =>
         $"that it survives an outage of {SpanText.Rough(length)}";

@@ -16,7 +16,8 @@ internal sealed class Judges(Simulator simulator)
 
     // The pause between the judges' polls, per task. A poll costs about two microseconds per task,
     // or 1 % of the pause.
-    private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
+    public static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
+
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
 
     private readonly List<WatchedFramework> _watched = [];
@@ -27,6 +28,8 @@ internal sealed class Judges(Simulator simulator)
     private Judge? _departed;
 
     public AwaitedFramework Awaited => field ??= new(simulator, this);
+
+    public HealthLines Lines => field ??= new(simulator, this);
 
     /// <summary>How a framework other than the one under test has failed since the last action;
     /// null if none has.</summary>
@@ -70,6 +73,7 @@ internal sealed class Judges(Simulator simulator)
     public void AssumeBaselines(bool learnsWork)
     {
         PlanNextPoll();
+        Lines.OnStoriesOver();
         var takesCensus = IsSmallEnoughForCensus;
         if (ServesWaits && _watched.FirstOrDefault() is { } tested
             && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
@@ -166,8 +170,9 @@ internal sealed class Judges(Simulator simulator)
     }
 
     /// <summary>Lets the judges inspect the current state of all frameworks.</summary>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <returns>The judgement on the framework that does worst.</returns>
-    public Judgement Poll()
+    public Judgement Poll(Instant changedAt)
     {
         PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
@@ -190,7 +195,9 @@ internal sealed class Judges(Simulator simulator)
             Awaited.Poll(isPolled: true);
         }
 
-        return Verdicts.Worst(_watched.ConvertAll(Decide));
+        var judgements = _watched.ConvertAll(Decide);
+        Lines.OnStoryPoll(All.Zip(judgements), changedAt);
+        return Verdicts.Worst(judgements);
     }
 
     private void PlanNextPoll()

@@ -67,4 +67,8 @@ internal record JudgeSettings
     /// <summary>Whether the framework may have a reason to kill a healthy task or to launch it
     /// again.</summary>
     public bool MayReplaceTasks { get; init; }
+
+    /// <summary>Whether the judge only serves a reader, and so must leave alone which framework the
+    /// condition <c>healthy</c> is about.</summary>
+    public bool OnlyWatches { get; init; }
 }

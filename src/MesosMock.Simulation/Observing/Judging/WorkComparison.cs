@@ -92,6 +92,9 @@ internal sealed class WorkComparison
     /// none.</summary>
     public IReadOnlyList<string> Copies { get; private set; } = [];
 
+    /// <summary>The same for each piece of work that runs more than once.</summary>
+    public IReadOnlyList<IReadOnlyList<string>> AllCopies { get; private set; } = [];
+
     /// <summary>The tasks that have ended against the framework's will since it was steady.
     /// </summary>
     public IEnumerable<ClusterTask> Lost => Framework.ListedTasks.Where(IsLost);
@@ -188,6 +191,7 @@ internal sealed class WorkComparison
             Copies = FindCopies(census, mayGrow);
         }
 
+        AllCopies = Copies is [] ? [] : FindAllCopies(tasks, census);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
@@ -302,6 +306,20 @@ internal sealed class WorkComparison
 
         var copies = census.FindCopies();
         return copies.Count > 1 ? copies : [];
+    }
+
+    private IReadOnlyList<string>[] FindAllCopies(TaskSurvey tasks, WorkCensus? census)
+    {
+        var ofReplicas = tasks.Services
+            .Where(task => task is { State: TaskState.Running, Kill: null })
+            .GroupBy(task => task.Replica, task => task.Id.Value);
+
+        // Most groups are found in more than one way.
+        var groups = (census?.ListRunning() ?? []).Concat(ofReplicas).Append(Copies);
+        HashSet<string> seen = [];
+        return [.. groups.Select(ids => ids.ToArray()).Where(ids => ids.Length > 1 && IsNew(ids))];
+
+        bool IsNew(string[] ids) => ids.Count(seen.Add) == ids.Length;
     }
 
     private bool AreDistinct(List<ClusterTask> services) =>

@@ -122,6 +122,26 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public bool HasRepeatedJobs { get; init; }
 
+    /// <summary>Whether the action is a <c>heal</c> that has ended no other story. Programs ask for
+    /// its story by number, but people see no verdict on it.</summary>
+    public bool IsHeal { get; init; }
+
+    /// <summary>Whether the outcome may rest on the delivery, the edit or the drop of one held
+    /// message, which no scenario can repeat.</summary>
+    public bool NeedsMessageChange { get; init; }
+
+    /// <summary>How many tasks the failure has ended or made unreachable.</summary>
+    public int TasksHit { get; init; }
+
+    /// <summary>The time from the failure to the recovery; of many failures, the longest. Null
+    /// without a recovery.</summary>
+    public TimeSpan? TimeToRecover { get; init; }
+
+    /// <summary>The rest of the failure, if the verdict waits for that; else null.</summary>
+    public StoryWait? Awaits { get; init; }
+
+    public StoryId Id => new(Sequence, Time);
+
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>
     public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;
@@ -162,6 +182,14 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         };
     }
 }
+
+/// <summary>Tells a story from those of other clusters, which use the same numbers.</summary>
+internal sealed record StoryId(long Sequence, Instant Time);
+
+/// <summary>A part of a failure that is not over, and that the user may end.</summary>
+/// <param name="Change">Its kind among the active changes; null if it is none of them.</param>
+/// <param name="ReturningAgents">How many agents its end brings back.</param>
+internal sealed record StoryWait(ActiveChangeKind? Change, int ReturningAgents = 0);
 
 /// <summary>Where the failure of a story comes from. Snapshots store these values by number.
 /// </summary>

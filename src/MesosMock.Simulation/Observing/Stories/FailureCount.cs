@@ -18,6 +18,9 @@ internal sealed class FailureCount
 
     public int Count { get; private set; }
 
+    /// <summary>The longest time to a recovery; null without one.</summary>
+    public TimeSpan? Longest => _mended > 0 ? _longest : null;
+
     public string Summary => $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
 
     /// <summary>The failure count as text, such as <c>6 failures, 6 mended, after 0.6 to 8.0

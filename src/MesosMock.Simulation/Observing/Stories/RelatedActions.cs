@@ -87,6 +87,11 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
                 RelateLastingTo(story);
             }
 
+            if (isOfMessage && story.IsFollowed)
+            {
+                story.OnMessageChange();
+            }
+
             var changesItsCourse = story.IsFollowed
                 && (isOfTime || isOfMessage || ended.Exists(story.IsRelated));
             if (isItsRepair || changesItsCourse || ended.Contains(story.Head.Sequence))

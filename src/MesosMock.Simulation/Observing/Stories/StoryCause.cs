@@ -150,7 +150,7 @@ internal sealed class StoryCause(Simulator simulator)
 
         if (IsWindowAhead)
         {
-            return "the maintenance window has not begun yet";
+            return DescribeWindow();
         }
 
         if (FindLasting() is null)
@@ -185,7 +185,11 @@ internal sealed class StoryCause(Simulator simulator)
             from rule in Rules
             let at = rule.IsOver ? null : rule.FindLastStep()
             where at is not null
-            select new PlannedStep($"fault {rule.Number} has yet to end", at);
+            select new PlannedStep($"fault {rule.Number} has yet to end", at)
+            {
+                Coming = $"fault {rule.Number} ends",
+                Change = ActiveChangeKind.Fault,
+            };
         var outages = FindOutages();
         return PlannedStep.Earliest(
             [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
@@ -196,6 +200,33 @@ internal sealed class StoryCause(Simulator simulator)
     public Instant? FindEndOfOutage() =>
         FindReturn(FindOutages())?.At ?? (Scheduled is [] ? null : FindEnd()?.At);
 
+    /// <summary>What the user can end while the action goes on, or has yet to hit.</summary>
+    /// <returns>Null if it is over, or only a planned step is left.</returns>
+    public StoryWait? FindOpenEnd()
+    {
+        if (Rules.Any(rule => rule.GoesOn || rule is { IsOver: false, Fired: 0 }))
+        {
+            return new(ActiveChangeKind.Fault);
+        }
+
+        if (Ratios.Any(IsInEffect))
+        {
+            return new(ActiveChangeKind.Ratio);
+        }
+
+        return IsWindowAhead ? new(Change: null) : null;
+    }
+
+    /// <summary>A window that an operator has posted only announces the maintenance. The machine
+    /// goes down with a further call.</summary>
+    private string DescribeWindow()
+    {
+        var start = Scheduled.Min(agent => agent.Unavailability?.Start.ToInstant());
+        return start - simulator.Now is { Ticks: > 0 } delay
+            ? $"the maintenance window begins in {SpanText.Countdown(delay)}"
+            : "the machine is not down yet";
+    }
+
     private RatioMiss FindWhyRatiosMiss()
     {
         var hitsServices = simulator.SettingOverrides.ServiceDraws.Any();
@@ -204,8 +235,15 @@ internal sealed class StoryCause(Simulator simulator)
             return RatioMiss.None;
         }
 
-        var tasks = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
-            .SelectMany(framework => framework.Tasks);
+        var table = simulator.FrameworkTable;
+        var frameworks = table.Known.Concat(table.Completed).Where(one => !one.IsPhantom);
+        var tasks = frameworks.SelectMany(framework => framework.Tasks);
+        if (!tasks.Any() && RunTimes.KeepsAllRunning(simulator.Options))
+        {
+            // Real tasks finish by themselves, and the reason holds for the next ones, too.
+            tasks = frameworks.SelectMany(framework => framework.CompletedTasks);
+        }
+
         var reasons = tasks.Take(TasksExaminedMax).Select(task => task switch
         {
             { Plan.Ends: not null } => RatioMiss.HasOwnEnd,
@@ -237,13 +275,14 @@ internal sealed class StoryCause(Simulator simulator)
             return null;
         }
 
-        var subject = away is [var only]
-            ? $"{SelectorMatcher.ShortIdOf(only.Agent)} has"
-            : $"{away.Count:N0} agents have";
+        var isOne = away.Count == 1;
+        var subject = isOne ? SelectorMatcher.ShortIdOf(away[0].Agent) : $"{away.Count:N0} agents";
         var first = away.Min(pair => pair.Outage.ReturnsAt);
-        return new($"{subject} yet to return", first)
+        return new($"{subject} {(isOne ? "has" : "have")} yet to return", first)
         {
-            IsReturn = true,
+            Coming = $"{subject} {(isOne ? "returns" : "return")}",
+            Change = ActiveChangeKind.Agent,
+            ReturningAgents = away.Count,
             IsDefaultReturn = HasDefaultReturn,
         };
     }
@@ -253,24 +292,40 @@ internal sealed class StoryCause(Simulator simulator)
         var first = outages.Where(pair => pair.Agent.Tasks.Count > 0)
             .Select(pair => pair.Outage.Detection)
             .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
-        return first is null ? null : new("the master has yet to miss an agent", first);
+        if (first is null)
+        {
+            return null;
+        }
+
+        return new("the master has yet to miss an agent", first)
+        {
+            Coming = "the master misses an agent",
+            Change = ActiveChangeKind.Agent,
+        };
     }
 
     private PlannedStep? FindEnd()
     {
         if (Shortage is not null && ReferenceEquals(Shortage, simulator.ResourcePressure.Shortage))
         {
-            return new("the shortage has yet to end", Shortage.Until);
+            return new("the shortage has yet to end", Shortage.Until)
+            {
+                Coming = "the shortage ends",
+                Change = ActiveChangeKind.Ratio,
+            };
         }
 
         if (Scheduled is not [])
         {
             var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, simulator));
             var isOwn = hasWindow && EndsAt >= simulator.Now;
-            return isOwn ? new("the maintenance window has yet to end", EndsAt) : null;
+            var end = new PlannedStep("the maintenance window has yet to end", EndsAt);
+            return isOwn ? end with { Coming = "the maintenance window ends" } : null;
         }
 
-        return EndsAt > simulator.Now ? new("its time is not over yet", EndsAt) : null;
+        return EndsAt > simulator.Now
+            ? new("its time is not over yet", EndsAt) { Coming = "the failure ends" }
+            : null;
     }
 
     private static bool MayHitAgain(FaultRule rule)

@@ -16,7 +16,10 @@ internal sealed record StoryChoice(long Sequence, string Title)
             return null;
         }
 
-        var failed = view.StoriesByLastAction.LastOrDefault(HasGoneWrong);
+        // The edit of a message shares its verdict with the failure that it has come into.
+        var wrong = view.StoriesByLastAction.Where(HasGoneWrong);
+        var failed = wrong.LastOrDefault(story => !story.NeedsMessageChange)
+            ?? wrong.LastOrDefault();
         if (view.Scheduler?.Played is { } played)
         {
             // The configuration's story begins with the cluster, so before any scenario.

@@ -101,6 +101,9 @@ internal sealed record StoryFacts(
     /// <summary>The next step of the failure; null for none.</summary>
     public PlannedStep? Planned { get; init; }
 
+    /// <summary>The real time for which the framework must still stay steady.</summary>
+    public TimeSpan CalmLeft { get; init; }
+
     /// <summary>The time until that step; null if it is not known.</summary>
     public TimeSpan? PlannedDelay { get; init; }
 

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The story of one action while it is recorded.</summary>
@@ -33,6 +35,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private SeenWork? _work;
     private bool _hasGrown;
     private int? _jobsBefore;
+    private int _tasksHit;
+    private bool _needsMessageChange = head.NeedsMessageChange;
     private bool _hasRepeatedJobs;
     private Finding? _worst;
     private Lapse? _lapse;
@@ -122,8 +126,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     }
 
     /// <summary>Says once that failures have come too fast to be listed.</summary>
-    public void OnUnlistedFailure()
+    public void OnUnlistedFailure(int tasks)
     {
+        _tasksHit += tasks;
         if (!_hasUnlistedFailures)
         {
             _hasUnlistedFailures = true;
@@ -164,6 +169,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
+    /// <summary>The user has changed a held message. A story that had gone wrong before has not
+    /// needed that.</summary>
+    public void OnMessageChange() =>
+        _needsMessageChange |= End.LongestBlame < StoryVerdict.UsualDelay;
+
     public bool IsRelated(long action) => _related.Contains(action);
 
     /// <summary>Whether this action's story tracks the task, having seen its update, its KILL, or
@@ -178,6 +188,24 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
     public void AwaitUpdateOf(string task) => TryChange(task, state: null);
+
+    /// <summary>Like <see cref="TryChange"/>, for an update that the action has caused.</summary>
+    public bool TryHit(string task, in JournalEntry update)
+    {
+        var before = EnumNames<TaskState>.Find(_states.GetValueOrDefault(task));
+        if (!TryChange(task, update.State))
+        {
+            return false;
+        }
+
+        cause.HasReachedTask = true;
+        if (update.TaskState?.IsFailure() is true && before?.IsFailure() is not true)
+        {
+            _tasksHit++;
+        }
+
+        return true;
+    }
 
     /// <summary>Remembers the state of a task; false if the state is unchanged.</summary>
     public bool TryChange(string task, string? state)
@@ -278,13 +306,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
-        if (!IsFollowed && _view is not null && _view.IsFor(owed, delay, planned))
+        var pending = new Pending(owed, delay, planned, planned?.Describe(simulator.Now));
+        if (!IsFollowed && _view?.Pending == pending)
         {
             return _view.Story;
         }
 
         var hasResult = End.Weakness is not null || (Hits.IsAnyOver && !Hits.IsOverdue);
-        var facts = End.GatherFacts(IsFollowed, planned, hasResult);
+        var facts = End.GatherFacts(IsFollowed, planned, hasResult) with
+        {
+            CalmLeft = FindCalmLeft(),
+        };
         var mistakes = new Circumstances
         {
             Finding = _worst?.Severity,
@@ -329,9 +361,22 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             LacksRunTime = delay is not null && cause.LacksRunTime,
             JobsBefore = _jobsBefore.GetValueOrDefault(),
             HasRepeatedJobs = _hasRepeatedJobs,
+            NeedsMessageChange = _needsMessageChange,
+            TasksHit = _tasksHit,
+            TimeToRecover = cause.HasHitNothing ? null : End.TimeToRecover,
+            Awaits = line.Awaits,
         };
-        _view = new CachedView(story, owed, delay, planned);
+        _view = new CachedView(story, pending);
         return story;
+    }
+
+    /// <summary>The calm time runs from the last change, and from the action's last effect.
+    /// </summary>
+    private TimeSpan FindCalmLeft()
+    {
+        var sinceLastEffect = simulator.Observers.RealTime.Now - LastEffect;
+        var ofJudge = End.Judgement.Problem?.CalmLeft ?? TimeSpan.Zero;
+        return Durations.Max(ofJudge, simulator.Options.Design.CalmTime - sinceLastEffect);
     }
 
     /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
@@ -435,11 +480,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return _lapse is null ? null : $"{_lapse.Text} after {SpanText.Rough(_lapse.After)}";
     }
 
-    /// <summary>A cached snapshot of the story, with the texts that it was made from.</summary>
-    private sealed record CachedView(
-        ActionStory Story, string? Owed, string? Delay, PlannedStep? Planned)
-    {
-        public bool IsFor(string? owed, string? delay, PlannedStep? planned) =>
-            Owed == owed && Delay == delay && Planned == planned;
-    }
+    /// <summary>What changes the snapshot of a story that is no longer recorded.</summary>
+    private sealed record Pending(
+        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown);
+
+    private sealed record CachedView(ActionStory Story, Pending Pending);
 }

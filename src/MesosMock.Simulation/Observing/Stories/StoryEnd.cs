@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The last line of an action's story, which states the outcome.</summary>
@@ -7,6 +5,13 @@ internal sealed record LastLine(string Text)
 {
     /// <inheritdoc cref="ActionStory.Summary"/>
     public string Summary { get; init; } = Text;
+
+    /// <inheritdoc cref="ActionStory.Awaits"/>
+    public StoryWait? Awaits { get; init; }
+
+    /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>
+    public LastLine Await(string wait, StoryWait? end = null) =>
+        this with { Summary = $"{Summary}; {wait}", Awaits = end };
 }
 
 /// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
@@ -49,6 +54,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness => _passed.Weakness ?? Judgement.Weakness;
 
+    /// <summary>The longest real time for which the framework was to blame for a problem.
+    /// </summary>
+    public TimeSpan LongestBlame { get; private set; }
+
     public FailureCount Failures { get; } = new();
 
     /// <summary>When the failure happened that the last line is about; null for the story's start.
@@ -71,6 +80,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public Instant? FirmRecovery => _isRecoveryFirm ? _recovery?.At : null;
 
     public TimeSpan? RecoveredAfter => (_firstRecovery?.At ?? FirmRecovery) - start;
+
+    /// <inheritdoc cref="ActionStory.TimeToRecover"/>
+    public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
+        ? Failures.Longest
+        : (_firstRecovery ?? _recovery)?.At - (FailedAt ?? start);
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 
@@ -212,11 +226,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var judgement = recovery.Judgement;
         return (recovery.State, facts.Problem, judgement.Doubt) switch
         {
-            (StoryState.Missed, _, _) when cause.FindDelay() is { } delay => new(delay),
-            (StoryState.Missed or StoryState.Excused, _, { } doubt) => Describe(doubt),
+            (StoryState.Missed, _, _) when cause.FindDelay() is { } delay =>
+                new(delay) { Awaits = cause.FindOpenEnd() },
+            (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
+                AddWait(Describe(doubt), facts.IsFollowed ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
             (StoryState.CopesWithRatio, _, _) => DescribeRatio(judgement, facts),
-            (StoryState.ExcusedAmidFailures, _, { } doubt) => DescribeFailures(doubt),
+            (StoryState.ExcusedAmidFailures, _, { } doubt) =>
+                DescribeFailures(doubt) with { Awaits = cause.FindOpenEnd() },
             (StoryState.HarmedAmidFailures, { } problem, _) => DescribeFailures(problem),
             _ => AddRestOfFailure(DescribeSteady(recovery.State, facts), recovery, facts),
         };
@@ -224,20 +241,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private LastLine AddRestOfFailure(LastLine line, StoryRecovery recovery, StoryFacts facts)
     {
-        if (recovery.AwaitsFailure)
+        var isOpen = recovery.State is StoryState.RecoveredSoFar or StoryState.UnharmedSoFar;
+        if (isOpen || recovery.AwaitsFailure)
         {
             var reason = facts.Lasting is { } lasting
                 ? $"{lasting.Subject} goes on"
                 : facts.Planned?.Text;
-            if (Weakness is not null)
-            {
-                return new($"{line.Text}; {reason}");
-            }
-
-            return new($"{line.Text}; {reason}")
-            {
-                Summary = $"{(_recovery is null ? "no harm" : "recovered")} so far; {reason}",
-            };
+            var soFar = recovery.AwaitsFailure ? $"{line.Text}; {reason}" : line.Text;
+            return AddOpenWait(new(soFar) { Summary = SummarizeSoFar() }, facts);
         }
 
         if (!recovery.Judgement.HasRecovered)
@@ -248,6 +259,51 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var remark = facts.Planned is { } planned ? $"; {planned.Text}" : "";
         var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
         return AddWeakness(line with { Text = text }, recovery.Judgement);
+    }
+
+    private string SummarizeSoFar()
+    {
+        if (Weakness is { } weakness)
+        {
+            return weakness.Text;
+        }
+
+        var took = _recovery is null ? null : TimeToRecover;
+        return took is { } time ? $"recovered in {SpanText.Tenths(time)}" : "no harm so far";
+    }
+
+    /// <summary>Says what the verdict on a steady framework waits for, and for how long.</summary>
+    private LastLine AddOpenWait(LastLine line, StoryFacts facts)
+    {
+        if (facts.Lasting is { } lasting)
+        {
+            return line.Await($"{lasting.Subject} goes on", cause.FindOpenEnd());
+        }
+
+        if (facts.PlannedDelay <= RecoveryQuestion.HorizonMax)
+        {
+            return AddWait(line, facts.Planned);
+        }
+
+        if (facts.CalmLeft > TimeSpan.Zero)
+        {
+            return line.Await(JudgementText.VerdictIn(facts.CalmLeft));
+        }
+
+        return facts.Newest.Problem is { Detail: not "" } pending
+            ? line.Await(pending.Detail)
+            : line;
+    }
+
+    private LastLine AddWait(LastLine line, PlannedStep? planned)
+    {
+        if (planned is not { At: not null })
+        {
+            return line;
+        }
+
+        var wait = new StoryWait(planned.Change, planned.ReturningAgents);
+        return line.Await(planned.Describe(simulator.Now), wait);
     }
 
     private LastLine AddWeakness(LastLine line, Judgement pass)
@@ -264,7 +320,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         var design = simulator.Options.Design;
-        var limit = Seconds(Limits.Of(design).Prompt - design.CalmTime);
+        var limit = SpanText.Tenths(Limits.Of(design).Prompt - design.CalmTime);
         return new($"{line.Text}; a recovery that takes over {limit} is weak")
         {
             Summary = JudgementText.Slow,
@@ -282,6 +338,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         {
             _blamedSince ??= (At: simulator.Now, RealTime: realNow);
             _blamedFor = realNow - _blamedSince.Value.RealTime;
+            LongestBlame = Durations.Max(LongestBlame, _blamedFor);
         }
         else
         {
@@ -391,8 +448,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (state == StoryState.RecoveredSoFar)
         {
-            var text = $"back {DescribeNewest(recovery)}{Running}; not steady yet";
-            return new(text) { Summary = $"recovered so far{Running}" };
+            return new($"back {DescribeNewest(recovery)}{Running}; not steady yet");
         }
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
@@ -421,13 +477,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// Another action may or may not have delayed the recovery, so both times are given.</summary>
     private string After(Comeback recovery)
     {
-        var sinceFailure = $"after {Seconds(recovery.At - (FailedAt ?? start))}";
+        var sinceFailure = $"after {SpanText.Tenths(recovery.At - (FailedAt ?? start))}";
         if (recovery.Action is not { } action)
         {
             return sinceFailure;
         }
 
-        var sinceAction = Seconds(recovery.At - action.At);
+        var sinceAction = SpanText.Tenths(recovery.At - action.At);
         return action.IsRepair
             ? $"{sinceAction} after the repair"
             : $"{sinceFailure} ({sinceAction} after the next action)";
@@ -435,10 +491,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <summary>The time that a later problem has lasted, whenever it began.</summary>
     private static string Within(Comeback recovery) =>
-        $"within {Seconds(recovery.At - (recovery.Action?.At ?? recovery.HarmedAt))}";
-
-    private static string Seconds(TimeSpan span) => string.Create(
-        CultureInfo.InvariantCulture, $"{Math.Max(0, span.TotalSeconds):0.0} s");
+        $"within {SpanText.Tenths(recovery.At - (recovery.Action?.At ?? recovery.HarmedAt))}";
 
     /// <summary>A recovery from one problem.</summary>
     /// <param name="At">When the problem ended.</param>

@@ -7,6 +7,9 @@ namespace MesosMock.Simulation.Stories;
 /// </summary>
 internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjectedFailures
 {
+    // With this many pauses between them, the polls for a reader take 1 % of the time at most.
+    private const int ReaderPauses = 4;
+
     // The interval between two polls of the frameworks' health while no task and no stream changes.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(500);
 
@@ -363,6 +366,16 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
+    /// <summary>The failures of the configuration are judged at leisure while nobody looks.
+    /// </summary>
+    public void PollForReader()
+    {
+        if (NeedsTurns && _hasChanged && Now >= _polledAt + (ReaderPauses * judges.FullPause))
+        {
+            PollJudges();
+        }
+    }
+
     /// <summary>Takes the frameworks' state as the reference for judging their recovery, unless
     /// they are still recovering from an earlier failure.</summary>
     private void TakeBaselines(bool isForAction)
@@ -393,7 +406,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.End.Failures.Add(task.Framework.Info.Name, task.Id.Value, simulator.Now);
         }
 
-        story.OnUnlistedFailure();
+        story.OnUnlistedFailure(hit.Tasks.Count);
         GiveMoreTime(story);
         NoteChange(simulator.Now);
     }
@@ -476,14 +489,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
     {
-        if (entry is { Kind: JournalKind.Event, Task: { } task })
+        if (entry is { Kind: JournalKind.Event, Task: { } task } && !story.TryHit(task, entry))
         {
-            if (!story.TryChange(task, entry.State))
-            {
-                return;
-            }
-
-            story.Cause.HasReachedTask = true;
+            return;
         }
 
         GiveMoreTime(story);
@@ -498,6 +506,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         story.Add(entry.Time, text, isCaused: true);
+        if (StoryEntries.FindIgnoredWindow(entry, story, simulator) is { } ignored)
+        {
+            story.Add(entry.Time, ignored, isCaused: false);
+        }
     }
 
     private void TellWaits(StoryDraft story, StepText text)
@@ -544,9 +556,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// recorded.</summary>
     private void PollJudges()
     {
-        var judgement = judges.Poll();
-        judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
+        var judgement = judges.Poll(changedAt);
+        judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
         _stories.Undecided.ForEach(story => story.OnWork(work));

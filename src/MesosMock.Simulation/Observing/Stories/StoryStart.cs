@@ -29,7 +29,9 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             StorySteps.Clip(result.Line),
             StorySteps.Clip(result.Effect))
         {
-            Title = new StoryTitle(action, result, simulator).Write(),
+            Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
+            IsHeal = action.Action is HealAllAction,
+            NeedsMessageChange = Role == ActionRole.HeldMessage,
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
 

@@ -113,7 +113,8 @@ internal sealed class StorySteps(Instant start)
 
             if (_count == 1 && !text.NamesTaskState)
             {
-                return Keep(Join(text.Before, _names[0], text.After));
+                var noun = text.NeedsNoun ? text.Noun : "";
+                return Keep(Join(text.Before, noun, _names[0], text.After));
             }
 
             // Ids come last, since they may be longer than the screen is wide.
@@ -154,6 +155,9 @@ internal sealed partial record StepText(
     /// <summary>The noun that a story line uses when it counts the step's subjects.</summary>
     public string Noun { get; private init; } = "task";
 
+    /// <summary>Whether the noun also stands before a single name.</summary>
+    public bool NeedsNoun { get; private init; }
+
     public bool NamesTaskState { get; private init; }
 
     private bool IsRepair { get; init; }
@@ -169,7 +173,12 @@ internal sealed partial record StepText(
         return entry switch
         {
             { Kind: JournalKind.Event } => OfEvent(entry, arrives ? $"told {who}:" : "not told:"),
-            { CallType: CallType.Kill } => OfCall($"{who} killed", entry.Task ?? ""),
+            { KillsUnknownTask: true } => OfCall($"{who} sent KILL for", entry.Task ?? "") with
+            {
+                Noun = "unknown task",
+                NeedsNoun = true,
+            },
+            { CallType: CallType.Kill } => OfCall($"{who} sent KILL for", entry.Task ?? ""),
             { CallType: CallType.Reconcile } =>
                 OfCall($"{who} sent RECONCILE") with { IsReconciliation = true },
             { CallType: CallType.Teardown or CallType.Shutdown or CallType.Subscribe } =>
@@ -195,6 +204,13 @@ internal sealed partial record StepText(
     public static StepText OfLaunch(ClusterTask task) => OfCall(
         $"{task.Framework.Info.Name} launched",
         $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
+
+    public static StepText OfIgnoredWindow(string framework, string task) =>
+        OfCall($"{framework} had launched", task) with
+        {
+            After = "on an offer that announced the window",
+            PluralAfter = "on offers that announced the window",
+        };
 
     public static StepText OfRepair(string title) =>
         new(StoryStepKind.Cluster, title) { IsRepair = true };

@@ -3,6 +3,9 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>Describes what the user did, such as <c>partition 500 agents</c>.</summary>
 internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simulator simulator)
 {
+    /// <summary>The fault rules that the action has added.</summary>
+    public IReadOnlyList<FaultRule> Rules { get; init; } = [];
+
     private ActionInfo Info => action.Action.Info;
 
     public string Write()
@@ -57,6 +60,12 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         var matches = action.Selectors
             .SelectMany(selector => simulator.ActionTargets.Find(kind, selector))
             .ToList();
+        if (Rules is [var rule] && rule.CountTargets() is var taken and > 0 && taken < matches.Count
+            && action.Mode != TargetMode.All)
+        {
+            return $"{taken:N0} of {Counts.Of(matches.Count, noun)}";
+        }
+
         return matches switch
         {
             [] => string.Join(' ', action.Selectors),

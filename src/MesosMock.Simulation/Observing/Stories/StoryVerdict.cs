@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Stories;
 /// facts, and chooses the words afterwards.</summary>
 internal static class StoryVerdict
 {
-    // A problem up to this age is only the framework's usual delay in reacting.
-    private static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
+    /// <summary>A problem up to this age is only the framework's usual delay in reacting.</summary>
+    public static readonly TimeSpan UsualDelay = TimeSpan.FromSeconds(3);
 
     /// <param name="facts">The failure, and the recovery from it.</param>
     /// <param name="circumstances">The framework's mistakes during the story.</param>

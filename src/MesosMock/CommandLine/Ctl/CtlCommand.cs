@@ -142,7 +142,7 @@ internal sealed record CtlQuery(
     [
         new("actions", "All actions with their parameters.", []),
         new("state", "Seed, clock, ratios, agents, frameworks, tasks, offers, faults, waits, "
-            + "held messages, masters and jobs.",
+            + "held messages, masters, jobs and health.",
             [
                 new("only", "parts of it, separated by commas"),
                 new("limit", "maximum number of rows in each part"),

@@ -23,7 +23,11 @@ internal static class CtlStories
             yield return $"{seconds,9:+0.0s} {arrow} {step.GetProperty("text")}";
         }
 
-        yield return $"    {story.GetProperty("end")}";
+        foreach (var line in DescribeEnd(story))
+        {
+            yield return $"    {line}";
+        }
+
         var others = story.GetProperty("overlaps");
         if (others.GetArrayLength() > 0)
         {
@@ -34,5 +38,20 @@ internal static class CtlStories
         {
             yield return $"    {reason}; try: {story.GetProperty("suggested_action")}";
         }
+    }
+
+    /// <summary>The verdict and then its details, as in the console.</summary>
+    private static string[] DescribeEnd(JsonElement story)
+    {
+        if (story.TryGetProperty("heal", out var heal) && heal.GetBoolean())
+        {
+            return [$"{story.GetProperty("effect")}"];
+        }
+
+        // An older mock sends no verdict.
+        var end = $"{story.GetProperty("end")}";
+        return story.TryGetProperty("summary", out var summary)
+            ? [$"{story.GetProperty("verdict")}: {summary}", $"  {end}"]
+            : [end];
     }
 }

@@ -61,7 +61,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         return Begin(run, async token =>
         {
             var known = CheckCatalogue.Find(check.Id);
-            var play = new LivePlay(live, known, framework.Id, ShowProgress);
+            var play = new LivePlay(live, known, framework.Id, ShowProgress) { OnWait = ShowWait };
             var result = await play.RunAsync(token);
             End(new(check.Id, result.Judgement, result.Sentence) { Summary = result.Summary });
         });
@@ -246,6 +246,9 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
 
     public void ShowProgress(long? story) =>
         ChangeLast(run => run with { State = CheckState.Playing, Story = story ?? run.Story });
+
+    private void ShowWait(string? wait) =>
+        ChangeLast(run => run.IsOver ? run : run with { Note = wait });
 
     private void End(PlayOutcome outcome) => ChangeLast(run => WithEnd(run, outcome));
 

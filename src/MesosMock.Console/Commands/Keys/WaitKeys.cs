@@ -1,0 +1,58 @@
+using MesosMock.Simulation.Judging;
+
+namespace MesosMock.Console.Commands;
+
+/// <summary>Finds the key that ends what a story's verdict waits for.</summary>
+internal static class WaitKeys
+{
+    /// <summary>Such as <c>, u brings it back now</c>.</summary>
+    /// <returns>Null if the story waits for nothing that a key would end.</returns>
+    public static ToneText? Suggest(ActionStory story, ConsoleContext context)
+    {
+        var isOpen = story.Awaits is not null || StoryText.StateOf(story) == CheckState.Playing;
+        if (context.IsReadOnly || context.View is not { } view || !isOpen || !story.HasFailure
+            || story.Verdict == Verdict.Fail)
+        {
+            return null;
+        }
+
+        if (story.Awaits is not { } wait)
+        {
+            return SuggestForDoubt(story.Judgement?.Doubt, view, context);
+        }
+
+        var effect = wait.ReturningAgents switch
+        {
+            0 => "ends it now",
+            1 => "brings it back now",
+            _ => "brings them back now",
+        };
+        if (context.UndoableAction == story.Sequence)
+        {
+            return Hint(context.FindKey(GlobalKeys.Undo, context.Everywhere), effect);
+        }
+
+        return view.ActiveChanges.Any(change => change.Kind == wait.Change)
+            ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), effect)
+            : null;
+    }
+
+    private static ToneText? SuggestForDoubt(Doubt? doubt, ClusterView view, ConsoleContext context)
+    {
+        if (doubt?.EndLine is not { } line)
+        {
+            return null;
+        }
+
+        var key = view.ActiveChanges.Any(change => change.EndLine == line)
+            ? context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere)
+            : context.Hints.OfCommand(line);
+        return Hint(key, "ends that");
+    }
+
+    private static ToneText? Hint(string? key, string effect)
+    {
+        var line = new TextLine().Add(Tone.Dim, ", ").Add(Tone.Key, key);
+        return key is null ? null : line.Add(Tone.Dim, $" {effect}").Finish();
+    }
+}

@@ -1,0 +1,46 @@
+namespace MesosMock.Console.Data;
+
+/// <summary>One thing that gets a verdict: a story, or a check or a replay with all its stories.
+/// </summary>
+/// <param name="Story">The story; for a check, that of its failure, and null before that.</param>
+/// <param name="Run">The check or the replay; null for a story of its own.</param>
+internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
+{
+    /// <summary>For a check, its stories as one.</summary>
+    public ActionStory? Told { get; private init; } = Story;
+
+    /// <summary>Orders the entries, the most recent last.</summary>
+    public long Rank => Run?.LastEntry ?? Story?.Rank ?? 0;
+
+    public string Number => Story is null ? "" : $"#{Story.Sequence}";
+
+    public CheckState State => Run?.State ?? StoryText.StateOf(Story!); // one of them is there
+
+    public VerdictLine Verdict =>
+        Run is null ? StoryText.VerdictOf(Story!) : CheckText.VerdictOf(Run); // as above
+
+    public string Title => Run switch
+    {
+        null => Story!.Title, // as above
+        { Entry.IsReplay: true } => $"replay of {StorySteps.Keep(Run.Entry.Description)}",
+        _ => CheckText.NameOf(Run.Entry),
+    };
+
+    /// <summary>The entries of a cluster, the oldest first.</summary>
+    public static StoryEntry[] ListAll(ClusterView view, IReadOnlyList<CheckRun> runs)
+    {
+        var own = view.StoriesByLastAction
+            .Where(story => !runs.Any(run => run.Owns(story.Sequence)))
+            .Select(story => new StoryEntry(story, Run: null));
+        var ofChecks = runs.Select(run => new StoryEntry(FindFailure(run), run));
+        return [.. own.Concat(ofChecks).OrderBy(entry => entry.Rank)];
+
+        ActionStory? FindFailure(CheckRun run) => CheckStory.FindFailure(run, view.Stories);
+    }
+
+    /// <summary>The same with the steps of all its stories, which takes long to work out.</summary>
+    public StoryEntry WithSteps(ClusterView view) =>
+        Run is not null && CheckStory.Of(Run, view.Stories) is { } all
+            ? this with { Told = all }
+            : this;
+}

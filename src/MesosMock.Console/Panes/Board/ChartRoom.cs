@@ -1,0 +1,88 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>Finds the board's spare room. The chart gets only what the agents do not need for their
+/// size, so like their places it depends on no task and no failure.</summary>
+internal static class ChartRoom
+{
+    // A card of this size names four tasks, with their ages.
+    private static readonly Size GoodCard = new(40, 9);
+
+    /// <summary>The layout of the agents, with a chart beside or below them if that fits.</summary>
+    public static BoardLayout Arrange(BoardAgent[] agents, Grouping grouping, Rectangle room)
+    {
+        var whole = BoardLayout.Of(agents, grouping, room);
+        var hasCards = whole.Size == AgentSize.Card;
+        var charts = hasCards
+            ? ListBeside(whole, room).Concat(ListBelow(whole, room))
+            : ListBelow(whole, room).Concat(ListBeside(whole, room));
+        foreach (var chart in charts)
+        {
+            var rest = chart.X > room.X
+                ? room with { Width = room.Width - chart.Width }
+                : room with { Height = room.Height - chart.Height };
+            var smaller = BoardLayout.Of(agents, grouping, rest);
+            if (ShowsAsMuch(smaller, whole))
+            {
+                return smaller with { Chart = chart };
+            }
+        }
+
+        return whole;
+    }
+
+    /// <summary>The rectangles below the agents, the highest first.</summary>
+    private static IEnumerable<Rectangle> ListBelow(BoardLayout whole, Rectangle room)
+    {
+        // The line about the cursor follows the agents.
+        var bottom = whole.Slots.Select(slot => slot.Area.Bottom).DefaultIfEmpty(room.Y).Max();
+        var blank = Math.Min(room.Bottom - bottom - 2, room.Height - 1);
+        var highest = Math.Max(blank, room.Height / 2);
+        for (var height = highest; height >= TrendChart.SizeMin.Height; height--)
+        {
+            if (room.Width >= TrendChart.SizeMin.Width)
+            {
+                yield return room with { Y = room.Bottom - height, Height = height };
+            }
+        }
+    }
+
+    /// <summary>The rectangles to the right of cards or cells. Rows and tiles need their width for
+    /// tasks.</summary>
+    private static IEnumerable<Rectangle> ListBeside(BoardLayout whole, Rectangle room)
+    {
+        var cards = whole.Slots.Select(slot => slot.Area.X).Distinct().Count() * GoodCard.Width;
+        int[] widths = whole.Size switch
+        {
+            AgentSize.Card => [room.Width - Math.Max(cards, room.Width / 3)],
+            AgentSize.Cell => [room.Width * 2 / 5, TrendChart.SizeMin.Width],
+            _ => [],
+        };
+
+        // The line about the cursor keeps the whole width.
+        var area = whole.Area;
+        return widths
+            .Where(width => width >= TrendChart.SizeMin.Width && width < room.Width)
+            .Where(_ => area.Height >= TrendChart.SizeMin.Height)
+            .Select(width => area with { X = area.Right - width, Width = width });
+    }
+
+    private static bool ShowsAsMuch(BoardLayout smaller, BoardLayout whole)
+    {
+        var hasLowCards = whole.Size == AgentSize.Card
+            && HeightOfSlot(smaller) < Math.Min(HeightOfSlot(whole), GoodCard.Height);
+        return smaller.Size == whole.Size
+            && !hasLowCards
+            && smaller.AgentsPerCell == whole.AgentsPerCell
+            && smaller.GroupKey == whole.GroupKey
+            && (whole.GroupKey is null || smaller.Bands.Count == whole.Bands.Count)
+            && CountLanes(smaller) <= CountLanes(whole);
+
+        static int HeightOfSlot(BoardLayout layout) =>
+            layout.Slots.FirstOrDefault()?.Area.Height ?? 0;
+
+        static int CountLanes(BoardLayout layout) =>
+            layout.Bands.Select(band => band.Label.X).Distinct().Count();
+    }
+}

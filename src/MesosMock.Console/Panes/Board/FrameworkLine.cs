@@ -1,0 +1,217 @@
+using System.Drawing;
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Judging;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>One framework's line on the board: its present health, and the account of its jobs.
+/// </summary>
+/// <param name="id">The framework.</param>
+/// <param name="name">Its name, fitted to the screen.</param>
+/// <param name="view">The cluster.</param>
+internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView view)
+{
+    private const string Gap = "  ";
+    private const int NameWidthMax = 25;
+
+    // The cursor's column, the sign and a space stand before the name.
+    private const int BeforeName = 3;
+    private const int TrendWidthMin = 10;
+    private const int TrendWidthMax = 30;
+
+    /// <summary>Null for a framework that the mock does not judge, such as one of its background,
+    /// and from an older mock.</summary>
+    public FrameworkHealth? Health { get; private init; }
+
+    public BoardTarget Target => new(BoardKind.Framework, id.Value);
+
+    public int NameWidth => TextLine.ColumnsOf(name);
+
+    public HealthState State => Health?.State
+        ?? (view.FindFramework(id) is { IsConnected: false } ? HealthState.Failing : default);
+
+    public bool HasJobs => Jobs is not null;
+
+    private JobsView? Jobs => FindJobs(id, view);
+
+    /// <summary>The lines of all frameworks, the oldest first. One that the master has forgotten
+    /// stays while the cursor is on it.</summary>
+    public static List<FrameworkLine> ListAll(ClusterView view, BoardTarget cursor)
+    {
+        string[] names = [.. view.Health.Select(health => health.Name)];
+        var lines = view.Health
+            .Select(one => new FrameworkLine(one.Id, Fit(one.Name, names), view) { Health = one })
+            .ToList();
+
+        // A framework that has come back under a new id has one line for both.
+        var judged = view.Health.Select(health => health.Id).ToHashSet();
+        var others = view.Frameworks.Where(framework => !judged.Contains(framework.Id)
+            && (framework.IsConnected || !names.Contains(framework.Info.Name)));
+        lines.AddRange(others.Select(
+            other => new FrameworkLine(other.Id, IdText.Of(other, view.Frameworks), view)));
+        if (cursor.Kind == BoardKind.Framework && !lines.Exists(line => line.Has(cursor))
+            && view.FindFrameworkName(new FrameworkId(cursor.Name)) is { } gone
+            && !names.Contains(gone))
+        {
+            lines.Insert(0, new FrameworkLine(new(cursor.Name), Fit(gone, names), view));
+        }
+
+        return lines;
+    }
+
+    /// <summary>An older mock sends only the jobs of the framework under test.</summary>
+    public static JobsView? FindJobs(FrameworkId id, ClusterView view)
+    {
+        if (view.Health.FirstOrDefault(health => health.Id == id) is { } own)
+        {
+            return own.Jobs;
+        }
+
+        return view.Tested?.Framework == id ? view.Tested.Jobs : null;
+    }
+
+    public bool Has(BoardTarget cursor) =>
+        cursor.Kind is BoardKind.Framework or BoardKind.Jobs && cursor.Name == id.Value;
+
+    /// <param name="picture">The board.</param>
+    /// <param name="y">The row.</param>
+    /// <param name="nameWidth">The width of the longest name of all lines.</param>
+    /// <param name="hasJobsRow">Whether the jobs have the next row.</param>
+    /// <returns>The room that is left for a sparkline; empty if there is too little.</returns>
+    public Rectangle Draw(BoardPicture picture, int y, int nameWidth, bool hasJobsRow)
+    {
+        var row = new Rectangle(0, y, picture.Size.Width - 1, 1);
+        var textStart = BeforeName + nameWidth + Gap.Length;
+        var label = new BoardSpot(Target, 0, y, BeforeName + NameWidth + 1, row);
+        picture.Put(label, DescribeName(), isAlarm: State == HealthState.Failing);
+
+        var beside = hasJobsRow ? null : Jobs;
+        var text = Health is { } health ? Describe(health, beside is not null) : DescribeUnjudged();
+
+        // A queue often waits for a retry, which must not move its account each time.
+        var isRoutine = Health is { HasServices: false, Problem: not { Damage: Damage.Dead } }
+            && State != HealthState.Failing;
+        var x = textStart - 1;
+        if (beside is not null && isRoutine)
+        {
+            x = DrawText(DrawJobs(picture, beside, x, row) + 1);
+        }
+        else
+        {
+            x = DrawText(x);
+            x = beside is null ? x : DrawJobs(picture, beside, x + 1, row);
+        }
+
+        if (hasJobsRow && Jobs is { } below)
+        {
+            DrawJobs(picture, below, textStart - 1, row with { Y = y + 1 });
+        }
+
+        var width = Math.Min(TrendWidthMax, row.Right - x - Gap.Length);
+        return width >= TrendWidthMin ? new(row.Right - width, y, width, 1) : Rectangle.Empty;
+
+        // Like the jobs, the text has a blank column before it.
+        int DrawText(int start)
+        {
+            var end = Math.Min(start + 1 + TextLine.ColumnsOf(text.Text), row.Right);
+            picture.Put(start + 1, y, end - start - 1, text);
+            return end;
+        }
+    }
+
+    private static string Fit(string name, string[] others) =>
+        IdText.FitAmong(SafeText.Of(name), NameWidthMax, others);
+
+    private TextLine DescribeName()
+    {
+        var (tone, sign) = (Health, view.FindFramework(id)) switch
+        {
+            (null, { IsConnected: true }) => (Tone.Dim, "●"),
+            _ => (HealthLook.ToneOf(State), HealthLook.SignOf(State)),
+        };
+        var nameTone = State == HealthState.Steady || tone == Tone.Dim ? Tone.Title : tone;
+        return new TextLine().Add(tone, $"{sign} ").Add(nameTone, name);
+    }
+
+    private ToneText Describe(FrameworkHealth health, bool hasJobsBeside)
+    {
+        var tone = HealthLook.ToneOf(health.State);
+        var line = new TextLine();
+        Add(tone, HealthText.CountOf(health));
+
+        // A queue recovers all the time, so its account says more.
+        var isPlainQueue = hasJobsBeside && health is { HasServices: false, Problem: null };
+        if (!isPlainQueue && HealthText.NewsOf(health, view.Now) is { } news)
+        {
+            Add(tone, ShortNames.Of(news));
+            line.Add(HealthText.OutlookOf(health));
+        }
+
+        if (health.Problem is null && !hasJobsBeside)
+        {
+            Add(Tone.Dim, HealthText.AssumptionOf(health, view));
+        }
+
+        return line.Finish();
+
+        void Add(Tone partTone, string part)
+        {
+            if (part.Length > 0)
+            {
+                line.Add(partTone, line.Span.Length == 0 ? part : Gap + part);
+            }
+        }
+    }
+
+    private ToneText DescribeUnjudged() => view.FindFramework(id) switch
+    {
+        { IsConnected: true } known => ToneText.Of(Tone.Dim, $"{known.RunningTasks:N0} running"),
+        { UnregisteredAt: null } => ToneText.Of(Tone.Failed, "not subscribed"),
+        _ => ToneText.Of(Tone.Away, "removed"),
+    };
+
+    /// <returns>The first free column.</returns>
+    private int DrawJobs(BoardPicture picture, JobsView jobs, int x, Rectangle row)
+    {
+        const string Advice = $"; {JobsText.Advice}";
+        var line = new TextLine();
+        foreach (var (text, isWarning) in JobsText.PartsOf(jobs))
+        {
+            line.Add(isWarning ? Tone.Lost : Tone.Text, text);
+        }
+
+        var room = row.Right - x - line.Span.Length - 1;
+        if (jobs.AreAlike && Advice.Length <= room)
+        {
+            line.Add(Tone.Dim, Advice);
+        }
+
+        var width = Math.Min(line.Span.Length + 1, row.Right - x);
+        if (width > BeforeName)
+        {
+            picture.Put(new BoardSpot(new(BoardKind.Jobs, id.Value), x, row.Y, width, row), line);
+        }
+
+        return x + width;
+    }
+}
+
+/// <summary>The signs and colours of a framework's health.</summary>
+internal static class HealthLook
+{
+    public static Tone ToneOf(HealthState state) => state switch
+    {
+        HealthState.Steady => Tone.Running,
+        HealthState.Recovering => Tone.Changing,
+        HealthState.Failing => Tone.Failed,
+        _ => Tone.Away,
+    };
+
+    public static string SignOf(HealthState state) => state switch
+    {
+        HealthState.Steady => "✓",
+        HealthState.Recovering => "◐",
+        HealthState.Failing => "✖",
+        _ => "◌",
+    };
+}

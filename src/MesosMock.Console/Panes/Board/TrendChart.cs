@@ -1,0 +1,374 @@
+using System.Drawing;
+using MesosMock.Simulation.Judging;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>Draws a framework's last minutes: its running against its expected services, or its
+/// finished jobs; below them its failures, and a time axis with a mark for each action.</summary>
+internal sealed class TrendChart
+{
+    /// <summary>The caption, two rows of the plot, the failures and the axis need this room.
+    /// </summary>
+    public static readonly Size SizeMin = new(30, 5);
+
+    private const string Blocks = " ▁▂▃▄▅▆▇█";
+    private const int Eighths = 8;
+    private const int OtherRows = 3;
+    private const int TitleLengthMin = 10;
+    private const int TitleLengthMax = 32;
+    private const int LabelDistanceMin = 14;
+
+    // The chart shows the whole history up to this length.
+    private const int SecondsShown = 240;
+
+    private static readonly int[] ColumnSeconds = [1, 2, 3, 5, 10, 15, 30];
+    private static readonly int[] LabelSeconds = [15, 30, 60, 120, 300];
+
+    private readonly Trend _trend;
+    private readonly Rectangle _area;
+    private readonly (Tone Tone, char Sign)[][] _cells;
+    private readonly int _scaleWidth;
+    private readonly int _columnSeconds;
+    private readonly TrendSample?[] _columns;
+    private readonly long _low;
+    private readonly long _high;
+
+    public TrendChart(Trend trend, Rectangle area)
+    {
+        _trend = trend;
+
+        // A blank column stands on each side.
+        _area = area with { X = area.X + 1, Width = area.Width - 2 };
+        _cells = new (Tone, char)[area.Height][];
+        for (var y = 0; y < area.Height; y++)
+        {
+            _cells[y] = [.. Enumerable.Repeat((Tone.Dim, ' '), _area.Width)];
+        }
+
+        // The scale's labels depend on the columns, so their width is taken from a first reading.
+        var wanted = Math.Min(trend.Length, SecondsShown);
+        var seconds = ChooseSeconds(_area.Width, wanted);
+        var (_, widest) = FindRange(ReadColumns(trend, _area.Width, seconds), trend.IsOfJobs);
+        _scaleWidth = $"{widest:N0}".Length + 2;
+
+        var count = _area.Width - _scaleWidth;
+        _columnSeconds = seconds;
+        _columns = ReadColumns(trend, count, seconds);
+        (_low, _high) = FindRange(_columns, trend.IsOfJobs);
+    }
+
+    private int PlotRows => _area.Height - OtherRows;
+
+    private int FailuresRow => _area.Height - 2;
+
+    private int AxisRow => _area.Height - 1;
+
+    /// <summary>The history in one row, for a board without room for a chart.</summary>
+    public static ToneText Sparkline(Trend trend, int width, GraphSymbols symbols)
+    {
+        // Jobs finish in bursts, so a single second says little about a queue.
+        var seconds = trend.IsOfJobs ? 2 : 1;
+        var halves = ReadColumns(trend, 2 * width, seconds, alignment: 2);
+        var (low, high) = FindRange(halves, trend.IsOfJobs);
+        var line = new TextLine();
+        foreach (var pair in halves.Chunk(2))
+        {
+            if (pair.OfType<TrendSample>().ToList() is not [var older, ..] samples)
+            {
+                line.Add(' ');
+                continue;
+            }
+
+            var tone = ToneOf(samples.Max(sample => sample.State), trend);
+            line.In(tone).Add(Graphs.SignOf(ShareOf(older), ShareOf(samples[^1]), symbols));
+        }
+
+        return line.Finish();
+
+        double ShareOf(TrendSample sample) =>
+            (double)((trend.IsOfJobs ? sample.Finished : sample.Running) - low) / (high - low);
+    }
+
+    public void Draw(BoardPicture picture, IEnumerable<TrendMark> marks)
+    {
+        DrawScale();
+        if (_trend.IsOfJobs)
+        {
+            DrawFinished();
+        }
+        else
+        {
+            DrawServices();
+        }
+
+        DrawFailures();
+        DrawAxis();
+        var caption = WriteCaption();
+        var free = Math.Min(_area.Width, TextLine.ColumnsOf(caption.Text));
+        var titles = DrawMarks(marks, free);
+        for (var y = 1; y < _area.Height; y++)
+        {
+            picture.Put(_area.X, _area.Y + y, _area.Width, TextOf(_cells[y]));
+        }
+
+        picture.Put(_area.X, _area.Y, free, caption);
+        foreach (var (x, title) in titles)
+        {
+            picture.Put(_area.X + x, _area.Y, TextLine.ColumnsOf(title.Text), title);
+        }
+    }
+
+    /// <summary>A queue under a ratio nearly always has a job to retry, which is no news.</summary>
+    private static Tone ToneOf(HealthState state, Trend trend) =>
+        trend.IsOfJobs && state == HealthState.Recovering ? Tone.Running : HealthLook.ToneOf(state);
+
+    private static int ChooseSeconds(int columns, int wanted) =>
+        ColumnSeconds.FirstOrDefault(one => one * columns >= wanted, ColumnSeconds[^1]);
+
+    /// <summary>The columns begin at multiples of their length, so that the picture only moves.
+    /// </summary>
+    private static TrendSample?[] ReadColumns(
+        Trend trend, int count, int seconds, int alignment = 1)
+    {
+        var first = (((trend.Last / seconds / alignment) + 1) * alignment) - count;
+        var columns = Enumerable.Range(0, count);
+        return [.. columns.Select(column => trend.Read((first + column) * seconds, seconds))];
+    }
+
+    /// <summary>The scale fits the data, so that a fall of a tenth is plain to see. The first
+    /// launches would pull it to zero, so they do not count.</summary>
+    private static (long Low, long High) FindRange(TrendSample?[] columns, bool isOfJobs)
+    {
+        var samples = columns.OfType<TrendSample>().ToList();
+        if (isOfJobs)
+        {
+            return (0, samples.Select(sample => sample.Finished).Append(1).Max());
+        }
+
+        var high = samples.Select(one => Math.Max(one.Running, one.Expected)).Append(1).Max();
+        var started = samples.Skip(CountGrowing(samples));
+        var lows = started.Select(one => Math.Min(one.Running, one.Expected));
+        return (lows.Append(high - 1).Min(), high);
+    }
+
+    /// <summary>How many samples pass until the framework first has its services, or a failure.
+    /// </summary>
+    private static int CountGrowing(List<TrendSample> samples)
+    {
+        var usual = samples is [.., var last] ? last.Expected : 0;
+        return samples.TakeWhile(one => one.Failed == 0 && one.Running < usual
+            && one.State != HealthState.Failing).Count();
+    }
+
+    private static ToneText TextOf((Tone Tone, char Sign)[] row)
+    {
+        var line = new TextLine();
+        Tone? present = null;
+        foreach (var (tone, sign) in row)
+        {
+            if (tone != present)
+            {
+                present = tone;
+                line.In(tone);
+            }
+
+            line.Add(sign);
+        }
+
+        return line.Finish();
+    }
+
+    private ToneText WriteCaption()
+    {
+        var name = IdText.Fit(SafeText.Of(_trend.Name), _area.Width / 4);
+        var line = new TextLine().Add(Tone.Title, name);
+        if (_trend.IsOfJobs)
+        {
+            line.Add(Tone.Running, " ▆").Add(Tone.Dim, $" finished in {_columnSeconds} s");
+        }
+        else
+        {
+            line.Add(Tone.Running, " ━").Add(Tone.Dim, " running ╌ expected");
+        }
+
+        var most = _columns.Max(sample => sample?.Failed ?? 0);
+        if (most > 0)
+        {
+            line.Add(Tone.Failed, " ▆").Add(Tone.Dim, $" {most:N0} failed");
+        }
+
+        return line.Finish();
+    }
+
+    private void DrawScale()
+    {
+        for (var y = 1; y <= FailuresRow; y++)
+        {
+            Put(_scaleWidth - 1, y, Tone.Dim, "│");
+        }
+
+        Label(1, $"{_high:N0}");
+        Label(PlotRows, $"{_low:N0}");
+        Put(_scaleWidth - 2, FailuresRow, Tone.Dim, "✖");
+
+        void Label(int y, string text) =>
+            Put(_scaleWidth - 1 - text.Length, y, Tone.Dim, $"{text}┤");
+    }
+
+    private int RowOf(long value)
+    {
+        var share = Math.Clamp((double)(_high - value) / (_high - _low), 0, 1);
+        return 1 + (int)Math.Round(share * (PlotRows - 1));
+    }
+
+    private void DrawServices()
+    {
+        int? before = null;
+        foreach (var (column, sample) in _columns.Index())
+        {
+            if (sample is null)
+            {
+                continue;
+            }
+
+            // Any difference from what is expected shows, however small it is on the scale.
+            var x = _scaleWidth + column;
+            var expected = RowOf(sample.Expected);
+            var row = RowOf(sample.Running);
+            if (row == expected && sample.Running >= _low)
+            {
+                row = Math.Clamp(row + Math.Sign(sample.Expected - sample.Running), 1, PlotRows);
+            }
+
+            Put(x, expected, Tone.Dim, "╌");
+            DrawStep(x, before ?? row, row, HealthLook.ToneOf(sample.State));
+            before = row;
+        }
+    }
+
+    private void DrawStep(int x, int from, int to, Tone tone)
+    {
+        for (var y = Math.Min(from, to); y <= Math.Max(from, to); y++)
+        {
+            Put(x, y, tone, from == to ? "━" : "┃");
+        }
+
+        if (from != to)
+        {
+            Put(x, from, tone, to > from ? "┓" : "┛");
+            Put(x, to, tone, to > from ? "┗" : "┏");
+        }
+    }
+
+    private void DrawFinished()
+    {
+        foreach (var (column, sample) in _columns.Index())
+        {
+            var height = ScaleUp(sample?.Finished ?? 0, _high, PlotRows * Eighths);
+            var tone = ToneOf(sample?.State ?? default, _trend);
+            for (var level = 0; level < PlotRows; level++)
+            {
+                var block = Blocks[Math.Clamp(height - (level * Eighths), 0, Eighths)];
+                Put(_scaleWidth + column, PlotRows - level, tone, $"{block}");
+            }
+        }
+    }
+
+    private void DrawFailures()
+    {
+        const int HeightMax = 6;
+        var most = _columns.Max(sample => sample?.Failed ?? 0);
+        foreach (var (column, sample) in _columns.Index())
+        {
+            var block = Blocks[ScaleUp(sample?.Failed ?? 0, most, HeightMax)];
+            Put(_scaleWidth + column, FailuresRow, Tone.Failed, $"{block}");
+        }
+    }
+
+    /// <summary>Any value above 0 gets at least one step.</summary>
+    private static int ScaleUp(long value, long most, int steps) =>
+        value == 0 ? 0 : (int)Math.Ceiling((double)value * steps / most);
+
+    private void DrawAxis()
+    {
+        Put(_scaleWidth - 1, AxisRow, Tone.Dim, $"└{new string('─', _columns.Length)}");
+        var step = LabelSeconds.FirstOrDefault(
+            one => one % _columnSeconds == 0 && one / _columnSeconds >= LabelDistanceMin,
+            LabelSeconds[^1]);
+        for (var age = step; age / _columnSeconds < _columns.Length; age += step)
+        {
+            var x = _area.Width - 1 - (age / _columnSeconds);
+            Put(x, AxisRow, Tone.Dim, $"-{SpanText.Countdown(TimeSpan.FromSeconds(age))}");
+        }
+    }
+
+    /// <summary>Marks the actions on the axis. Their titles stand above the plot as far as they
+    /// have room, the newest first.</summary>
+    /// <param name="marks">The actions.</param>
+    /// <param name="free">The first column that the caption leaves free.</param>
+    private List<(int X, ToneText Title)> DrawMarks(IEnumerable<TrendMark> marks, int free)
+    {
+        List<(int X, ToneText Title)> titles = [];
+        var end = _area.Width;
+        var newestColumn = _trend.Last / _columnSeconds;
+        foreach (var mark in marks.Reverse())
+        {
+            var column = (long)Math.Floor((double)mark.Second / _columnSeconds);
+            var x = _area.Width - 1 - (int)Math.Clamp(newestColumn - column, 0, _area.Width);
+            if (x < _scaleWidth)
+            {
+                break;
+            }
+
+            PutMark(x);
+            var roomRight = end - x - "▼ …".Length;
+            var length = roomRight >= TitleLengthMin ? roomRight : TitleLengthMax;
+            var title = TextLengths.Clip(SafeText.Of(mark.Title), Math.Min(length, TitleLengthMax));
+            var width = TextLine.ColumnsOf(title) + 2;
+            var fitsRight = x + width <= end;
+            var start = fitsRight ? x : x - width + 1;
+            if (x < end && start > free)
+            {
+                var text = fitsRight ? $"▼ {title}" : $"{title} ▼";
+                titles.Add((start, ToneText.Of(Tone.Accent, text)));
+                end = start - 1;
+            }
+        }
+
+        return titles;
+    }
+
+    /// <summary>A mark takes the place of a whole label, since a part would be another time.
+    /// </summary>
+    private void PutMark(int x)
+    {
+        var row = _cells[AxisRow];
+        var first = x;
+        var last = x;
+        while (IsOfLabel(first) && IsOfLabel(first - 1))
+        {
+            first--;
+        }
+
+        while (IsOfLabel(last) && IsOfLabel(last + 1))
+        {
+            last++;
+        }
+
+        Put(first, AxisRow, Tone.Dim, new string('─', last - first + 1));
+        Put(x, AxisRow, Tone.Accent, "▼");
+
+        bool IsOfLabel(int column) => column < row.Length && char.IsAscii(row[column].Sign);
+    }
+
+    private void Put(int x, int y, Tone tone, string text)
+    {
+        foreach (var (offset, sign) in text.Index())
+        {
+            if (x + offset >= 0 && x + offset < _area.Width)
+            {
+                _cells[y][x + offset] = (tone, sign);
+            }
+        }
+    }
+}

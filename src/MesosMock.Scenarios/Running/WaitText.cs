@@ -1,0 +1,41 @@
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>Says in one clause what a scenario's current step waits for, and for how long.
+/// </summary>
+internal static class WaitText
+{
+    /// <returns>Null if the step does not wait.</returns>
+    public static string? Of(ScenarioRun run)
+    {
+        if (run.CurrentWatch is { } watch)
+        {
+            return Of(watch, run) is { } text ? ShortId.Words(text) : null;
+        }
+
+        var left = run.StepDueAt - run.Cluster.Now;
+        return left > TimeSpan.Zero ? $"the next step comes in {SpanText.Countdown(left)}" : null;
+    }
+
+    private static string? Of(Watch watch, ScenarioRun run)
+    {
+        if (watch.Pending is not { } pending)
+        {
+            return null;
+        }
+
+        var simulator = run.Cluster.Simulator;
+        var limit = watch.LimitLeft is { } left ? $", at most {SpanText.Countdown(left)}" : "";
+        return pending.Kind switch
+        {
+            ProblemKind.JobNotOver => run.Subject.JobWatch,
+            ProblemKind.FailureNotOver =>
+                simulator.Observers.Failures.State.Planned?.Describe(simulator.Now),
+            ProblemKind.RecentChange when pending.CalmLeft > TimeSpan.Zero =>
+                $"the framework must stay steady for {SpanText.Countdown(pending.CalmLeft)}",
+            ProblemKind.ConditionUnmet =>
+                $"it waits for {run.Variables.Fill(watch.Step.Expression ?? "")}{limit}",
+            _ when run.Subject.Doubt is { } doubt => JudgementText.ReasonOf(doubt),
+            _ => $"it waits until the framework is steady{limit}: {pending.Text}",
+        };
+    }
+}

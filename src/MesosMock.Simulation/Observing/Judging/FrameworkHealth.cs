@@ -1,0 +1,71 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>How a framework does at present, as its judge sees it. A verdict is about a failure;
+/// this is about now. The board, the web page and the control API all show this record.</summary>
+/// <param name="Id">The framework's newest id.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="State">Gives the sign and the colour.</param>
+internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState State)
+{
+    /// <summary>The most tasks in <see cref="Copies"/>.</summary>
+    public const int CopiesMax = 1_000;
+
+    /// <summary>How many of its services run.</summary>
+    public int Running { get; init; }
+
+    /// <summary>How many services the judge expects.</summary>
+    public int Expected { get; init; }
+
+    /// <summary>Why the framework is not steady, or how it has gone; null for neither.</summary>
+    public Problem? Problem { get; init; }
+
+    /// <summary>Why it is not to blame for the problem; null if it is.</summary>
+    public Doubt? Doubt { get; init; }
+
+    /// <summary>When the problem began.</summary>
+    public Instant Since { get; init; }
+
+    /// <summary>The real time until the problem decides a story; null if no limit runs.</summary>
+    public TimeSpan? TimeLeft { get; init; }
+
+    /// <summary>How long its last recovery took; null unless that was recent.</summary>
+    public TimeSpan? RecoveredIn { get; init; }
+
+    /// <summary>The tasks that do the same work as another.</summary>
+    public IReadOnlyList<TaskCopy> Copies { get; init; } = [];
+
+    /// <summary>Its jobs; null if it has had none.</summary>
+    public JobsView? Jobs { get; init; }
+
+    /// <summary>How many of its tasks have ever failed or were lost.</summary>
+    public long Failures { get; init; }
+
+    /// <summary>Whether a condition or a probe says when it is healthy.</summary>
+    public bool IsHealthStated { get; init; }
+
+    public bool HasServices => Running > 0 || Expected > 0;
+}
+
+/// <summary>The states of a framework's health, the worst last. Snapshots store the numbers, and
+/// the control API shows the names.</summary>
+internal enum HealthState
+{
+    /// <summary>The framework has left or exited, and nothing is wrong with that.</summary>
+    Gone,
+    Steady,
+
+    /// <summary>The framework has a problem, and may still pass, or is not to blame.</summary>
+    Recovering,
+
+    /// <summary>The framework's problem is permanent, or has lasted too long for a pass.</summary>
+    Failing,
+}
+
+/// <summary>One of several running tasks that do the same work.</summary>
+/// <param name="Task">The task.</param>
+/// <param name="Agent">Its agent.</param>
+/// <param name="Name">Its name.</param>
+/// <param name="Work">A number that it shares with the other copies of its work.</param>
+internal sealed record TaskCopy(TaskId Task, AgentId Agent, string Name, int Work);

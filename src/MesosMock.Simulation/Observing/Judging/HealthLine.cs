@@ -1,0 +1,341 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>
+/// Follows one framework's present health, and decides nothing itself. It shows the first of three
+/// judges that has a problem: the one whose story has failed, the one of the open stories, and one
+/// of its own, which serves while no story is open.
+/// </summary>
+internal sealed class HealthLine(Framework first, Simulator simulator)
+{
+    // The line names a recovery for this much real time.
+    private static readonly TimeSpan RecoveryShownFor = TimeSpan.FromMinutes(2);
+
+    // The stories give their next judge a new baseline, so only this one still misses what is lost.
+    private Judge? _failed;
+    private (Judge Judge, TimeSpan? TimeLeft)? _ofStories;
+    private Judge? _own;
+
+    // Whether the own judge keeps its baseline, since the framework has met a failure.
+    private bool _isOwnDisturbed;
+    private (long Launches, int Tasks, string? Stream) _polledFor;
+
+    private Trouble? _trouble;
+    private (TimeSpan Took, TimeSpan RealAt)? _recovery;
+
+    /// <summary>The newest record of the framework, under its newest id.</summary>
+    public Framework Framework
+    {
+        get => field = simulator.FrameworkTable.Known.Find(field.Id) ?? field;
+        set;
+    } = first;
+
+    /// <inheritdoc cref="FrameworkHealth.Failures"/>
+    public long Failures { get; set; }
+
+    public bool IsUnjudged => (_failed ?? _ofStories?.Judge ?? _own) is null;
+
+    /// <summary>Whether the master has removed the framework, and no story is about it.</summary>
+    public bool IsOver => Framework.UnregisteredAt is not null && _ofStories is null;
+
+    private TimeSpan RealNow => simulator.Observers.RealTime.Now;
+
+    public void OnStoryPoll(Judge judge, Judgement judgement)
+    {
+        // A framework with a new id has a judge for each id.
+        if (_ofStories is not { } other || ProblemOf(other.Judge) is null)
+        {
+            _ofStories = (judge, judgement.TimeLeft);
+        }
+
+        // A job that has run twice stays so, and must not hide what the next failure brings.
+        if (_failed != judge && _failed?.Jobs.Harm is not null)
+        {
+            _failed = null;
+        }
+
+        if (judgement.Verdict == Verdict.Fail)
+        {
+            _failed ??= judge;
+        }
+
+        if (!_isOwnDisturbed)
+        {
+            _own = null;
+        }
+    }
+
+    public void OnStoriesOver() => _ofStories = null;
+
+    /// <summary>Polls the judges that the stories do not poll.</summary>
+    /// <param name="isTested">Whether the user's statements are about this framework.</param>
+    /// <param name="isSmall">Whether the cluster has few enough tasks for a census.</param>
+    public void Poll(bool isTested, bool isSmall)
+    {
+        if (_failed is { } failed && failed != _ofStories?.Judge)
+        {
+            Poll(failed, isSmall);
+        }
+
+        ForgetMendedFailure();
+        if (_ofStories is null || _isOwnDisturbed)
+        {
+            PollOwnJudge(isTested, isSmall);
+        }
+
+        Follow(simulator.Now);
+    }
+
+    /// <summary>Notes when a problem begins, changes and ends.</summary>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
+    public void Follow(Instant changedAt)
+    {
+        ForgetMendedFailure();
+        if (ChooseJudge() is not { } judge)
+        {
+            return;
+        }
+
+        if (ProblemOf(judge) is { } problem)
+        {
+            _recovery = null;
+            _trouble ??= new Trouble(changedAt);
+            var isFailure = judge != _own || _isOwnDisturbed;
+            _trouble.Add(problem, isFailure, changedAt);
+            _trouble.BlamedSince = judge.Doubt is null ? _trouble.BlamedSince ?? RealNow : null;
+        }
+        else if (_trouble is { } ended)
+        {
+            var took = Durations.Max(changedAt - ended.Began, ended.ProblemSince - ended.Began);
+            _recovery = ended.IsRecoverable ? (took, RealNow) : null;
+            _trouble = null;
+        }
+    }
+
+    public FrameworkHealth Describe()
+    {
+        var judge = ChooseJudge()!; // HealthLines has polled a line without a judge
+        var problem = ProblemOf(judge);
+        var isGone = problem is null ? !Framework.IsConnected : IsOwnWill(judge, problem);
+        var (running, expected) = CountServices(judge, problem);
+        var health = new FrameworkHealth(Framework.Id, Framework.Info.Name, HealthState.Steady)
+        {
+            Running = running,
+            Expected = expected,
+            Copies = ListCopies(judge),
+            Jobs = simulator.Observers.Jobs.Describe(Framework.Id),
+            Failures = Failures,
+            IsHealthStated = judge.HasStatedHealth,
+        };
+        if (isGone && DescribeEnd(judge) is { } end)
+        {
+            return health with { State = HealthState.Gone, Problem = end };
+        }
+
+        if (problem is null)
+        {
+            var isRecent = RealNow - _recovery?.RealAt < RecoveryShownFor;
+            return health with { RecoveredIn = isRecent ? _recovery?.Took : null };
+        }
+
+        var isOfStories = judge == _ofStories?.Judge && judge != _failed;
+        return health with
+        {
+            State = IsFailing(judge, problem) ? HealthState.Failing : HealthState.Recovering,
+            Problem = problem,
+            Doubt = judge.Doubt,
+            Since = _trouble?.ProblemSince ?? simulator.Now,
+            TimeLeft = isOfStories ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null,
+        };
+    }
+
+    /// <summary>Like a story, the line does not wait for the calm time.</summary>
+    private static Problem? WithoutCalm(Problem? problem) =>
+        problem is { Kind: ProblemKind.RecentChange } ? null : problem;
+
+    private static TaskCopy[] ListCopies(Judge judge)
+    {
+        IReadOnlyList<string> named = judge.Problem is { Damage: Damage.Twice } twice
+            ? twice.Tasks
+            : [];
+        var groups = judge.Steady?.AllCopies is [_, ..] all ? all : [named];
+        var copies =
+            from work in groups.Index()
+            let live = work.Item.Select(id => judge.Framework.Tasks.Find(new TaskId(id)))
+                .OfType<ClusterTask>().Where(Steadiness.IsLive).ToList()
+            where live.Count > 1
+            from task in live
+            select new TaskCopy(task.Id, task.Agent.Id, task.Info.Name, work.Index);
+        return [.. copies.Take(FrameworkHealth.CopiesMax)];
+    }
+
+    /// <summary>An open story also counts harm that is over, such as a killed healthy task.
+    /// </summary>
+    private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
+        ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
+
+    private Judge? ChooseJudge()
+    {
+        Judge?[] judges = [_failed, _ofStories?.Judge, _own];
+        var present = judges.OfType<Judge>();
+        return present.FirstOrDefault(judge => ProblemOf(judge) is not null)
+            ?? _ofStories?.Judge ?? _own;
+    }
+
+    /// <summary>A judge of an earlier id matters only while that id has tasks.</summary>
+    private bool IsOutdated(Judge judge) => judge.Framework.Id != Framework.Id
+        && !judge.Framework.Tasks.Any(Steadiness.IsLive);
+
+    private void ForgetMendedFailure()
+    {
+        if (_failed is { } failed && (ProblemOf(failed) is null || IsOutdated(failed)))
+        {
+            _failed = null;
+        }
+    }
+
+    private void PollOwnJudge(bool isTested, bool isSmall)
+    {
+        // A poll of 200,000 tasks stops the cluster for most of a second.
+        var state = (Framework.Launches, Framework.Tasks.Count, Framework.StreamId);
+        if (!isSmall && state == _polledFor && _own is { } idle && ProblemOf(idle) is null)
+        {
+            return;
+        }
+
+        _polledFor = state;
+        var settings = new JudgeSettings
+        {
+            IsBystander = !isTested,
+            IgnoresJobs = true,
+            MayReplaceTasks = true,
+            OnlyWatches = true,
+        };
+        if (_own is null || _own.Expected != settings || IsOutdated(_own))
+        {
+            _own = BeginJudge(settings, isSmall);
+            _isOwnDisturbed = false;
+        }
+        else
+        {
+            Poll(_own, isSmall);
+        }
+
+        var problem = ProblemOf(_own);
+        var hasMetFailure = problem is { Damage: Damage.Dead } || _own.HasMetFailure;
+        _isOwnDisturbed = problem is not null && (_isOwnDisturbed || hasMetFailure);
+
+        // Without a failure, the framework may run other tasks and call more often as it likes.
+        var isChoice = problem is { Guess: Guess.SameTasks } or { Kind: ProblemKind.CallFlood };
+        if (isChoice && !_isOwnDisturbed)
+        {
+            _own = BeginJudge(settings, isSmall);
+        }
+    }
+
+    private Judge BeginJudge(JudgeSettings settings, bool isSmall)
+    {
+        var judge = new Judge(Framework, settings, simulator, new HealthHistory());
+        judge.AssumeBaseline(learnsWork: isSmall, earlierReplicas: 0);
+        Poll(judge, isSmall);
+        return judge;
+    }
+
+    private void Poll(Judge judge, bool isSmall)
+    {
+        judge.TakesCensus = isSmall;
+        judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
+    }
+
+    /// <summary>Without a story, a framework may leave whenever it likes.</summary>
+    private bool IsOwnWill(Judge judge, Problem problem) => judge == _own
+        && problem is { Kind: ProblemKind.Left } or { Kind: ProblemKind.ProcessEnded, Found: 0 };
+
+    /// <returns>Null if the framework has neither left nor exited.</returns>
+    private Problem? DescribeEnd(Judge judge)
+    {
+        var name = Framework.Info.Name;
+        if (simulator.Observers.Scheduler.FactsFor(judge).ExitCode is { } code)
+        {
+            return new(ProblemKind.ProcessEnded, name) { Found = code };
+        }
+
+        return Framework.HasLeft ? new(ProblemKind.Left, name) : null;
+    }
+
+    private (int Running, int Expected) CountServices(Judge judge, Problem? problem)
+    {
+        var replicas = judge.Steady?.Replicas ?? 0;
+        if (problem is not null)
+        {
+            // Under a stated condition the baseline does not follow the workload.
+            var isFree = judge.HasStatedHealth && judge.Design.Replicas is null;
+            return (judge.Running, isFree ? Math.Max(replicas, judge.Running) : replicas);
+        }
+
+        // The judge of many tasks is seldom polled, but the master counts them as they come.
+        var hasOnlyServices = replicas > Steadiness.CensusTasksMax && !judge.HasJobs;
+        var running = hasOnlyServices
+            ? Math.Max(judge.Running, Framework.TaskCounts.Tracked(TaskState.Running))
+            : judge.Running;
+        return (running, running);
+    }
+
+    private bool IsFailing(Judge judge, Problem problem)
+    {
+        if (problem.IsFinal)
+        {
+            return true;
+        }
+
+        if (judge == _failed && !problem.EndsByItself)
+        {
+            return true;
+        }
+
+        var design = simulator.Options.Design;
+        var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
+        return problem.AtWorst is null && RealNow - _trouble?.BlamedSince >= timeForPass;
+    }
+
+    /// <summary>An unbroken time in which the framework has had one problem or another.</summary>
+    private sealed class Trouble(Instant began)
+    {
+        // A task is missing all the time, even if the line says "not subscribed" in between.
+        private readonly Dictionary<Damage, (Problem Problem, Instant Since)> _earlier = [];
+        private Problem? _problem;
+        private bool _isHarmed;
+
+        public Instant Began { get; } = began;
+
+        /// <summary>When the present problem began.</summary>
+        public Instant ProblemSince { get; private set; } = began;
+
+        /// <summary>The real time since which the framework is to blame for the present problem;
+        /// null while it is not.</summary>
+        public TimeSpan? BlamedSince { get; set; }
+
+        /// <summary>Whether its end is a recovery: a failure has done harm that can be mended.
+        /// </summary>
+        public bool IsRecoverable => _isHarmed && _problem is not { IsOfHealthyTask: true };
+
+        public void Add(Problem problem, bool isFailure, Instant changedAt)
+        {
+            if (_problem is { } before && !IsSame(before, problem))
+            {
+                _earlier[before.Damage] = (before, ProblemSince);
+                var isBack = _earlier.TryGetValue(problem.Damage, out var earlier)
+                    && problem.Tasks.Intersect(earlier.Problem.Tasks).Any();
+                ProblemSince = isBack ? earlier.Since : changedAt;
+                BlamedSince = null;
+            }
+
+            _problem = problem;
+            _isHarmed |= isFailure && problem.Kind != ProblemKind.AgentAway;
+        }
+
+        private static bool IsSame(Problem before, Problem now) => before.Damage == now.Damage
+            && (before.Tasks is [] || now.Tasks is [] || before.Tasks.Intersect(now.Tasks).Any());
+    }
+}

@@ -1,0 +1,109 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Keeps a <see cref="HealthLine"/> for each framework. A framework that comes back under
+/// a new id keeps its line, and one that is gone keeps it until another subscribes.</summary>
+internal sealed class HealthLines(Simulator simulator, Judges judges)
+{
+    /// <summary>The most frameworks that have a line.</summary>
+    public const int LinesMax = 64;
+
+    // A framework's own costs of a poll, beside those of its tasks, counted in tasks.
+    private const int CostPerLine = 20;
+
+    // A shorter pause between two polls would only make a line older than the board around it.
+    private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(20);
+
+    private readonly List<HealthLine> _lines = [];
+    private TimeSpan _nextPollAt = TimeSpan.MinValue;
+
+    /// <summary>The health of each framework, the oldest first.</summary>
+    public IReadOnlyList<FrameworkHealth> Read()
+    {
+        var table = simulator.FrameworkTable;
+        foreach (var framework in table.Known.Concat(table.Unrecovered).Take(LinesMax))
+        {
+            Find(framework);
+        }
+
+        var now = simulator.Observers.RealTime.Now;
+        var isDue = now >= _nextPollAt || judges.FullPause < PauseMin;
+        if (isDue)
+        {
+            var ofLines = CostPerLine * _lines.Count * Judges.PausePerTask;
+            _nextPollAt = now + judges.FullPause + ofLines;
+        }
+
+        var tested = judges.Tested is { } first ? Find(first) : _lines.FirstOrDefault();
+        foreach (var line in _lines.Where(line => isDue || line.IsUnjudged))
+        {
+            line.Poll(isTested: line == tested, judges.IsSmallEnoughForCensus);
+        }
+
+        return _lines.ConvertAll(line => line.Describe());
+    }
+
+    /// <summary>The stories have polled their judges.</summary>
+    /// <param name="polls">Each judge, with the judgement on its framework.</param>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
+    public void OnStoryPoll(
+        IEnumerable<(Judge Judge, Judgement Judgement)> polls, Instant changedAt)
+    {
+        OnStoriesOver();
+        foreach (var (judge, judgement) in polls)
+        {
+            Find(judge.Framework)?.OnStoryPoll(judge, judgement);
+        }
+
+        _lines.ForEach(line => line.Follow(changedAt));
+    }
+
+    public void OnStoriesOver() => _lines.ForEach(line => line.OnStoriesOver());
+
+    public void OnTaskChanged(ClusterTask task)
+    {
+        var hasJustFailed = task.State.IsFailure() && !task.IsFailureCounted;
+        task.IsFailureCounted = task.State.IsFailure();
+        var isWanted = task.IsKillAsked || task.Framework.HasLeft;
+        if (hasJustFailed && !isWanted && Find(task.Framework) is { } line)
+        {
+            line.Failures++;
+        }
+    }
+
+    /// <returns>Null for a background framework, and if there are too many frameworks.</returns>
+    private HealthLine? Find(Framework framework)
+    {
+        if (framework.IsPhantom)
+        {
+            return null;
+        }
+
+        if (_lines.Find(line => line.Framework.Id == framework.Id) is { } own)
+        {
+            return own;
+        }
+
+        var namesakes = _lines.FindAll(line => line.Framework.Info.Name == framework.Info.Name);
+        if (!framework.IsConnected && namesakes is [var successor, ..])
+        {
+            return successor;
+        }
+
+        if (namesakes.Find(line => !line.Framework.IsConnected) is { } vacant)
+        {
+            vacant.Framework = framework;
+            return vacant;
+        }
+
+        _lines.RemoveAll(line => line.IsOver);
+        if (_lines.Count == LinesMax)
+        {
+            return null;
+        }
+
+        _lines.Add(new HealthLine(framework, simulator));
+        return _lines[^1];
+    }
+}

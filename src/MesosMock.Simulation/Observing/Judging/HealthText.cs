@@ -1,0 +1,101 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>The words of a framework's line of health. No code parses them.</summary>
+internal static class HealthText
+{
+    private const int NamesMax = 2;
+
+    /// <summary>Such as <c>4/5 services, web-2 missing for 32 s, fails in 1:28</c>.</summary>
+    public static string Of(FrameworkHealth health, ClusterView view)
+    {
+        string[] parts = [CountOf(health), NewsOf(health, view.Now) ?? AssumptionOf(health, view)];
+        return string.Join(", ", parts.Where(part => part.Length > 0)) + OutlookOf(health);
+    }
+
+    /// <returns>Empty for a framework without services, and for one that is gone.</returns>
+    public static string CountOf(FrameworkHealth health) =>
+        health is { HasServices: true, State: not HealthState.Gone, Problem: not { IsExit: true } }
+            ? $"{health.Running:N0}/{health.Expected:N0} services"
+            : "";
+
+    /// <summary>The problem and its age, or the last recovery; null for neither.</summary>
+    public static string? NewsOf(FrameworkHealth health, Instant now)
+    {
+        if (health.Problem is not { } problem)
+        {
+            return health.RecoveredIn is { } time ? $"recovered in {SpanText.Tenths(time)}" : null;
+        }
+
+        var text = Describe(problem, health.Copies);
+        var isEvent = problem.IsExit || problem.Kind is ProblemKind.Removed or ProblemKind.NewId
+            or ProblemKind.HealthyTaskKilled or ProblemKind.JobRepeated;
+
+        // Tenths of a second would change with each frame.
+        var age = TimeSpan.FromSeconds(Math.Floor((now - health.Since).TotalSeconds));
+        return isEvent || age <= TimeSpan.Zero ? text : $"{text} for {SpanText.Rough(age)}";
+    }
+
+    /// <summary>When the problem decides the verdict, or why it does not; may be empty.</summary>
+    public static string OutlookOf(FrameworkHealth health)
+    {
+        if (health.Doubt is { } doubt)
+        {
+            return $"; {JudgementText.ReasonOf(doubt)}";
+        }
+
+        if (health is not { TimeLeft: { } left, Problem: { EndsByItself: false } problem })
+        {
+            return "";
+        }
+
+        return $", {(problem.AtWorst is null ? "fails" : "weak")} in {SpanText.Countdown(left)}";
+    }
+
+    /// <summary>What a verdict on the next failure would assume.</summary>
+    public static string AssumptionOf(FrameworkHealth health, ClusterView view)
+    {
+        var limit = view.Options.Design.Timeout ?? Steadiness.RecoveryTimeout;
+        var stated = health.IsHealthStated ? "healthy as stated, " : "";
+        return $"{stated}time limit {SpanText.Exact(limit)}";
+    }
+
+    private static string Describe(Problem problem, IReadOnlyList<TaskCopy> copies)
+    {
+        var tasks = JudgementText.List(problem.Tasks, NamesMax);
+        var state = EnumNames<TaskState>.ShortName(problem.State);
+        return problem.Kind switch
+        {
+            ProblemKind.ProcessEnded => $"exited with code {problem.Found}",
+            ProblemKind.Left => "left by a TEARDOWN",
+            ProblemKind.Removed => "removed by the master",
+            ProblemKind.NewId => "has a new id, and left its tasks behind",
+            ProblemKind.NotSubscribed => "not subscribed",
+            ProblemKind.StreamSilent => "its stream is silent",
+            ProblemKind.Unanswered => "does not answer",
+            ProblemKind.CallFlood => $"{problem.Found:N0} calls a second",
+            ProblemKind.WorkMissing when problem.Tasks.Count is > 0 and <= NamesMax =>
+                $"{tasks} missing",
+            ProblemKind.WorkMissing => $"{problem.Lack:N0} missing",
+            ProblemKind.WorkTwice or ProblemKind.HealthyTaskCopied => DescribeCopies(copies, tasks),
+            ProblemKind.TooManyTasks => $"{problem.Found - problem.Expected:N0} too many",
+            ProblemKind.HealthyTaskKilled => $"killed a healthy task: {tasks}",
+            ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
+            _ => problem.Text,
+        };
+    }
+
+    private static string DescribeCopies(IReadOnlyList<TaskCopy> copies, string ids)
+    {
+        var works = copies.DistinctBy(copy => copy.Work).Count();
+        return (works, copies.Count) switch
+        {
+            (0, _) => $"{ids} did the same work",
+            (1, 2) => $"{copies[0].Name} runs twice",
+            (1, _) => $"{copies[0].Name} runs {copies.Count:N0} times",
+            _ when copies.Count == 2 * works => $"{works:N0} tasks run twice",
+            _ => $"{works:N0} tasks run more than once",
+        };
+    }
+}

@@ -1,0 +1,29 @@
+namespace MesosMock.Simulation.Transfer;
+
+/// <summary>Serializes a framework's health for a remote console, property by property.</summary>
+internal static class HealthCopies
+{
+    public static FrameworkHealth Of(ViewCodec codec, FrameworkHealth? source) => new(
+        new(codec.Name(source?.Id.Value)),
+        codec.Name(source?.Name),
+        codec.Number(source?.State))
+    {
+        Running = codec.Number(source?.Running),
+        Expected = codec.Number(source?.Expected),
+        Problem = codec.PartOrNull(source?.Problem, StoryCopies.CopyProblem),
+        Doubt = codec.PartOrNull(source?.Doubt, StoryCopies.CopyDoubt),
+        Since = codec.Number(source?.Since),
+        TimeLeft = codec.NumberOrNull(source?.TimeLeft),
+        RecoveredIn = codec.NumberOrNull(source?.RecoveredIn),
+        Copies = codec.List(source?.Copies, CopyTask),
+        Jobs = codec.PartOrNull(source?.Jobs, JobCopies.CopyJobs),
+        Failures = codec.Number(source?.Failures),
+        IsHealthStated = codec.Flag(source?.IsHealthStated),
+    };
+
+    private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(
+        new(codec.Text(source?.Task.Value)),
+        new(codec.Name(source?.Agent.Value)),
+        codec.Text(source?.Name),
+        codec.Number(source?.Work));
+}

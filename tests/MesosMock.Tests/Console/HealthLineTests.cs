@@ -1,0 +1,135 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The line of each framework on the board, and the marks on tasks that run twice.
+/// </summary>
+public sealed class HealthLineTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+    private const string Cut = "agents partition agent({agent}) --detect 1s --return-after 20s";
+
+    [Fact]
+    public void A_steady_framework_shows_its_services_and_the_time_limit() =>
+        Assert.Contains("✓ flawed  3/3 services  time limit 2 min", new PlayedConsole().Screen);
+
+    [Fact]
+    public void A_correct_framework_turns_amber_and_then_says_how_fast_it_has_recovered()
+    {
+        var console = new PlayedConsole();
+
+        var missing = Act(console, 0.2);
+        Assert.Matches(@"◐ flawed  2/3 services  work-0 missing, fails in 2:0\d", missing);
+        var screen = console.Wait(20).Screen;
+
+        var story = Assert.Single(console.Run.Stories);
+        var time = SpanText.Tenths(story.RecoveredAfter!.Value);
+        Assert.Contains($"✓ flawed  3/3 services  recovered in {time}", screen);
+        Assert.DoesNotContain("recovered in", console.Wait(125).Screen);
+    }
+
+    [Fact]
+    public void A_problem_turns_red_when_a_pass_is_out_of_reach_and_stays_so_after_the_verdict()
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+
+        Assert.Contains("◐ flawed  2/3 services  work-0 missing for 28 s", Act(console, 28));
+        Assert.Contains("✖ flawed  2/3 services  work-0 missing for 32 s", console.Wait(4).Screen);
+        console.Wait(290);
+        Assert.Contains("✖ flawed  2/3 services  work-0 missing for 5 min", console.Screen);
+        Assert.Equal(Verdict.Fail, Assert.Single(console.Run.Stories).Verdict);
+    }
+
+    [Fact]
+    public void A_later_pass_does_not_hide_what_is_still_missing()
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        Act(console, 140);
+
+        var later = console.Run.Act("tasks force task({task}) LOST", 30);
+
+        Assert.Equal(Verdict.Pass, later.Verdict);
+        Assert.Contains("✖ flawed  2/3 services  work-0 missing", console.Wait(0).Screen);
+    }
+
+    [Theory]
+    [InlineData(3, @"2 work-0\.\d +twice")]
+    [InlineData(12, @"■.*2 work-0\.\d")]
+    public void Both_copies_of_a_task_are_marked_until_one_is_gone(int agents, string mark)
+    {
+        var broken = new PlayedConsole(bug: Bug.KeepsReplacedTasks, agents: agents);
+        var correct = new PlayedConsole(agents: agents);
+
+        broken.Run.Act(Cut, 200);
+        correct.Run.Act(Cut, 200);
+
+        var screen = broken.Wait(0).Screen;
+        Assert.Matches(@"✖ flawed  4/3 services  work-0 runs twice for \d min", screen);
+        Assert.Equal(2, System.Text.RegularExpressions.Regex.Count(screen, mark));
+        Assert.Contains("▸2 work-0", broken.Press("n").Screen);
+        Assert.DoesNotMatch("twice", correct.Wait(0).Screen);
+    }
+
+    [Fact]
+    public void An_exit_turns_the_line_red_without_a_story()
+    {
+        var console = new PlayedConsole();
+        var watch = console.Run.Cluster.Simulator.Observers.Scheduler;
+        watch.Update(SchedulerConsoleTests.Running);
+
+        console.Run.Runner.Stop(isPause: false);
+        watch.Update(SchedulerConsoleTests.Running with
+        {
+            State = SchedulerState.Exited,
+            ExitCode = 1,
+        });
+
+        Assert.Contains("✖ flawed  exited with code 1", console.Wait(1).Screen);
+        Assert.Empty(console.Run.Stories);
+    }
+
+    [Fact]
+    public void A_framework_that_stops_a_task_by_itself_stays_green()
+    {
+        var console = new BoardConsole(new(3));
+
+        console.Cluster.Framework.Kill("web-0.0");
+
+        Assert.Contains("✓ shop  5/5 services  time limit", console.Wait(10).Screen);
+    }
+
+    [Fact]
+    public void A_batch_job_that_has_left_is_neither_green_nor_red() => Assert.Contains(
+        "◌ flawed  left by a TEARDOWN",
+        JobsConsoleTests.Start(new(Purpose: Purpose.Batch)).Wait(30).Screen);
+
+    [Fact]
+    public void If_the_lines_do_not_fit_the_troubled_ones_stay_and_one_line_counts_the_others()
+    {
+        var console = new BoardConsole(new(3));
+        Array.ForEach(["one", "two"], name => console.Cluster.Mesos.Subscribe(name));
+        var third = console.Cluster.Mesos.Subscribe("three");
+        console.Wait(1);
+
+        console.Cluster.Mesos.Apply(new Command.StreamClosed(third.StreamId));
+        var screen = console.Wait(1).Screen;
+
+        Assert.Matches(@"[◐✖] three .*\n.*\+2 frameworks  ✓ 2", screen);
+    }
+
+    [Fact]
+    public void The_key_bar_offers_the_expectation_on_a_frameworks_line()
+    {
+        var console = new PlayedConsole().Press("Home");
+
+        Assert.Contains("V expectation", console.Screen);
+        Assert.Contains("time limit", Assert.IsType<Form>(
+            console.Press("V").Terminal.App.Context.Dialog).Fields.Select(field => field.Name));
+    }
+
+    private static string Act(PlayedConsole console, double seconds)
+    {
+        console.Run.Act(Fail, seconds);
+        return console.Wait(0).Screen;
+    }
+}

@@ -1,0 +1,120 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>Each wait says what it waits for, for how long, and which key ends it.</summary>
+public sealed class StoryWaitTests
+{
+    [Fact]
+    public void The_key_of_a_partitions_wait_ends_it()
+    {
+        var console = new PlayedConsole().Press("c").Wait(19);
+        Assert.Matches(
+            @"recovered in \d\.\d s; S\d returns in 0:41, u brings it back now", console.Screen);
+
+        Assert.Contains("✓ pass", console.Press("u").Wait(12).Screen);
+    }
+
+    [Theory]
+    [InlineData("agents partition agent({agent})", "S0 returns in 0:45, F brings it back now")]
+    [InlineData("agents partition agent({agent}) --detect 40s", "misses an agent in 0:25, F ends")]
+    [InlineData("fault add update.duplicate --for 1m", "has not fired yet, F ends it now")]
+    [InlineData("master failover --gap 30s", "fault 1 ends in 0:18, F ends it now")]
+    [InlineData("agents maintenance agent({agent}) --in 1m", "window begins in 0:45")]
+    [InlineData("agents kill all", "and active, :agents heal agent(S0) ends that")]
+    public void The_wait_for_another_users_action_offers_no_undo(string line, string wait)
+    {
+        var console = new PlayedConsole(120, 35);
+
+        console.Run.Act(line, 15);
+
+        Assert.Contains(wait, console.Wait(0).Screen);
+        Assert.DoesNotContain(", u ", console.Screen);
+    }
+
+    [Fact]
+    public void The_calm_time_counts_down()
+    {
+        var console = new PlayedConsole().Press("f f").Wait(9);
+
+        Assert.Matches(@"recovered in \d\.\d s; the verdict comes in 0:0[1-5]", console.Screen);
+    }
+
+    [Fact]
+    public void A_read_only_console_offers_no_key_that_acts()
+    {
+        var console = new PlayedConsole();
+        console.Terminal.App.Context.IsReadOnly = true;
+        Assert.DoesNotContain("Break something", console.Wait(0).Screen);
+
+        console.Run.Act("agents partition agent({agent})", 15);
+
+        Assert.Matches(@"S0 returns in 0:45 +│", console.Wait(0).Screen);
+    }
+
+    [Fact]
+    public void The_undo_is_offered_only_while_it_would_work()
+    {
+        var console = new PlayedConsole().Press("c");
+        Assert.Contains("u heals", Pass(console, 20));
+
+        Assert.DoesNotContain("u heals", Pass(console, 60));
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(20, true)]
+    public void A_replay_is_offered_after_an_edit_only_for_a_failure_that_came_before_it(
+        double secondsBefore, bool isOffered)
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        var run = console.Run;
+        run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        run.Act("tasks force task({task}) FAILED", secondsBefore);
+        run.Act("break event(OFFERS)", 0);
+        run.Act("agents add", 2);
+        run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
+        run.Act("heal", 200);
+
+        var refusal = new ReplayRequest().Replay(run.Cluster.View, run.Journal, story: null);
+
+        Assert.Equal(isOffered, refusal is null);
+        Assert.Equal(isOffered, console.Wait(0).Screen.Contains("plays this again"));
+    }
+
+    [Fact]
+    public async Task A_replay_names_each_of_its_waits()
+    {
+        var loaded = ScenarioReader.Read(
+            "a.toml",
+            """
+            framework.replicas = 3
+            cluster.like_mesos = true
+            step = [
+              { wait = 'count(task(state=RUNNING)) >= 3' },
+              { after = '9s', do = 'agents partition agent(S0) --detect 1s --return-after 40s' },
+              { expect = 'steady' },
+            ]
+            """,
+            ScenarioOverrides.None);
+        List<string?> waits = [];
+        var runner = new SimulatedRunner(loaded.Scenario!.Server, new())
+        {
+            Watcher = progress => waits.Add(progress.Wait),
+        };
+
+        await runner.PlayAsync(loaded.Scenario, default);
+
+        Assert.Matches(
+            @"(?s)it waits for count.*, at most \d:\d\d.*the next step comes in 0:0\d"
+                + @".*steady, at most \d:\d\d: work-.*must stay steady for 0:0\d"
+                + @".*S0 returns in 0:1\d",
+            string.Join('\n', waits));
+    }
+
+    private static string Pass(PlayedConsole console, double seconds)
+    {
+        console.Terminal.Time.Advance(TimeSpan.FromSeconds(seconds));
+        return console.Wait(seconds).Wait(0).Screen;
+    }
+}

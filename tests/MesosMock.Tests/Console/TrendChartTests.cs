@@ -1,0 +1,101 @@
+using System.Drawing;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>The chart in the board's spare room.</summary>
+public sealed class TrendChartTests
+{
+    [Fact]
+    public void The_fall_of_one_rack_fills_the_scale_and_has_the_mark_of_its_action()
+    {
+        var console = Watch(new BoardConsole(new(240, racks: 6), 120, 35), 40);
+
+        var screen = Watch(console.Act("agents kill agent(rack=r2)", 0), 20).Screen;
+
+        Assert.Matches(@"shop ━ running ╌ expected ▆ 80 failed.*▼ kill rack r2", screen);
+        Assert.Matches(@"480┤ +━+┓╌+ ", screen);
+        Assert.Matches(@"400┤ +┗━+ ", screen);
+        Assert.Matches(@"✖│ +▆ +", screen);
+        Assert.Matches(@"└─+.*-0:45─+-0:30─+▼─+-0:15─+ ", screen);
+    }
+
+    [Fact]
+    public void The_chart_follows_the_framework_under_the_cursor()
+    {
+        var console = new BoardConsole(new(3), 120, 35);
+        console.Cluster.Mesos.Subscribe("other");
+
+        Assert.Contains("shop ━ running", console.Wait(1).Screen);
+        Assert.Contains("other ━ running", console.Press("Home Down").Screen);
+    }
+
+    [Fact]
+    public void A_queue_shows_its_finished_and_its_failed_jobs()
+    {
+        var console = JobsConsoleTests.Start(new(Purpose: Purpose.Queue));
+        console.Terminal.Resize(120, 35);
+        console.Run.AwaitRunningTask();
+        console.Wait(0).Run.Act("tasks force task({task}) FAILED", 0);
+
+        for (var second = 0; second < 40; second++)
+        {
+            console.Wait(1);
+        }
+
+        Assert.Matches(@"(?s)flawed ▆ finished in 1 s ▆ 1 failed.*┤ +█.*0┤.*✖│ +▆", console.Screen);
+    }
+
+    [Theory]
+    [InlineData(1, 1, 80, 24, true)]
+    [InlineData(5, 1, 80, 24, false)]
+    [InlineData(240, 6, 80, 24, true)]
+    [InlineData(5, 1, 120, 35, true)]
+    [InlineData(24, 1, 120, 35, true)]
+    [InlineData(60, 1, 200, 55, true)]
+    [InlineData(5000, 1, 80, 24, false)]
+    public void The_chart_takes_spare_room_and_costs_the_agents_no_size(
+        int agents, int racks, int width, int height, bool hasChart)
+    {
+        var layout = new BoardConsole(new(agents, racks, tasksEach: 0), width, height).Board.Layout;
+
+        var room = hasChart ? Rectangle.Union(layout.Area, layout.Chart) : layout.Area;
+        var whole = BoardLayout.Of(
+            [.. layout.Slots.SelectMany(slot => slot.Agents)], new(layout.GroupKey, false), room);
+
+        Assert.Equal(hasChart, !layout.Chart.IsEmpty);
+        Assert.True(layout.Size <= whole.Size && layout.AgentsPerCell <= whole.AgentsPerCell);
+        Assert.DoesNotContain(layout.Slots, slot => slot.Area.IntersectsWith(layout.Chart));
+    }
+
+    [Fact]
+    public void A_fall_of_a_moment_stays_in_a_column_of_many_seconds_until_it_is_too_old()
+    {
+        var steady = new FrameworkHealth(new("id"), "shop", HealthState.Steady)
+        {
+            Running = 5,
+            Expected = 5,
+        };
+        var trend = new Trend(steady, firstSecond: 0);
+
+        trend.Add(steady with { Running = 4 }, second: 7);
+        trend.Add(steady, second: 7);
+        trend.Add(steady, second: 20);
+        Assert.Equal(4, trend.Read(from: 0, count: 10)?.Running);
+
+        trend.Add(steady, second: 1_000_000);
+        Assert.Equal(Trend.SecondsMax, trend.Length);
+        Assert.Null(trend.Read(from: 0, count: 10));
+        Assert.Equal(5, trend.Read(from: 0, count: 1_000_001)?.Running);
+    }
+
+    private static BoardConsole Watch(BoardConsole console, int seconds)
+    {
+        for (var second = 0; second < seconds; second++)
+        {
+            console.Wait(1);
+        }
+
+        return console;
+    }
+}
