@@ -36,7 +36,7 @@ internal sealed class OverviewWriter(
     public required IReadOnlyList<FrameworkHealth> Health { get; init; }
 
     private HashSet<(FrameworkId Framework, TaskId Task)> Copies => field ??=
-        [.. Health.SelectMany(one => one.Copies.Select(copy => (one.Id, copy.Task)))];
+        [.. Health.SelectMany(one => one.Copies).Select(copy => (copy.Framework, copy.Task))];
 
     /// <param name="run">Differs after a restart, when the journal's numbers begin anew.</param>
     /// <param name="notes">Why frameworks get no new offer.</param>

@@ -233,6 +233,10 @@ internal sealed class Observers
         Jobs.OnState(task, task.State);
         Timeline?.OnTaskChanged(task);
         _judges.Lines.OnTaskChanged(task);
+        if (task.State == TaskState.Running)
+        {
+            Stories.OnRunning(task);
+        }
     }
 
     /// <summary>A real task has finished, and nobody has told it to.</summary>

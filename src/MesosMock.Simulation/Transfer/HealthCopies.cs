@@ -22,6 +22,7 @@ internal static class HealthCopies
     };
 
     private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(
+        new(codec.Name(source?.Framework.Value)),
         new(codec.Text(source?.Task.Value)),
         new(codec.Name(source?.Agent.Value)),
         codec.Text(source?.Name),

@@ -18,12 +18,12 @@ public sealed class JobsTerminalTests
         await screen.StartMockAsync(CommandOfReadme
             .ReplaceOnce("mesosmock", "--seed 7")
             .ReplaceOnce("./my-framework", "python3 jobs.py"));
-        await screen.WaitForAsync("expects 3 services back within 2 min");
+        await screen.WaitForAsync("3/3 services  time limit 2 min");
 
         await screen.PressAsync("V");
         await screen.WaitForAsync("tasks finish after");
         await screen.PressAsync("2", "s", "Enter");
-        await screen.WaitForAsync("expects jobs to go on within 2 min");
+        await screen.WaitForMatchAsync(@"sample-jobs +time limit 2 min.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
 
         await screen.WaitForAsync("R ratio");
@@ -39,6 +39,6 @@ public sealed class JobsTerminalTests
             await screen.PressAsync("Enter");
         }
 
-        await screen.WaitForMatchAsync("(?s)expects jobs to go on within 2 min.*replay, ");
+        await screen.WaitForMatchAsync("(?s)jobs: \\d+ finished.*replay, ");
     }
 }

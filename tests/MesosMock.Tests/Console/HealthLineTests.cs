@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
@@ -65,9 +66,23 @@ public sealed class HealthLineTests
 
         var screen = broken.Wait(0).Screen;
         Assert.Matches(@"✖ flawed  4/3 services  work-0 runs twice for \d min", screen);
-        Assert.Equal(2, System.Text.RegularExpressions.Regex.Count(screen, mark));
+        Assert.Equal(2, Regex.Count(screen, mark));
         Assert.Contains("▸2 work-0", broken.Press("n").Screen);
         Assert.DoesNotMatch("twice", correct.Wait(0).Screen);
+    }
+
+    [Fact]
+    public async Task A_framework_with_a_new_id_keeps_one_line_and_its_old_tasks_are_marked()
+    {
+        var console = new PlayedConsole(bug: Bug.ForgetsItsId);
+
+        console.Run.Runner.Stop(isPause: false);
+        await console.Wait(1).Run.Runner.ContinueAsync();
+
+        var screen = console.Wait(60).Screen;
+        Assert.Contains("✖ flawed  6/3 services  has a new id, and left its tasks behind", screen);
+        Assert.Equal(6, Regex.Count(screen, @"2 work-\d\.\d+ +twice"));
+        Assert.DoesNotContain("✓ flawed", screen);
     }
 
     [Fact]

@@ -88,6 +88,18 @@ public sealed class VerdictListTests
     }
 
     [Fact]
+    public void The_time_to_recover_is_that_of_a_storys_own_tasks()
+    {
+        var run = new HandRun(new FrameworkTraits { ForgottenWork = "work-1" });
+
+        run.Act("tasks force task(work-0) FAILED", 0);
+        run.Act("tasks force task(work-1) FAILED", 60);
+
+        Assert.InRange(run.Stories[0].TimeToRecover.GetValueOrDefault().TotalSeconds, 1, 10);
+        Assert.Null(run.Stories[1].TimeToRecover);
+    }
+
+    [Fact]
     public void A_new_story_does_not_take_the_cursor_of_the_table()
     {
         var console = new PlayedConsole();

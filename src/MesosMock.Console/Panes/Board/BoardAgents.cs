@@ -48,12 +48,9 @@ internal sealed class BoardAgents
         }
 
         AddDepartedTasks(view);
-        foreach (var health in view.Health)
+        foreach (var copy in view.Health.SelectMany(health => health.Copies))
         {
-            foreach (var copy in health.Copies)
-            {
-                Find(copy.Agent)?.AddCopy(health.Id, copy.Task);
-            }
+            Find(copy.Agent)?.AddCopy(copy.Framework, copy.Task);
         }
 
         foreach (var note in view.OfferReport?.Agents ?? [])

@@ -226,7 +226,7 @@ internal sealed class TrendChart
         int? before = null;
         foreach (var (column, sample) in _columns.Index())
         {
-            if (sample is null)
+            if (sample is null || sample.Running < _low)
             {
                 continue;
             }
@@ -235,7 +235,7 @@ internal sealed class TrendChart
             var x = _scaleWidth + column;
             var expected = RowOf(sample.Expected);
             var row = RowOf(sample.Running);
-            if (row == expected && sample.Running >= _low)
+            if (row == expected)
             {
                 row = Math.Clamp(row + Math.Sign(sample.Expected - sample.Running), 1, PlotRows);
             }

@@ -9,9 +9,6 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="State">Gives the sign and the colour.</param>
 internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState State)
 {
-    /// <summary>The most tasks in <see cref="Copies"/>.</summary>
-    public const int CopiesMax = 1_000;
-
     /// <summary>How many of its services run.</summary>
     public int Running { get; init; }
 
@@ -62,10 +59,3 @@ internal enum HealthState
     /// <summary>The framework's problem is permanent, or has lasted too long for a pass.</summary>
     Failing,
 }
-
-/// <summary>One of several running tasks that do the same work.</summary>
-/// <param name="Task">The task.</param>
-/// <param name="Agent">Its agent.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Work">A number that it shares with the other copies of its work.</param>
-internal sealed record TaskCopy(TaskId Task, AgentId Agent, string Name, int Work);

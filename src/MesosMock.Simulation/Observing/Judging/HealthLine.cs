@@ -11,6 +11,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 {
     // The line names a recovery for this much real time.
     private static readonly TimeSpan RecoveryShownFor = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan RecoveryMin = TimeSpan.FromMilliseconds(100);
 
     // The stories give their next judge a new baseline, so only this one still misses what is lost.
     private Judge? _failed;
@@ -22,6 +23,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private (long Launches, int Tasks, string? Stream) _polledFor;
 
     private Trouble? _trouble;
+    private long _failuresWhenSteady;
     private (TimeSpan Took, TimeSpan RealAt)? _recovery;
 
     /// <summary>The newest record of the framework, under its newest id.</summary>
@@ -99,17 +101,19 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         if (ProblemOf(judge) is { } problem)
         {
-            _recovery = null;
             _trouble ??= new Trouble(changedAt);
-            var isFailure = judge != _own || _isOwnDisturbed;
-            _trouble.Add(problem, isFailure, changedAt);
+
+            // A restart of the framework that no action has caused is no failure to recover from.
+            var isFailure = judge != _own || (_isOwnDisturbed && problem.Damage != Damage.Dead);
+            var isHarm = !problem.EndsByItself || Failures != _failuresWhenSteady;
+            _trouble.Add(problem, isFailure && isHarm, changedAt);
             _trouble.BlamedSince = judge.Doubt is null ? _trouble.BlamedSince ?? RealNow : null;
         }
-        else if (_trouble is { } ended)
+        else
         {
-            var took = Durations.Max(changedAt - ended.Began, ended.ProblemSince - ended.Began);
-            _recovery = ended.IsRecoverable ? (took, RealNow) : null;
+            NoteRecovery(changedAt);
             _trouble = null;
+            _failuresWhenSteady = Failures;
         }
     }
 
@@ -118,12 +122,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var judge = ChooseJudge()!; // HealthLines has polled a line without a judge
         var problem = ProblemOf(judge);
         var isGone = problem is null ? !Framework.IsConnected : IsOwnWill(judge, problem);
+        var copies = TaskCopies.List(judge, Framework);
         var (running, expected) = CountServices(judge, problem);
         var health = new FrameworkHealth(Framework.Id, Framework.Info.Name, HealthState.Steady)
         {
-            Running = running,
+            Running = running + copies.Count(copy => copy.Framework != judge.Framework.Id),
             Expected = expected,
-            Copies = ListCopies(judge),
+            Copies = copies,
             Jobs = simulator.Observers.Jobs.Describe(Framework.Id),
             Failures = Failures,
             IsHealthStated = judge.HasStatedHealth,
@@ -154,22 +159,6 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private static Problem? WithoutCalm(Problem? problem) =>
         problem is { Kind: ProblemKind.RecentChange } ? null : problem;
 
-    private static TaskCopy[] ListCopies(Judge judge)
-    {
-        IReadOnlyList<string> named = judge.Problem is { Damage: Damage.Twice } twice
-            ? twice.Tasks
-            : [];
-        var groups = judge.Steady?.AllCopies is [_, ..] all ? all : [named];
-        var copies =
-            from work in groups.Index()
-            let live = work.Item.Select(id => judge.Framework.Tasks.Find(new TaskId(id)))
-                .OfType<ClusterTask>().Where(Steadiness.IsLive).ToList()
-            where live.Count > 1
-            from task in live
-            select new TaskCopy(task.Id, task.Agent.Id, task.Info.Name, work.Index);
-        return [.. copies.Take(FrameworkHealth.CopiesMax)];
-    }
-
     /// <summary>An open story also counts harm that is over, such as a killed healthy task.
     /// </summary>
     private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
@@ -192,6 +181,25 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         if (_failed is { } failed && (ProblemOf(failed) is null || IsOutdated(failed)))
         {
             _failed = null;
+        }
+    }
+
+    private void NoteRecovery(Instant changedAt)
+    {
+        if (_trouble is not { IsHarm: true } ended)
+        {
+            return;
+        }
+
+        // A copy that is killed at once would replace the recovery that matters by 0.0 s.
+        var took = Durations.Max(changedAt - ended.Began, ended.ProblemSince - ended.Began);
+        if (ended.IsPastMending)
+        {
+            _recovery = null;
+        }
+        else if (took >= RecoveryMin)
+        {
+            _recovery = (took, RealNow);
         }
     }
 
@@ -305,7 +313,6 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         // A task is missing all the time, even if the line says "not subscribed" in between.
         private readonly Dictionary<Damage, (Problem Problem, Instant Since)> _earlier = [];
         private Problem? _problem;
-        private bool _isHarmed;
 
         public Instant Began { get; } = began;
 
@@ -316,11 +323,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         /// null while it is not.</summary>
         public TimeSpan? BlamedSince { get; set; }
 
-        /// <summary>Whether its end is a recovery: a failure has done harm that can be mended.
-        /// </summary>
-        public bool IsRecoverable => _isHarmed && _problem is not { IsOfHealthyTask: true };
+        /// <summary>Whether a failure has done harm, unlike tasks that merely start.</summary>
+        public bool IsHarm { get; private set; }
 
-        public void Add(Problem problem, bool isFailure, Instant changedAt)
+        /// <summary>Whether the last problem is one whose end is no recovery.</summary>
+        public bool IsPastMending => _problem is { IsOfHealthyTask: true };
+
+        public void Add(Problem problem, bool isHarm, Instant changedAt)
         {
             if (_problem is { } before && !IsSame(before, problem))
             {
@@ -332,7 +341,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             }
 
             _problem = problem;
-            _isHarmed |= isFailure && problem.Kind != ProblemKind.AgentAway;
+            IsHarm |= isHarm;
         }
 
         private static bool IsSame(Problem before, Problem now) => before.Damage == now.Damage

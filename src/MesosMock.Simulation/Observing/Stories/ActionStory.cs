@@ -133,8 +133,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>How many tasks the failure has ended or made unreachable.</summary>
     public int TasksHit { get; init; }
 
-    /// <summary>The time from the failure to the recovery; of many failures, the longest. Null
-    /// without a recovery.</summary>
+    /// <summary>The time from the failure until the work that it has hit ran again, or else until
+    /// the recovery; of many failures, the longest. Null for neither.</summary>
     public TimeSpan? TimeToRecover { get; init; }
 
     /// <summary>The rest of the failure, if the verdict waits for that; else null.</summary>

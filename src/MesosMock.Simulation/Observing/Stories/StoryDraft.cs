@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The story of one action while it is recorded.</summary>
@@ -35,7 +33,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private SeenWork? _work;
     private bool _hasGrown;
     private int? _jobsBefore;
-    private int _tasksHit;
     private bool _needsMessageChange = head.NeedsMessageChange;
     private bool _hasRepeatedJobs;
     private Finding? _worst;
@@ -125,10 +122,21 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>Says once that failures have come too fast to be listed.</summary>
-    public void OnUnlistedFailure(int tasks)
+    /// <summary>The framework has been told that the action has failed a task.</summary>
+    public void OnHit(ClusterTask task)
     {
-        _tasksHit += tasks;
+        End.Work.OnHit(task);
+
+        // The master rescinds the earlier offers of an agent when that gets a window.
+        if (cause.Scheduled is not [] && task.LaunchedAt > head.Time)
+        {
+            Add(simulator.Now, StepText.OfIgnoredWindow(task), isCaused: false);
+        }
+    }
+
+    /// <summary>Says once that failures have come too fast to be listed.</summary>
+    public void OnUnlistedFailure()
+    {
         if (!_hasUnlistedFailures)
         {
             _hasUnlistedFailures = true;
@@ -188,24 +196,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
     public void AwaitUpdateOf(string task) => TryChange(task, state: null);
-
-    /// <summary>Like <see cref="TryChange"/>, for an update that the action has caused.</summary>
-    public bool TryHit(string task, in JournalEntry update)
-    {
-        var before = EnumNames<TaskState>.Find(_states.GetValueOrDefault(task));
-        if (!TryChange(task, update.State))
-        {
-            return false;
-        }
-
-        cause.HasReachedTask = true;
-        if (update.TaskState?.IsFailure() is true && before?.IsFailure() is not true)
-        {
-            _tasksHit++;
-        }
-
-        return true;
-    }
 
     /// <summary>Remembers the state of a task; false if the state is unchanged.</summary>
     public bool TryChange(string task, string? state)
@@ -362,7 +352,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             JobsBefore = _jobsBefore.GetValueOrDefault(),
             HasRepeatedJobs = _hasRepeatedJobs,
             NeedsMessageChange = _needsMessageChange,
-            TasksHit = _tasksHit,
+            TasksHit = End.Work.Tasks,
             TimeToRecover = cause.HasHitNothing ? null : End.TimeToRecover,
             Awaits = line.Awaits,
         };

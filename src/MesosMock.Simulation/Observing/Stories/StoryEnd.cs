@@ -60,6 +60,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     public FailureCount Failures { get; } = new();
 
+    public HitWork Work { get; } = new();
+
     /// <summary>When the failure happened that the last line is about; null for the story's start.
     /// </summary>
     public Instant? FailedAt { get; private set; }
@@ -84,7 +86,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
-        : (_firstRecovery ?? _recovery)?.At - (FailedAt ?? start);
+        : (Work.BackAt ?? (_firstRecovery ?? _recovery)?.At) - (FailedAt ?? start);
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 

@@ -42,29 +42,6 @@ internal static class StoryEntries
         return StepText.Of(entry, arrives: !isSilent);
     }
 
-    /// <summary>The step that says that a task which a maintenance has ended was launched after the
-    /// window had been announced; null for other entries.</summary>
-    public static StepText? FindIgnoredWindow(
-        in JournalEntry entry, StoryDraft story, Simulator simulator)
-    {
-        if (story.Cause.Scheduled is []
-            || entry is not { Task: { } id, Framework: { } name, TaskState: { } state }
-            || !state.IsFailure())
-        {
-            return null;
-        }
-
-        // The master rescinds the earlier offers of an agent when it gets a window.
-        var task = simulator.FrameworkTable.Known.Where(known => known.Info.Name == name)
-            .Select(known => Find(known, new TaskId(id)))
-            .FirstOrDefault(found => found is not null);
-        return task?.LaunchedAt > story.Head.Time ? StepText.OfIgnoredWindow(name, id) : null;
-
-        static ClusterTask? Find(Framework framework, TaskId id) => framework.Tasks.Find(id)
-            ?? framework.UnreachableTasks.Find(id)
-            ?? framework.CompletedTasks.LastOrDefault(ended => ended.Id == id);
-    }
-
     private static bool HasSilentStream(string? frameworkName, Simulator simulator)
     {
         var shapes = simulator.Faults.Shapes;

@@ -16,6 +16,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private readonly KeptStories _stories = new();
     private readonly List<ClusterTask> _launches = [];
     private readonly FailureRate _rate = new();
+    private readonly LateHarm _lateHarm = new(judges);
 
     // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
@@ -31,10 +32,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private bool _hasChanged;
     private Instant _changedAt;
     private TimeSpan _polledAt;
-
-    // The story that was recorded most recently, and when its recording stopped.
-    private StoryDraft? _lastFollowed;
-    private TimeSpan _lastFollowedUntil;
 
     public IReadOnlyList<StoryDraft> Drafts => _stories.All;
 
@@ -293,6 +290,14 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
+    public void OnRunning(ClusterTask task)
+    {
+        foreach (var story in _stories.Undecided)
+        {
+            story.End.Work.OnRunning(task, simulator.Now);
+        }
+    }
+
     /// <param name="finding">A finding that is new, or has happened again.</param>
     /// <param name="entry">The newest entry of the finding's evidence; 0 for none.</param>
     public void OnFinding(Finding finding, long entry)
@@ -321,11 +326,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
-        // Reopen the last story if its jobs come to harm soon after they seemed to recover.
-        if (!NeedsTurns && _hasChanged && _lastFollowed is not null && HasLateHarm(_lastFollowed))
+        if (!NeedsTurns && _hasChanged && _lateHarm.FindStory(Now) is { } harmed)
         {
             judges.OnEffect(wasIdle: true);
-            Follow(_lastFollowed);
+            Follow(harmed);
         }
 
         if (NeedsTurns)
@@ -404,9 +408,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         foreach (var task in hit.Tasks)
         {
             story.End.Failures.Add(task.Framework.Info.Name, task.Id.Value, simulator.Now);
+            story.End.Work.OnHit(task);
         }
 
-        story.OnUnlistedFailure(hit.Tasks.Count);
+        story.OnUnlistedFailure();
         GiveMoreTime(story);
         NoteChange(simulator.Now);
     }
@@ -421,22 +426,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         Follow(story);
-    }
-
-    private bool HasLateHarm(StoryDraft story)
-    {
-        if (Now - _lastFollowedUntil >= Steadiness.RecoveryTimeout)
-        {
-            return false;
-        }
-
-        var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
-        return judges.All.Any(judge => HasGivenUp(judge) || HasRepeatedJob(judge));
-
-        static bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone;
-
-        bool HasRepeatedJob(Judge judge) => story.End.Judgement.HasRecovered
-            && Verdicts.RankOf(judge.Jobs.JudgeRepeats()) > Verdicts.RankOf(known);
     }
 
     private void Begin(ParsedAction action, ActionResult result)
@@ -483,15 +472,19 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private void StopFollowing(StoryDraft story)
     {
         _stories.StopFollowing(story);
-        _lastFollowed = story;
-        _lastFollowedUntil = Now;
+        _lateHarm.OnStoryOver(story, Now);
     }
 
     private void AddCausedStep(in JournalEntry entry, StepText text, StoryDraft story)
     {
-        if (entry is { Kind: JournalKind.Event, Task: { } task } && !story.TryHit(task, entry))
+        if (entry is { Kind: JournalKind.Event, Task: { } id })
         {
-            return;
+            if (!story.TryChange(id, entry.State))
+            {
+                return;
+            }
+
+            story.Cause.HasReachedTask = true;
         }
 
         GiveMoreTime(story);
@@ -506,9 +499,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         story.Add(entry.Time, text, isCaused: true);
-        if (StoryEntries.FindIgnoredWindow(entry, story, simulator) is { } ignored)
+        if (Told.FindFailedTask(entry) is { } task)
         {
-            story.Add(entry.Time, ignored, isCaused: false);
+            story.OnHit(task);
         }
     }
 

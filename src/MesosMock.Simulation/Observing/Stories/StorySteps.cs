@@ -205,8 +205,8 @@ internal sealed partial record StepText(
         $"{task.Framework.Info.Name} launched",
         $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
 
-    public static StepText OfIgnoredWindow(string framework, string task) =>
-        OfCall($"{framework} had launched", task) with
+    public static StepText OfIgnoredWindow(ClusterTask task) =>
+        OfCall($"{task.Framework.Info.Name} had launched", task.Id.Value) with
         {
             After = "on an offer that announced the window",
             PluralAfter = "on offers that announced the window",

@@ -95,6 +95,13 @@ internal sealed class ToldFailures(Simulator simulator)
         }
     }
 
+    /// <returns>Null unless the entry tells a framework that a known task has failed.</returns>
+    public ClusterTask? FindFailedTask(in JournalEntry entry) =>
+        entry is { Kind: JournalKind.Event, Task: { } id, TaskState: { } state }
+        && state.IsFailure()
+            ? FindTask(entry.Framework, new(id), state)
+            : null;
+
     private static int CountShared(TaskState[] states, TaskState[] others) =>
         states.CountBy(state => state).Sum(one => Math.Min(one.Value, others.Count(one.Key)));
 
