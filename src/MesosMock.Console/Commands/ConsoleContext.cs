@@ -172,10 +172,11 @@ internal sealed class ConsoleContext(TimeProvider time)
     }
 
     /// <summary>Asks the cluster now and then whether the last action can still be undone, since
-    /// a failure may end by itself.</summary>
+    /// a failure may end by itself. A later failure of the same agents does not bring the offer
+    /// back.</summary>
     public void CheckUndo()
     {
-        if (_lastDoneAction is not { Undo.Length: > 0 } last
+        if (_lastDoneAction is not { Undo.Length: > 0 } last || _isUndoRefused
             || time.GetElapsedTime(_undoCheckedAt) < UndoCheckInterval)
         {
             return;
@@ -188,7 +189,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             if (ReferenceEquals(last, _lastDoneAction))
             {
-                _isUndoRefused = reasons is [not null];
+                _isUndoRefused |= reasons is [not null];
             }
         }
     }

@@ -22,7 +22,7 @@ internal static class HealthJson
         json.WriteNumberOrNull("time_left", SecondsOf(health.TimeLeft));
         json.WriteNumberOrNull("recovered_in", SecondsOf(health.RecoveredIn));
         json.WriteStrings("copies", health.Copies.Select(copy => copy.Task.Value));
-        JobsJson.Write(health.Jobs, json);
+        json.WriteString("jobs"u8, health.Jobs is { } jobs ? JobsText.Of(jobs) : null);
     }
 
     private static double? SecondsOf(TimeSpan? span) =>

@@ -215,10 +215,14 @@ function healthRow() {
   const name = element("b");
   const badge = element("span");
   const text = element("span");
-  return [element("li", "", badge, name, text), line => {
+  const jobs = element("span", "hint");
+  return [element("li", "", badge, name, text, jobs), line => {
     setBadge(badge, toneOf(line.state), line.state);
     setText(name, line.name);
     setText(text, shorten(line.text));
+
+    // The jobs of a single framework have their own panel.
+    setText(jobs, latest.health.length > 1 ? line.jobs : "");
   }];
 }
 

@@ -192,9 +192,10 @@ internal sealed class TrendChart
         }
 
         var most = _columns.Max(sample => sample?.Failed ?? 0);
-        if (most > 0)
+        var failed = $" {most:N0} failed";
+        if (most > 0 && line.Span.Length + " ▆".Length + failed.Length <= _area.Width)
         {
-            line.Add(Tone.Failed, " ▆").Add(Tone.Dim, $" {most:N0} failed");
+            line.Add(Tone.Failed, " ▆").Add(Tone.Dim, failed);
         }
 
         return line.Finish();
@@ -292,8 +293,9 @@ internal sealed class TrendChart
     private void DrawAxis()
     {
         Put(_scaleWidth - 1, AxisRow, Tone.Dim, $"└{new string('─', _columns.Length)}");
+        var distance = Math.Min(LabelDistanceMin, _columns.Length / 3);
         var step = LabelSeconds.FirstOrDefault(
-            one => one % _columnSeconds == 0 && one / _columnSeconds >= LabelDistanceMin,
+            one => one % _columnSeconds == 0 && one / _columnSeconds >= distance,
             LabelSeconds[^1]);
         for (var age = step; age / _columnSeconds < _columns.Length; age += step)
         {

@@ -105,8 +105,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
             // A restart of the framework that no action has caused is no failure to recover from.
             var isFailure = judge != _own || (_isOwnDisturbed && problem.Damage != Damage.Dead);
-            var isHarm = !problem.EndsByItself || Failures != _failuresWhenSteady;
-            _trouble.Add(problem, isFailure && isHarm, changedAt);
+            _trouble.Add(problem, isHarm: isFailure && !problem.EndsByItself, changedAt);
             _trouble.BlamedSince = judge.Doubt is null ? _trouble.BlamedSince ?? RealNow : null;
         }
         else
@@ -186,7 +185,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     private void NoteRecovery(Instant changedAt)
     {
-        if (_trouble is not { IsHarm: true } ended)
+        // In a large cluster, a task may be lost and replaced between two polls.
+        if (_trouble is not { } ended || !(ended.IsHarm || Failures != _failuresWhenSteady))
         {
             return;
         }
