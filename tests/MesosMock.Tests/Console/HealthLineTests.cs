@@ -1,5 +1,7 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Server;
 
 namespace MesosMock.Tests.Console;
 
@@ -83,6 +85,46 @@ public sealed class HealthLineTests
         Assert.Contains("✖ flawed  6/3 services  has a new id, and left its tasks behind", screen);
         Assert.Equal(6, Regex.Count(screen, @"2 work-\d\.\d+ +twice"));
         Assert.DoesNotContain("✓ flawed", screen);
+    }
+
+    [Fact]
+    public void A_large_framework_has_a_line_at_each_moment_after_it_has_killed_a_healthy_task()
+    {
+        var cluster = new BoardCluster(20, tasksEach: 100);
+        cluster.Mesos.Apply(new Command.Act("agents restart agent(S0)"));
+        cluster.Framework.Kill("web-1.0");
+        cluster.Mesos.Advance(2);
+        var offer = cluster.Framework.Offers.Last();
+        var task = TestFramework.TaskOf(offer, "web-1.0", "cpus:0.02;mem:8");
+        cluster.Framework.Accept(offer, TestFramework.LaunchOf(task));
+
+        for (var step = 0; step < 400; step++)
+        {
+            cluster.Mesos.Advance(0.1);
+            Assert.Single(cluster.View.Health);
+        }
+
+        var story = Assert.Single(cluster.View.Stories);
+        Assert.Equal(ProblemKind.HealthyTaskKilled, story.Judgement?.Problem?.Kind);
+    }
+
+    [Fact]
+    public async Task The_control_API_has_the_facts_and_the_words_of_the_line()
+    {
+        var console = new BoardConsole(new(3));
+        console.Cluster.Mesos.Act("tasks force task(web-0.0) FAILED");
+        var screen = console.Wait(5).Screen;
+        using var endpoints = new EndpointHarness(console.Cluster.Mesos);
+
+        var (_, state) = await endpoints.AskAsync("/mesosmock/v1/state?only=health");
+
+        var health = JsonDocument.Parse(state).RootElement.GetProperty("health");
+        var line = Assert.Single(health.EnumerateArray());
+        string[] members = ["name", "state", "running", "expected"];
+        Assert.Equal(
+            "shop recovering 5 6", string.Join(' ', members.Select(line.GetProperty)));
+        Assert.StartsWith("5/6 services, web-0.0 missing for 5 s", $"{line.GetProperty("text")}");
+        Assert.Contains("◐ shop  5/6 services  web-0.0 missing for 5 s", screen);
     }
 
     [Fact]

@@ -22,21 +22,18 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private bool _isOwnDisturbed;
     private (long Launches, int Tasks, string? Stream) _polledFor;
 
+    private (Poll? Poll, TaskCopy[] Tasks) _copies = (null, []);
     private Trouble? _trouble;
     private long _failuresWhenSteady;
     private (TimeSpan Took, TimeSpan RealAt)? _recovery;
 
     /// <summary>The newest record of the framework, under its newest id.</summary>
-    public Framework Framework
-    {
-        get => field = simulator.FrameworkTable.Known.Find(field.Id) ?? field;
-        set;
-    } = first;
+    public Framework Framework { get; set; } = first;
 
     /// <inheritdoc cref="FrameworkHealth.Failures"/>
     public long Failures { get; set; }
 
-    public bool IsUnjudged => (_failed ?? _ofStories?.Judge ?? _own) is null;
+    public bool IsUnjudged => ChooseJudge() is null;
 
     /// <summary>Whether the master has removed the framework, and no story is about it.</summary>
     public bool IsOver => Framework.UnregisteredAt is not null && _ofStories is null;
@@ -121,7 +118,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var judge = ChooseJudge()!; // HealthLines has polled a line without a judge
         var problem = ProblemOf(judge);
         var isGone = problem is null ? !Framework.IsConnected : IsOwnWill(judge, problem);
-        var copies = TaskCopies.List(judge, Framework);
+        var copies = FindCopies(judge);
         var (running, expected) = CountServices(judge, problem);
         var health = new FrameworkHealth(Framework.Id, Framework.Info.Name, HealthState.Steady)
         {
@@ -157,6 +154,17 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     /// <summary>Like a story, the line does not wait for the calm time.</summary>
     private static Problem? WithoutCalm(Problem? problem) =>
         problem is { Kind: ProblemKind.RecentChange } ? null : problem;
+
+    /// <summary>A reader comes more often than the judge of many tasks is polled.</summary>
+    private TaskCopy[] FindCopies(Judge judge)
+    {
+        if (!ReferenceEquals(_copies.Poll, judge.History.Last))
+        {
+            _copies = (judge.History.Last, TaskCopies.List(judge, Framework));
+        }
+
+        return _copies.Tasks;
+    }
 
     /// <summary>An open story also counts harm that is over, such as a killed healthy task.
     /// </summary>
@@ -207,7 +215,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     {
         // A poll of 200,000 tasks stops the cluster for most of a second.
         var state = (Framework.Launches, Framework.Tasks.Count, Framework.StreamId);
-        if (!isSmall && state == _polledFor && _own is { } idle && ProblemOf(idle) is null)
+        var isUnchanged = state == _polledFor
+            && _own is { HasStatedHealth: false } idle && ProblemOf(idle) is null;
+        if (!isSmall && isUnchanged)
         {
             return;
         }

@@ -22,7 +22,8 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
     public IReadOnlyList<FrameworkHealth> Read()
     {
         var table = simulator.FrameworkTable;
-        foreach (var framework in table.Known.Concat(table.Unrecovered).Take(LinesMax))
+        var frameworks = table.Unrecovered.Concat(table.Known).Where(one => !one.IsPhantom);
+        foreach (var framework in frameworks.Take(LinesMax))
         {
             Find(framework);
         }
@@ -82,6 +83,8 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
 
         if (_lines.Find(line => line.Framework.Id == framework.Id) is { } own)
         {
+            // A new master has its own record, and a judge may still have the old one.
+            own.Framework = simulator.FrameworkTable.Known.Find(framework.Id) ?? own.Framework;
             return own;
         }
 

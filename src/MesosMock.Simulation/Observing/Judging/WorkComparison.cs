@@ -308,7 +308,7 @@ internal sealed class WorkComparison
         return copies.Count > 1 ? copies : [];
     }
 
-    private IReadOnlyList<string>[] FindAllCopies(TaskSurvey tasks, WorkCensus? census)
+    private List<IReadOnlyList<string>> FindAllCopies(TaskSurvey tasks, WorkCensus? census)
     {
         var ofReplicas = tasks.Services
             .Where(task => task is { State: TaskState.Running, Kill: null })
@@ -317,9 +317,17 @@ internal sealed class WorkComparison
         // Most groups are found in more than one way.
         var groups = (census?.ListRunning() ?? []).Concat(ofReplicas).Append(Copies);
         HashSet<string> seen = [];
-        return [.. groups.Select(ids => ids.ToArray()).Where(ids => ids.Length > 1 && IsNew(ids))];
+        List<IReadOnlyList<string>> distinct = [];
+        foreach (var ids in groups.Select(group => group.ToArray()))
+        {
+            if (ids.Length > 1 && !seen.Overlaps(ids))
+            {
+                seen.UnionWith(ids);
+                distinct.Add(ids);
+            }
+        }
 
-        bool IsNew(string[] ids) => ids.Count(seen.Add) == ids.Length;
+        return distinct;
     }
 
     private bool AreDistinct(List<ClusterTask> services) =>

@@ -6,11 +6,13 @@ namespace MesosMock.Simulation.Stories;
 /// cannot tell that: it also sees the failures of a ratio, and of overlapping stories.</summary>
 internal sealed class HitWork
 {
-    // Of more pieces of work, only the number of tasks is kept.
-    private const int OpenMax = 20_000;
+    // Further tasks are only counted.
+    private const int TasksMax = 20_000;
 
-    // The id of the last task that was hit, for each piece of work that does not run.
-    private readonly Dictionary<(FrameworkId Framework, int Replica), TaskId> _open = [];
+    private readonly HashSet<(TaskId Id, Instant LaunchedAt)> _hit = [];
+
+    // The pieces of work that do not run.
+    private readonly HashSet<(FrameworkId Framework, int Replica)> _open = [];
 
     public int Tasks { get; private set; }
 
@@ -21,17 +23,15 @@ internal sealed class HitWork
     /// <summary>An unreachable task that is then gone counts once.</summary>
     public void OnHit(ClusterTask task)
     {
-        var work = (task.Framework.Id, task.Replica);
-        if (_open.TryGetValue(work, out var earlier) && earlier == task.Id)
+        if (_hit.Count == TasksMax)
         {
-            return;
+            Tasks++;
         }
-
-        Tasks++;
-        BackAt = null;
-        if (_open.Count < OpenMax)
+        else if (_hit.Add((task.Id, task.LaunchedAt)))
         {
-            _open[work] = task.Id;
+            Tasks++;
+            BackAt = null;
+            _open.Add((task.Framework.Id, task.Replica));
         }
     }
 
