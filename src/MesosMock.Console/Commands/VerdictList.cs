@@ -24,36 +24,35 @@ internal sealed class VerdictList
 
     public void Update(ClusterView view, IReadOnlyList<CheckRun> runs)
     {
+        var entries = StoryEntry.ListAll(view, runs);
         var present = view.Stories.Select(story => story.Id).ToHashSet();
-        foreach (var entry in _current.Where(IsUnopened))
+        present.UnionWith(entries.Select(entry => entry.Id));
+        var gone = _current.Where(entry => MayOutliveCluster(entry) && !present.Contains(entry.Id));
+        if (_view is { } before)
         {
-            if (entry is { Story: { } story, Run: not { IsOfCommand: true } }
-                && !present.Contains(story.Id) && _view is { } before)
-            {
-                _earlier.Add(entry.WithSteps(before));
-            }
+            _earlier.AddRange(gone.Where(IsUnopened).Select(entry => entry.WithSteps(before)));
         }
 
-        var isReplayed = runs.Any(
-            run => run is { Entry.IsReplay: true, State: CheckState.Pass or CheckState.Fail });
+        // A replay that has failed before its first action says nothing about the failure.
+        var isReplayed = entries.Any(entry => entry.Run is { Entry.IsReplay: true }
+            && entry is { State: CheckState.Pass } or { State: CheckState.Fail, Story: not null });
         var replayed = isReplayed ? view.Scheduler?.Played?.Repeats ?? [] : [];
-        _earlier.RemoveAll(entry => replayed.Contains(entry.Story?.Id));
+        _earlier.RemoveAll(entry => replayed.Contains(entry.Id));
         _earlier = [.. _earlier.TakeLast(EarlierMax)];
-        var kept = _earlier.Select(entry => entry.Story?.Id).OfType<StoryId>();
-        _opened.IntersectWith(present.Concat(kept));
+        _opened.IntersectWith(present.Concat(_earlier.Select(entry => entry.Id)));
         _view = view;
-        _current = StoryEntry.ListAll(view, runs);
+        _current = entries;
         All = [.. _earlier, .. _current];
     }
 
     public bool IsUnopened(StoryEntry entry) =>
-        entry is { State: CheckState.Fail, Story: { } story } && !_opened.Contains(story.Id);
+        entry.State == CheckState.Fail && !_opened.Contains(entry.Id);
 
     public void MarkOpened(StoryEntry entry)
     {
-        if (entry is { State: CheckState.Fail, Story: { } story })
+        if (entry.State == CheckState.Fail)
         {
-            _opened.Add(story.Id);
+            _opened.Add(entry.Id);
         }
     }
 
@@ -84,4 +83,9 @@ internal sealed class VerdictList
 
         return line.Finish();
     }
+
+    /// <summary>The next cluster plays a test of <c>--console</c> again, and also a replay that has
+    /// not come to its failure.</summary>
+    private static bool MayOutliveCluster(StoryEntry entry) =>
+        entry is not ({ Run.IsOfCommand: true } or { Run.Entry.IsReplay: true, Story: null });
 }

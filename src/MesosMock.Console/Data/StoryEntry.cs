@@ -6,6 +6,10 @@ namespace MesosMock.Console.Data;
 /// <param name="Run">The check or the replay; null for a story of its own.</param>
 internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
 {
+    /// <summary>Stays the same in each snapshot. A check without a story has the negative of its
+    /// number, and the cluster's start.</summary>
+    public StoryId Id { get; private init; } = Story?.Id ?? new(Sequence: 0, Time: default);
+
     /// <summary>For a check, its stories as one.</summary>
     public ActionStory? Told { get; private init; } = Story;
 
@@ -32,10 +36,12 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
         var own = view.StoriesByLastAction
             .Where(story => !runs.Any(run => run.Owns(story.Sequence)))
             .Select(story => new StoryEntry(story, Run: null));
-        var ofChecks = runs.Select(run => new StoryEntry(FindFailure(run), run));
+        var ofChecks = runs.Select(EntryOf);
         return [.. own.Concat(ofChecks).OrderBy(entry => entry.Rank)];
 
-        ActionStory? FindFailure(CheckRun run) => CheckStory.FindFailure(run, view.Stories);
+        StoryEntry EntryOf(CheckRun run) => CheckStory.FindFailure(run, view.Stories) is { } story
+            ? new(story, run)
+            : new(Story: null, run) { Id = new(-run.Number, view.StartedAt) };
     }
 
     /// <summary>The same with the steps of all its stories, which takes long to work out.</summary>

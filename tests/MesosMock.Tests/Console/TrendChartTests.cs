@@ -21,6 +21,18 @@ public sealed class TrendChartTests
     }
 
     [Fact]
+    public void A_console_that_comes_amid_an_outage_draws_it()
+    {
+        var cluster = new BoardCluster(240, racks: 6);
+        cluster.Mesos.Apply(new Command.Act("agents kill agent(rack=r2)"));
+        cluster.Mesos.Advance(5);
+
+        var screen = Watch(new BoardConsole(cluster, 120, 35), 10).Screen;
+
+        Assert.Matches("(?s)480┤ +╌+ .*400┤ +━+ ", screen);
+    }
+
+    [Fact]
     public void The_chart_follows_the_framework_under_the_cursor()
     {
         var console = new BoardConsole(new(3), 120, 35);
@@ -78,8 +90,8 @@ public sealed class TrendChartTests
         };
         var trend = new Trend(steady, firstSecond: 0);
 
-        trend.Add(steady with { Running = 4 }, second: 7);
-        trend.Add(steady, second: 7);
+        trend.Add(steady with { Running = 4, Failures = 1 }, second: 7);
+        trend.Add(steady with { Failures = 1 }, second: 7);
         trend.Add(steady, second: 20);
         Assert.Equal(4, trend.Read(from: 0, count: 10)?.Running);
 

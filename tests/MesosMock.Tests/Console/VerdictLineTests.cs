@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
@@ -26,7 +27,9 @@ public sealed class VerdictLineTests
     [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
     [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0 (more in W)")]
     [InlineData(Bug.None, "agents kill all", 30, "◐ unclear: no agent is alive and active")]
-    [InlineData(Bug.None, "master failover", 2, "◐ open: the next master does not lead yet")]
+    [InlineData(
+        Bug.None, "master failover", 2,
+        "◐ open: the next master does not lead yet; fault 1 ends in 0:06")]
     [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running (more in W)")]
     public void The_screen_and_the_results_have_the_same_word_and_reason(
         Bug bug, string action, int seconds, string line)
@@ -38,7 +41,8 @@ public sealed class VerdictLineTests
         results.Update(new(Instant.Epoch, [story], Checks: [], LintView.Off));
 
         var result = Assert.Single(results.All);
-        Assert.Contains(line, console.Wait(0).Screen);
+        var unwrapped = Regex.Replace(console.Wait(0).Screen, @" *│\s+│ *", " ");
+        Assert.Contains(line, unwrapped);
         Assert.Contains($" {result.Word}: {result.Summary}", line);
     }
 

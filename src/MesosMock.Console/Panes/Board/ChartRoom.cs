@@ -14,22 +14,26 @@ internal static class ChartRoom
     {
         var whole = BoardLayout.Of(agents, grouping, room);
         var hasCards = whole.Size == AgentSize.Card;
-        var charts = hasCards
-            ? ListBeside(whole, room).Concat(ListBelow(whole, room))
-            : ListBelow(whole, room).Concat(ListBeside(whole, room));
-        foreach (var chart in charts)
+        var beside = ListBeside(whole, room);
+
+        // Thousands of agents leave no room, which the lowest chart shows at the least cost.
+        var below = ListBelow(whole, room).ToList();
+        if (below is [.., var lowest] && TryArrange(lowest) is null)
+        {
+            below.Clear();
+        }
+
+        var charts = hasCards ? beside.Concat(below) : below.Concat(beside);
+        return charts.Select(TryArrange).FirstOrDefault(layout => layout is not null) ?? whole;
+
+        BoardLayout? TryArrange(Rectangle chart)
         {
             var rest = chart.X > room.X
                 ? room with { Width = room.Width - chart.Width }
                 : room with { Height = room.Height - chart.Height };
             var smaller = BoardLayout.Of(agents, grouping, rest);
-            if (ShowsAsMuch(smaller, whole))
-            {
-                return smaller with { Chart = chart };
-            }
+            return ShowsAsMuch(smaller, whole) ? smaller with { Chart = chart } : null;
         }
-
-        return whole;
     }
 
     /// <summary>The rectangles below the agents, the highest first.</summary>

@@ -94,12 +94,13 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         var x = textStart - 1;
         if (beside is not null && isRoutine)
         {
-            x = DrawText(DrawJobs(picture, beside, x, row) + 1);
+            x = DrawJobs(picture, beside, x, row) + 1;
         }
-        else
+
+        x = DrawText(x);
+        if (beside is not null && !isRoutine)
         {
-            x = DrawText(x);
-            x = beside is null ? x : DrawJobs(picture, beside, x + 1, row);
+            x = DrawJobs(picture, beside, x + 1, row);
         }
 
         if (hasJobsRow && Jobs is { } below)

@@ -135,8 +135,7 @@ internal sealed class TrendChart
         return [.. columns.Select(column => trend.Read((first + column) * seconds, seconds))];
     }
 
-    /// <summary>The scale fits the data, so that a fall of a tenth is plain to see. The first
-    /// launches would pull it to zero, so they do not count.</summary>
+    /// <summary>The scale fits the data, so that a fall of a tenth is plain to see.</summary>
     private static (long Low, long High) FindRange(TrendSample?[] columns, bool isOfJobs)
     {
         var samples = columns.OfType<TrendSample>().ToList();
@@ -146,18 +145,8 @@ internal sealed class TrendChart
         }
 
         var high = samples.Select(one => Math.Max(one.Running, one.Expected)).Append(1).Max();
-        var started = samples.Skip(CountGrowing(samples));
-        var lows = started.Select(one => Math.Min(one.Running, one.Expected));
+        var lows = samples.Select(one => Math.Min(one.Running, one.Expected));
         return (lows.Append(high - 1).Min(), high);
-    }
-
-    /// <summary>How many samples pass until the framework first has its services, or a failure.
-    /// </summary>
-    private static int CountGrowing(List<TrendSample> samples)
-    {
-        var usual = samples is [.., var last] ? last.Expected : 0;
-        return samples.TakeWhile(one => one.Failed == 0 && one.Running < usual
-            && one.State != HealthState.Failing).Count();
     }
 
     private static ToneText TextOf((Tone Tone, char Sign)[] row)
@@ -227,7 +216,7 @@ internal sealed class TrendChart
         int? before = null;
         foreach (var (column, sample) in _columns.Index())
         {
-            if (sample is null || sample.Running < _low)
+            if (sample is null)
             {
                 continue;
             }

@@ -89,8 +89,14 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
     /// <summary>The most seconds that are kept.</summary>
     public const int SecondsMax = 600;
 
+    // The first launches would pull the scale to zero, so the history begins after those of this
+    // many seconds.
+    private const int StartSecondsMax = 30;
+
+    private readonly long _seenSince = firstSecond;
     private readonly TrendSample[] _samples = new TrendSample[SecondsMax];
     private FrameworkHealth _newest = first;
+    private long _firstSecond = firstSecond;
 
     public FrameworkId Id => _newest.Id;
 
@@ -100,7 +106,7 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
     public long Last { get; private set; } = firstSecond - 1;
 
     /// <summary>How many seconds are kept.</summary>
-    public int Length => (int)Math.Min(SecondsMax, Last - firstSecond + 1);
+    public int Length => (int)Math.Min(SecondsMax, Last - _firstSecond + 1);
 
     /// <summary>Whether the framework has only jobs, so that it expects no number of tasks.
     /// </summary>
@@ -117,7 +123,10 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
 
         var sample = TrendSample.Of(health, _newest);
         ref var kept = ref _samples[second % SecondsMax];
-        kept = second > Last ? sample : kept.Merge(sample);
+        var isStarting = second - _seenSince <= StartSecondsMax && health.Failures == 0
+            && health.Running > _newest.Running && health.Running <= health.Expected;
+        kept = second > Last || isStarting ? sample : kept.Merge(sample);
+        _firstSecond = isStarting ? second : _firstSecond;
         Last = second;
         _newest = health;
     }
