@@ -8,6 +8,9 @@ internal abstract class AcknowledgementRule : FrameworkRule
     private static readonly TimeSpan WarningAfter = Seconds(10);
     private static readonly TimeSpan ErrorAfter = Seconds(30);
 
+    // A younger status is on its way, and would make a story's countdown jump.
+    private static readonly TimeSpan UsualDelay = Seconds(1);
+
     // One status for each task or operation: its agent sends no other status until this one is
     // acknowledged.
     private readonly Dictionary<string, PendingStatus> _pending = [];
@@ -16,8 +19,11 @@ internal abstract class AcknowledgementRule : FrameworkRule
     /// on the new stream.</summary>
     public override void OnSubscribed(SeenStream stream) => _pending.Clear();
 
-    public override TimeSpan? FindTimeToError(SeenStream stream) =>
-        ErrorAfter - _pending.Values.Max(status => (TimeSpan?)Framework.Since(status.At));
+    public override TimeSpan? FindTimeToError(SeenStream stream)
+    {
+        var oldest = _pending.Values.Max(status => (TimeSpan?)Framework.Since(status.At));
+        return oldest >= UsualDelay ? ErrorAfter - oldest : null;
+    }
 
     public override void OnTick(SeenStream stream)
     {
