@@ -28,6 +28,37 @@ public sealed class TrueSentenceTests
         Assert.Equal(isInTimeline, timeline.Contains(step));
     }
 
+    [Fact]
+    public void A_story_says_what_had_been_missing_before_its_action()
+    {
+        const string Note = "1 task had been missing before this action";
+        var cluster = new BoardCluster(3);
+
+        cluster.Mesos.Act("tasks force task(web-0.0) FAILED");
+        cluster.Mesos.Advance(10);
+        cluster.Mesos.Act("tasks force task(web-1.0) FAILED");
+        cluster.Mesos.Advance(10);
+
+        Assert.Equal(
+            [false, true],
+            cluster.View.Stories.Select(story => story.Steps.Any(step => step.Text == Note)));
+    }
+
+    [Fact]
+    public void A_story_leaves_out_the_launches_of_a_framework_that_it_has_not_hit()
+    {
+        var cluster = new BoardCluster(3);
+        cluster.Mesos.Act("tasks force task(web-0.0) FAILED");
+        var other = cluster.Mesos.Subscribe("etl");
+        cluster.Mesos.Advance(2);
+
+        other.Launch(other.Offers.Last(), "load-1", "cpus:0.02;mem:8");
+        cluster.Mesos.Advance(5);
+
+        Assert.Contains(other.Updates, update => update.TaskId.Value == "load-1");
+        Assert.DoesNotContain(cluster.View.Stories[0].Steps, step => step.Text.Contains("load-1"));
+    }
+
     [Theory]
     [MemberData(nameof(FaultActions))]
     public void The_title_of_a_fault_counts_only_the_targets_that_its_mode_takes(string action)

@@ -220,7 +220,7 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
             done.Add($"ratios stay as set: {ratios} (ratio reset)");
         }
 
-        var effect = done.Count > 0 ? string.Join("; ", done) : "nothing was wrong";
+        var effect = done.Count > 0 ? string.Join("; ", done) : "nothing to heal";
         return ActionOutcome.Done(effect) with { Touched = touched };
     }
 

@@ -98,6 +98,9 @@ internal sealed class Judge
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
 
+    /// <summary>How many more services the baseline has.</summary>
+    public int Lack => Math.Max(0, (Steady?.Replicas ?? 0) - Running - _tasks.Starting);
+
     /// <summary>Why the framework is not to blame for its problem; null if it is, or has no
     /// problem.</summary>
     public Doubt? Doubt { get; private set; }

@@ -14,6 +14,8 @@ internal sealed class HitWork
     // The pieces of work that do not run.
     private readonly HashSet<(FrameworkId Framework, int Replica)> _open = [];
 
+    private readonly HashSet<string> _frameworks = [];
+
     public int Tasks { get; private set; }
 
     /// <summary>When the last piece of work ran again; null while one does not, and without a hit.
@@ -31,9 +33,14 @@ internal sealed class HitWork
         {
             Tasks++;
             BackAt = null;
+            _frameworks.Add(task.Framework.Info.Name);
             _open.Add((task.Framework.Id, task.Replica));
         }
     }
+
+    /// <summary>Whether the failure has hit only the tasks of other frameworks.</summary>
+    public bool HasSpared(Framework framework) =>
+        Tasks > 0 && !_frameworks.Contains(framework.Info.Name);
 
     public void OnRunning(ClusterTask task, Instant now)
     {

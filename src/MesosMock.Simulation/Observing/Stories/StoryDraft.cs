@@ -59,6 +59,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// events become its steps.</summary>
     public bool IsFollowed { get; private set; }
 
+    /// <summary>How many services were missing before the action.</summary>
+    public int LackBefore { get; set; }
+
     /// <summary>The real time of the action's newest effect.</summary>
     public TimeSpan LastEffect { get; private set; }
 
@@ -380,6 +383,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             var clipped = StorySteps.ClipOutput($"probe: {text}");
             yield return new(after, StoryStepKind.Output, clipped, IsCaused: false);
+        }
+
+        if (isBad && LackBefore > 0 && problem is { Kind: ProblemKind.WorkMissing })
+        {
+            var text = $"{Counts.Of(LackBefore, "task")} had been missing before this action";
+            yield return new(after, StoryStepKind.Cluster, text, IsCaused: false);
         }
 
         var isLasting = End.Unmended?.Length >= LastingProblem.LengthMin;

@@ -437,6 +437,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Hits.Add(hit);
         }
 
+        story.LackBefore = judges.All.Sum(judge => judge.Lack);
         _stories.Add(story);
         Follow(story);
     }
@@ -526,7 +527,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             {
                 story.End.Failures.OnLaunch(task);
                 var isStep = simulator.Observers.IsService(task) || story.IsContinuedBy(task);
-                if (isStep && !OnlyCounts)
+                if (isStep && !OnlyCounts && !story.End.Work.HasSpared(task.Framework))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
