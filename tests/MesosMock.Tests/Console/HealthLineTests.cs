@@ -128,6 +128,22 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    public void A_copy_does_not_fill_the_place_of_a_missing_service()
+    {
+        var console = new BoardConsole(new(3));
+        var framework = console.Cluster.Framework;
+        console.Cluster.Mesos.Act("tasks force task(web-0.0) FAILED");
+        console.Wait(2);
+
+        var offer = framework.Offers.Last();
+        var copy = TestFramework.TaskOf(offer, "web-1.0-again", "cpus:0.02;mem:8");
+        framework.Accept(offer, TestFramework.LaunchOf(copy with { Name = "web-1.0" }));
+
+        var screen = console.Wait(10).Screen;
+        Assert.Contains("shop  5/6 services  1 missing, and web-1.0 runs twice", screen);
+    }
+
+    [Fact]
     public void An_exit_turns_the_line_red_without_a_story()
     {
         var console = new PlayedConsole();

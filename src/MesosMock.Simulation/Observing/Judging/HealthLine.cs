@@ -120,6 +120,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var isGone = problem is null ? !Framework.IsConnected : IsOwnWill(judge, problem);
         var copies = FindCopies(judge);
         var (running, expected) = CountServices(judge, problem);
+        var distinct = running - copies.Length + copies.DistinctBy(copy => copy.Work).Count();
+        if (problem is { Kind: ProblemKind.WorkTwice } && distinct < expected)
+        {
+            // A copy must not fill the place of a missing service.
+            running = distinct;
+        }
+
         var health = new FrameworkHealth(Framework.Id, Framework.Info.Name, HealthState.Steady)
         {
             Running = running + copies.Count(copy => copy.Framework != judge.Framework.Id),

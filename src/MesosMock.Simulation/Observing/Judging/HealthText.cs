@@ -15,10 +15,15 @@ internal static class HealthText
     }
 
     /// <returns>Empty for a framework without services, and for one that is gone.</returns>
-    public static string CountOf(FrameworkHealth health) =>
-        health is { HasServices: true, State: not HealthState.Gone, Problem: not { IsExit: true } }
-            ? $"{health.Running:N0}/{health.Expected:N0} services"
-            : "";
+    public static string CountOf(FrameworkHealth health) => health switch
+    {
+        { HasServices: false } or { State: HealthState.Gone } or { Problem.IsExit: true } => "",
+
+        // The user's condition need not ask for any number, so 2/2 would claim too much.
+        { IsHealthStated: true } when health.Running == health.Expected =>
+            Counts.Of(health.Running, "service"),
+        _ => $"{health.Running:N0}/{health.Expected:N0} services",
+    };
 
     /// <summary>The problem and its age, or the last recovery; null for neither.</summary>
     public static string? NewsOf(FrameworkHealth health, Instant now)
@@ -29,6 +34,11 @@ internal static class HealthText
         }
 
         var text = Describe(problem, health.Copies);
+        if (problem.Kind == ProblemKind.WorkTwice && health.Running < health.Expected)
+        {
+            text = $"{health.Expected - health.Running:N0} missing, and {text}";
+        }
+
         var isEvent = problem.IsExit || problem.Kind is ProblemKind.Removed or ProblemKind.NewId
             or ProblemKind.HealthyTaskKilled or ProblemKind.JobRepeated;
 
