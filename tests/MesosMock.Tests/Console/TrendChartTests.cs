@@ -17,7 +17,7 @@ public sealed class TrendChartTests
         Assert.Matches(@"480┤ +━+┓╌+ ", screen);
         Assert.Matches(@"400┤ +┗━+ ", screen);
         Assert.Matches(@"✖│ +▆ +", screen);
-        Assert.Matches(@"└─+.*-0:45─+-0:30─+▼─+-0:15─+ ", screen);
+        Assert.Matches(@"└─+.* -0:45 ─+ -0:30 ─*▼─* -0:15 ─+ ", screen);
     }
 
     [Fact]

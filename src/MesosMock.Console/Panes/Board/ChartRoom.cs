@@ -6,6 +6,8 @@ namespace MesosMock.Console.Panes;
 /// size, so like their places it depends on no task and no failure.</summary>
 internal static class ChartRoom
 {
+    private const int GoodChartHeight = 10;
+
     // A card of this size names four tasks, with their ages.
     private static readonly Size GoodCard = new(40, 9);
 
@@ -23,7 +25,9 @@ internal static class ChartRoom
             below.Clear();
         }
 
-        var charts = hasCards ? beside.Concat(below) : below.Concat(beside);
+        // Time needs width, but a low chart below the cards would cost them rows for little.
+        var wide = below.Where(chart => !hasCards || chart.Height >= GoodChartHeight).ToList();
+        var charts = wide.Concat(beside).Concat(below.Except(wide));
         return charts.Select(TryArrange).FirstOrDefault(layout => layout is not null) ?? whole;
 
         BoardLayout? TryArrange(Rectangle chart)

@@ -180,9 +180,9 @@ internal sealed class TrendChart
             line.Add(Tone.Running, " ━").Add(Tone.Dim, " running ╌ expected");
         }
 
-        var most = _columns.Max(sample => sample?.Failed ?? 0);
-        var failed = $" {most:N0} failed";
-        if (most > 0 && line.Span.Length + " ▆".Length + failed.Length <= _area.Width)
+        var total = _columns.Sum(sample => sample?.Failed ?? 0);
+        var failed = $" {total:N0} failed";
+        if (total > 0 && line.Span.Length + " ▆".Length + failed.Length <= _area.Width)
         {
             line.Add(Tone.Failed, " ▆").Add(Tone.Dim, failed);
         }
@@ -195,6 +195,12 @@ internal sealed class TrendChart
         for (var y = 1; y <= FailuresRow; y++)
         {
             Put(_scaleWidth - 1, y, Tone.Dim, "│");
+        }
+
+        var expected = _trend.IsOfJobs ? null : _columns[^1]?.Expected;
+        if (expected is { } services && RowOf(services) > 1 && RowOf(services) < PlotRows)
+        {
+            Label(RowOf(services), $"{services:N0}");
         }
 
         Label(1, $"{_high:N0}");
@@ -289,7 +295,8 @@ internal sealed class TrendChart
         for (var age = step; age / _columnSeconds < _columns.Length; age += step)
         {
             var x = _area.Width - 1 - (age / _columnSeconds);
-            Put(x, AxisRow, Tone.Dim, $"-{SpanText.Countdown(TimeSpan.FromSeconds(age))}");
+            var label = $" -{SpanText.Countdown(TimeSpan.FromSeconds(age))} ";
+            Put(Math.Max(_scaleWidth, x - 1), AxisRow, Tone.Dim, label);
         }
     }
 
