@@ -307,7 +307,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private static VerdictLine StateOf(CheckRun run, ClusterView view)
     {
         var failure = CheckStory.FindFailure(run, view.Stories);
-        if (run.IsOver || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
+        var waitsForStep = run is { TimeLeft: null, Note: not null };
+        if (run.IsOver || waitsForStep
+            || failure is not { Outcome: StoryOutcome.Disturbed or StoryOutcome.Failed })
         {
             return CheckText.VerdictOf(run);
         }

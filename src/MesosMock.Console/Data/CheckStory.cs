@@ -24,9 +24,14 @@ internal static class CheckStory
             .GroupBy(step => (step.After, step.Text))
             .Select(PreferCaused);
         var all = own.Length > 1 ? actions.Concat(steps) : steps;
-        return new(failure.Sequence, start, failure.Line, failure.Effect)
+
+        // Each action of a replay may be a failure, and the times count from the first.
+        var isSeries = run.Entry.IsReplay && own.Length > 1;
+        var named = isSeries ? own[0] : failure;
+        var others = isSeries ? $" and {Counts.Of(own.Length - 1, "more action")}" : "";
+        return new(named.Sequence, start, named.Line, named.Effect)
         {
-            Title = failure.Title,
+            Title = named.Title + others,
             Steps = [.. all.OrderBy(step => step.After)],
         };
     }

@@ -13,6 +13,9 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
     /// <summary>For a check, its stories as one.</summary>
     public ActionStory? Told { get; private init; } = Story;
 
+    /// <summary>The story; for a check, each of its stories.</summary>
+    public IReadOnlyList<ActionStory> Parts { get; private init; } = Story is null ? [] : [Story];
+
     /// <summary>Orders the entries, the most recent last.</summary>
     public long Rank => Run?.LastEntry ?? Story?.Rank ?? 0;
 
@@ -40,7 +43,7 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
         return [.. own.Concat(ofChecks).OrderBy(entry => entry.Rank)];
 
         StoryEntry EntryOf(CheckRun run) => CheckStory.FindFailure(run, view.Stories) is { } story
-            ? new(story, run)
+            ? new(story, run) { Parts = [.. view.Stories.Where(one => run.Owns(one.Sequence))] }
             : new(Story: null, run) { Id = new(-run.Number, view.StartedAt) };
     }
 

@@ -51,9 +51,10 @@ public sealed class DemoTerminalTests
 
         await screen.EnterAsync(":demo");
 
-        await screen.WaitForAsync("demo 8 running");
+        await screen.WaitForMatchAsync("demo +8/8 services");
         await screen.PressAsync("P", "k");
-        await screen.WaitForMatchAsync("sample-python DISCONNECTED.*demo [678] running");
+        await screen.WaitForMatchAsync(
+            "(?s)sample-python [^\\n]*not subscribed.*demo +[678]/8 services");
     }
 
     private static async Task PlayBugAsync(string bug, string reason, string picture)

@@ -23,7 +23,7 @@ public sealed class JobsTerminalTests
         await screen.PressAsync("V");
         await screen.WaitForAsync("tasks finish after");
         await screen.PressAsync("2", "s", "Enter");
-        await screen.WaitForMatchAsync(@"sample-jobs +time limit 2 min.*\n.*jobs: ");
+        await screen.WaitForMatchAsync(@"jobs +time limit 2 min.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
 
         await screen.WaitForAsync("R ratio");

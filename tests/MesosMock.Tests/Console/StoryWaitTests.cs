@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Lint;
 
 namespace MesosMock.Tests.Console;
 
@@ -30,6 +31,38 @@ public sealed class StoryWaitTests
 
         Assert.Contains(wait, console.Wait(0).Screen);
         Assert.DoesNotContain(", u ", console.Screen);
+    }
+
+    [Fact]
+    public void An_update_on_its_way_does_not_shorten_the_countdown()
+    {
+        var linted = new LintedCluster(TestCluster.Options(), new());
+        var mesos = linted.Test;
+        var framework = mesos.Subscribe("shop");
+        framework.Acknowledges = true;
+        mesos.Advance(1);
+        framework.Launch(framework.Offers.Last(), "web");
+        mesos.Advance(20);
+        framework.Acknowledges = false;
+
+        mesos.Act("tasks force task(web) FAILED");
+        var atOnce = mesos.Cluster.View.Stories[0].TimeLeft;
+        linted.Pass(TimeSpan.FromSeconds(5), () => { });
+
+        Assert.InRange(atOnce!.Value.TotalSeconds, 100, 130);
+        Assert.InRange(mesos.Cluster.View.Stories[0].TimeLeft!.Value.TotalSeconds, 20, 30);
+    }
+
+    [Fact]
+    public void The_wait_for_a_paused_process_names_its_key()
+    {
+        var console = new PlayedConsole(120, 35);
+        var watch = console.Run.Cluster.Simulator.Observers.Scheduler;
+        watch.Update(SchedulerConsoleTests.Running with { State = SchedulerState.Paused });
+
+        console.Run.Act("tasks force task({task}) FAILED", 0.1);
+
+        Assert.Contains("process runs again, F ends that", console.Wait(0).Screen);
     }
 
     [Fact]

@@ -51,7 +51,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         line.Add(Tone.Dim, entry.Number).PadTo(NumberWidth).Add(title).PadTo(verdictStart)
             .Add(CheckText.ToneOf(entry.State), DescribeVerdict(entry))
             .PadTo(verdictStart + VerdictWidth)
-            .Add(Tone.Text, $"{entry.Story?.TasksHit:N0}".PadLeft(TasksWidth))
+            .Add(Tone.Text, CountTasks(entry).PadLeft(TasksWidth))
             .Add(DescribeRecovery(entry).PadLeft(RecoveryWidth));
     }
 
@@ -85,12 +85,21 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         .. new StoryKeys(context, () => SelectedEntry).Create(),
     ];
 
-    private static string DescribeRecovery(StoryEntry entry) => entry.Story switch
+    private static string CountTasks(StoryEntry entry) =>
+        entry.Parts is [] ? "" : $"{entry.Parts.Sum(story => story.TasksHit):N0}";
+
+    /// <summary>A check has the time of its slowest recovery, once there is one for each hit.
+    /// </summary>
+    private static string DescribeRecovery(StoryEntry entry)
     {
-        { TimeToRecover: { } time } => SpanText.Tenths(time),
-        { Outcome: StoryOutcome.Unharmed } => "no harm",
-        _ => "-",
-    };
+        var isAnyOpen = entry.Parts.Any(story => story is { TasksHit: > 0, TimeToRecover: null });
+        if (!isAnyOpen && entry.Parts.Max(story => story.TimeToRecover) is { } time)
+        {
+            return SpanText.Tenths(time);
+        }
+
+        return !isAnyOpen && entry.Story?.Outcome == StoryOutcome.Unharmed ? "no harm" : "-";
+    }
 
     private string DescribeVerdict(StoryEntry entry)
     {

@@ -39,7 +39,10 @@ internal static class WaitKeys
 
     private static ToneText? SuggestForDoubt(Doubt? doubt, ClusterView view, ConsoleContext context)
     {
-        if (doubt?.EndLine is not { } line)
+        var ofProcess = doubt?.Kind == DoubtKind.FaultActive
+            ? view.ActiveChanges.FirstOrDefault(one => one.Kind == ActiveChangeKind.Scheduler)
+            : null;
+        if ((doubt?.EndLine ?? ofProcess?.EndLine) is not { } line)
         {
             return null;
         }

@@ -33,7 +33,10 @@ internal sealed class BoardHead(ConsoleSources sources)
         BoardPicture picture, ClusterView view, Func<FrameworkHealth, Trend?> trendOf)
     {
         var rows = CountFrameworkRows(picture.Size);
-        var lines = FrameworkLine.ListAll(view, picture.Cursor);
+
+        // A check or a replay has limits of its own, which the panel counts down.
+        var isTesting = sources.CheckRunner?.Runs.Any(run => !run.IsOver) is true;
+        var lines = FrameworkLine.ListAll(view, picture.Cursor, hasCountdown: !isTesting);
         var shown = Choose(lines, picture.Cursor, lines.Count > rows ? rows - 1 : rows);
         var nameWidth = shown.Select(line => line.NameWidth).DefaultIfEmpty().Max();
         var spareRows = lines.Count > rows ? 0 : rows - lines.Count;

@@ -36,10 +36,12 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
     /// <summary>The lines of all frameworks, the oldest first. One that the master has forgotten
     /// stays while the cursor is on it.</summary>
-    public static List<FrameworkLine> ListAll(ClusterView view, BoardTarget cursor)
+    public static List<FrameworkLine> ListAll(
+        ClusterView view, BoardTarget cursor, bool hasCountdown)
     {
         string[] names = [.. view.Health.Select(health => health.Name)];
         var lines = view.Health
+            .Select(one => hasCountdown ? one : one with { TimeLeft = null })
             .Select(one => new FrameworkLine(one.Id, Fit(one.Name, names), view) { Health = one })
             .ToList();
 
