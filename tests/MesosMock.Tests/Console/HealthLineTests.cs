@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using MesosMock.Tests.Grading;
-using MesosMock.Tests.Server;
 
 namespace MesosMock.Tests.Console;
 

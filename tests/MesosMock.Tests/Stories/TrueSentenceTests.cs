@@ -1,6 +1,3 @@
-using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Timelines;
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;

@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Keeps a <see cref="HealthLine"/> for each framework. A framework that comes back under
