@@ -45,7 +45,7 @@ internal static partial class CrashLines
 
     /// <summary>A line between frames, such as <c>--- End of stack trace ---</c> or
     /// <c>... 12 more</c>, or the function of a frame of Go.</summary>
-    [GeneratedRegex(
-        @"^\s*--- End of |^\s+\.\.\. \d+ |^goroutine \d+ \[|^created by |^[\w./]+\.\S*\(.*\)$")]
+    [GeneratedRegex(@"^\s*--- End of |^\s+\.\.\. \d+ |^goroutine \d+ \[|^created by "
+        + @"|^[\w/]+\.[^\s(]*\(.*\)$")]
     private static partial Regex Separator();
 }
