@@ -227,6 +227,9 @@ public sealed record MockState
     /// <summary>What has become of the jobs of the framework under test.</summary>
     /// <value>Null if it has had none.</value>
     public MockJobs? Jobs { get; init; }
+
+    /// <summary>How each framework does at present.</summary>
+    public IReadOnlyList<MockHealth> Health { get; init; } = [];
 }
 
 /// <summary>Why a framework gets no new offer of some agents.</summary>
