@@ -94,7 +94,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         var verdict = result.Verdict;
         if (verdict == Verdict.Pass)
         {
-            return result.Scenario.Name + JudgementText.NotVerified(result.Unverified);
+            return JudgementText.Join(result.Scenario.Name, result.Framework.JobReasons)
+                + JudgementText.NotVerified(result.Unverified);
         }
 
         if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)

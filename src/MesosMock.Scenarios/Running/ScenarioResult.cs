@@ -182,6 +182,9 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <summary>The account of the framework's jobs on this mock; null if it had none.</summary>
     public JobsView? Jobs { get; init; }
 
+    /// <inheritdoc cref="JobJudge.ExplainCounts"/>
+    public IReadOnlyList<string> JobReasons { get; init; } = [];
+
     /// <summary>The names of the frameworks that were not judged.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
 }

@@ -48,6 +48,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <inheritdoc cref="SeenFramework.Jobs"/>
     public JobsView? Jobs => _judge?.Jobs.Account.View;
 
+    /// <inheritdoc cref="JobJudge.ExplainCounts"/>
+    public IReadOnlyList<string> JobReasons => _judge?.Jobs.ExplainCounts() ?? [];
+
     /// <inheritdoc cref="TaskSuccession.Begun"/>
     public int BegunWork => Record?.Succession.Begun ?? 0;
 
@@ -364,6 +367,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         HasProcess = IsStarted && !IsDetached,
         Job = Job,
         Jobs = Jobs,
+        JobReasons = JobReasons,
         FirstId = _firstId,
         Faults = [.. _faults],
         HasStatedHealth = _judge is { HasStatedHealth: true },

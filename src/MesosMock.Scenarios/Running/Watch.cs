@@ -289,6 +289,10 @@ internal sealed class Watch(
             var within = DurationText.Format(step.HasStatedTimeout ? limits.Prompt : step.Within);
             details.Add($"it held after {Text(decision.SteadyAfter)}, not within {within}");
         }
+        else if (AsksJudge && step.Verb == Verb.Expect)
+        {
+            details.AddRange(run.Subject.JobReasons);
+        }
 
         if (unverified is not [])
         {

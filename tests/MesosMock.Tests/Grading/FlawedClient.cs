@@ -162,6 +162,37 @@ internal abstract class FlawedClient(
 
     protected abstract void OnDisconnected();
 
+    /// <summary>Launches a task on an offer, or else declines it, with a filter of 1 s.</summary>
+    protected void Answer(WireOffer offer, TaskInfo? task)
+    {
+        var filters = new Filters { RefuseSeconds = 1 };
+        if (task is null)
+        {
+            Send(CallType.Decline, call => call with
+            {
+                Decline = new() { OfferIds = [offer.Id], Filters = filters },
+            });
+            return;
+        }
+
+        var launch = TestFramework.LaunchOf(task);
+        Send(CallType.Accept, call => call with
+        {
+            Accept = new() { OfferIds = [offer.Id], Operations = [launch], Filters = filters },
+        });
+    }
+
+    protected void AcknowledgeAtOnce(TaskStatusInfo status)
+    {
+        if (status is { Uuid: { } uuid, AgentId: { } agent })
+        {
+            Send(CallType.Acknowledge, call => call with
+            {
+                Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
+            });
+        }
+    }
+
     protected bool Has(Bug bug) => traits.Bug == bug || traits.Bug switch
     {
         Bug.HammersOneAgent => bug is Bug.StaysOnItsAgent or Bug.RelaunchesWithoutPause,

@@ -228,7 +228,7 @@ public sealed partial class AgreementTests
         var result = (await SimulatedGrade.RunAsync(row.Traits, plan)).Checks[0];
 
         // A job that has finished behind a partition is no failure, but the pass must count it.
-        var count = JudgementText.RanAgain(result.Played?.Framework.Jobs);
+        var count = string.Join("; ", result.Played?.Framework.JobReasons ?? []);
         var isCounted = count is not "" && result.Sentence.Contains(count);
         return new(result.Verdict, result.Problem, result.Doubt)
         {

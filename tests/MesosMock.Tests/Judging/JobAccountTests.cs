@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 using MesosMock.Tests.Stories;
 
@@ -25,6 +26,12 @@ public sealed class JobAccountTests
         JobHabit.None, JobHabit.DropsFailed, JobHabit.RepeatsRetried, JobHabit.RepeatsAll,
         JobHabit.BeginsAgainWhenBack, JobHabit.CopiesWhenBack, JobHabit.Speculates,
         JobHabit.RecomputesStage, JobHabit.KeepsReturned, JobHabit.RetriesTwice,
+    ];
+
+    private static readonly string[] Statements =
+    [
+        "", "repeats_jobs = false", "repeats_jobs = true", "retries_jobs = false",
+        "retries_jobs = true", "replaces_healthy_tasks = true", "gang_size = 3",
     ];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 150)];
@@ -70,6 +77,42 @@ public sealed class JobAccountTests
         Assert.True(
             !jobs.AreAlike && expected == (jobs.Finished, jobs.Retried, jobs.Lost, jobs.Twice),
             $"{expected} by {naming}, {design}\n{jobs}\n{string.Join("; ", done)}");
+
+        T Draw<T>(T[] values) => values[random.Next(values.Length)];
+    }
+
+    [SampledTheory(10)]
+    [MemberData(nameof(Seeds))]
+    public void A_pass_names_its_reason_if_more_jobs_are_lost_or_twice_than_before(int seed)
+    {
+        var random = new Random(seed);
+        var design = new JobDesign(Draw([.. Habits, JobHabit.KeepsReturned]))
+        {
+            Naming = Draw([.. JobDesign.Namings.Values]),
+            Stages = [random.Next(6, 20)],
+            TriesMax = Draw([1, 2, int.MaxValue]),
+            Backoff = Draw([0, 2, 9]),
+            KillDelay = Draw([0, 3, 8]),
+        };
+        var options = OptionsOf(Draw(["6s", "14s", "30s"]), Draw(Statements));
+        var run = new HandRun(design.ToTraits(), options, seconds: random.Next(3, 12));
+        run.Runner.ShowsProcess = true;
+        run.AwaitRunningTask();
+        var before = run.Cluster.ViewForConsole().Tested!.Jobs!;
+        var cut = $"agents partition {One} --detect 1s --return-after {random.Next(2, 40)}s";
+        var failure = Draw([cut, Draw(Failures)]);
+
+        var story = run.Act(failure, 500);
+
+        var jobs = run.Cluster.ViewForConsole().Tested!.Jobs!;
+        var named = (
+            Twice: Regex.IsMatch(story.Summary, "finished twice, [a-z]"),
+            Lost: Regex.IsMatch(story.Summary, "(is|are) lost, [a-z]"));
+        var grown = (Twice: jobs.Twice > before.Twice, Lost: jobs.Lost > before.Lost);
+        Assert.True(
+            story.Verdict != Verdict.Pass || jobs.AreAlike || named == grown,
+            $"{story.Summary}\n{JobsText.Of(jobs)}\n{failure}\n{design}\n{options.Cluster.Design}");
+        Assert.True(story.Verdict != Verdict.Open, story.Summary);
 
         T Draw<T>(T[] values) => values[random.Next(values.Length)];
     }
@@ -144,8 +187,8 @@ public sealed class JobAccountTests
         Assert.Equal(2 * repeats, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
     }
 
-    internal static MasterServerOptions OptionsOf(string runTime) =>
-        new AgreementTests.Row(default, "heal", "", ClusterOf(runTime, "")).Options;
+    internal static MasterServerOptions OptionsOf(string runTime, string statement = "") =>
+        new AgreementTests.Row(default, "heal", "", ClusterOf(runTime, statement)).Options;
 
     internal static string ClusterOf(string runTime, string statement) =>
         $"{AgreementTests.Roomy}\nrun_for = '{runTime}'\n[framework]\n{statement}";

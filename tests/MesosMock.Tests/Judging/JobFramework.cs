@@ -27,6 +27,7 @@ public enum JobHabit
     Speculates,
     RecomputesStage,
     FirstJobIsPeriodic,
+    GivesUpAtFailure,
 }
 
 /// <summary>Makes a task's name, id and command from its stage, job, try and launch.</summary>
@@ -265,16 +266,12 @@ internal sealed class JobFramework(
 
     private void Use(WireOffer offer)
     {
-        var filters = new Filters { RefuseSeconds = 1 };
         var place = design.GoesBackwards
             ? _waiting.FindLastIndex(one => one.Due <= Now)
             : _waiting.FindIndex(one => one.Due <= Now);
         if (place < 0)
         {
-            Send(CallType.Decline, call => call with
-            {
-                Decline = new() { OfferIds = [offer.Id], Filters = filters },
-            });
+            Answer(offer, task: null);
             return;
         }
 
@@ -295,15 +292,7 @@ internal sealed class JobFramework(
         };
         _launched[task.TaskId] = job;
         _live[task.TaskId] = Now;
-        Send(CallType.Accept, call => call with
-        {
-            Accept = new()
-            {
-                OfferIds = [offer.Id],
-                Operations = [TestFramework.LaunchOf(task)],
-                Filters = filters,
-            },
-        });
+        Answer(offer, task);
     }
 
     private void OnUpdate(TaskStatusInfo status)
@@ -326,13 +315,7 @@ internal sealed class JobFramework(
             KillReturned();
         }
 
-        if (status is { Uuid: { } uuid, AgentId: { } agent })
-        {
-            Send(CallType.Acknowledge, call => call with
-            {
-                Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
-            });
-        }
+        AcknowledgeAtOnce(status);
     }
 
     private void OnFinished(OwnJob job, TaskStatusInfo status)
@@ -365,6 +348,7 @@ internal sealed class JobFramework(
     {
         job.Failures++;
         ExitIf(Does(JobHabit.CrashesAtFailure) && (design.OddJob ?? job.Number) == job.Number);
+        ExitIf(Does(JobHabit.GivesUpAtFailure) && Send(CallType.Teardown));
         _hasStopped |= Does(JobHabit.StopsAtFailure);
         if (!_hasStopped && !Does(JobHabit.DropsFailed) && job.Failures < design.TriesMax)
         {

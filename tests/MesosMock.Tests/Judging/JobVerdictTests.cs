@@ -19,6 +19,7 @@ public sealed class JobVerdictTests
     private const string Repeats = "repeats_jobs = true";
 
     private static readonly JobDesign Periodic = new(JobHabit.Periodic) { Stages = [3] };
+    private static readonly JobDesign Relaunching = new(JobHabit.KeepsReturned) { Backoff = 9 };
     private static readonly JobDesign Limited = new() { TriesMax = 3 };
     private static readonly JobDesign Dropping = new(JobHabit.DropsFailed);
 
@@ -69,6 +70,10 @@ public sealed class JobVerdictTests
             {
                 RunTime = 50,
             },
+        ["a returned job is launched again"] =
+            new(Relaunching, ShortCut, "Fail WorkTwice") { RunTime = 50 },
+        ["a returned job is launched again, and then killed"] =
+            new(new() { Backoff = 9, KillDelay = 5 }, ShortCut, "Pass", Once) { RunTime = 50 },
         ["a returned job is killed"] =
             new(new(), $"{Cut} --return-after 8s", "Pass", Once) { RunTime = 50 },
         ["a returned job is killed and dropped"] =
@@ -135,6 +140,12 @@ public sealed class JobVerdictTests
             new(new(JobHabit.RepeatsAll) { Stages = [9, 99], OddStage = 1 }, Fail, "Fail"),
         ["a periodic job beside a queue"] =
             new(new(JobHabit.FirstJobIsPeriodic) { Period = 22 }, Fail, "Weak"),
+        ["a returned job is launched again just before its end"] =
+            new(Relaunching, ShortCut, "Weak") { RunTime = 32 },
+        ["a returned job is launched again just before its end, against the statement"] =
+            new(Relaunching, ShortCut, "Fail", Once) { RunTime = 32 },
+        ["a job that has finished behind a partition is launched again"] =
+            new(Relaunching, ShortCut, "Weak", Once),
         ["a returned job has nearly finished"] =
             new(new(JobHabit.KeepsReturned), $"{Cut} --return-after 8s", "Pass") { RunTime = 32 },
     };
@@ -185,7 +196,9 @@ public sealed class JobVerdictTests
 
     [Theory]
     [InlineData("dropped", "^map-[0-9]+ did not run again; state retries_jobs$")]
-    [InlineData("always twice", "^recovered after .*; [0-9]+ finished jobs ran again$")]
+    [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
+    [InlineData("finished behind a partition", "1 job finished twice, since a run seemed lost")]
+    [InlineData("dropped, as stated", "^steady; 1 job is lost, as retries_jobs = false allows")]
     [InlineData("a retry limit", "^map-1 did not run again after 3 tries")]
     public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
         Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);
@@ -315,6 +328,14 @@ public sealed class JobVerdictTests
         var scenario = row.Scenario.Replace("{ wait = 'steady', within = '60s' },", "");
 
         Assert.Equal(expected, $"{(await PlayAsync(scenario, row)).Verdict}");
+    }
+
+    [Fact]
+    public void A_story_shows_the_launch_beside_a_job_that_has_come_back()
+    {
+        var story = Cases["a returned job is launched again"].Start().Act(ShortCut, 70);
+
+        Assert.Contains(story.Steps, step => step.Text.Contains(" launched map-"));
     }
 
     [Fact]

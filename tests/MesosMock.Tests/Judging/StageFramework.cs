@@ -82,29 +82,21 @@ internal sealed class StageFramework(
 
     private void Use(WireOffer offer)
     {
-        var filters = new Filters { RefuseSeconds = 1 };
         if (!_waiting.TryDequeue(out var part))
         {
-            Send(CallType.Decline, call => call with
-            {
-                Decline = new() { OfferIds = [offer.Id], Filters = filters },
-            });
+            Answer(offer, task: null);
             return;
         }
 
         var id = $"{part.Stage}_{part.Partition}.{part.Try}";
         _live[new(id)] = part;
-        var launch = TestFramework.LaunchOf(new TaskInfo
+        Answer(offer, new TaskInfo
         {
             Name = $"task {id}",
             TaskId = new(id),
             AgentId = offer.AgentId,
             Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
             Command = new() { Value = "work" },
-        });
-        Send(CallType.Accept, call => call with
-        {
-            Accept = new() { OfferIds = [offer.Id], Operations = [launch], Filters = filters },
         });
     }
 
@@ -127,13 +119,7 @@ internal sealed class StageFramework(
             }
         }
 
-        if (status is { Uuid: { } uuid, AgentId: { } agent })
-        {
-            Send(CallType.Acknowledge, call => call with
-            {
-                Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
-            });
-        }
+        AcknowledgeAtOnce(status);
     }
 
     private sealed record Part(string Stage, int Partition, int Try);

@@ -51,7 +51,7 @@ internal sealed class CheckSentences(
                 $"it did not stay steady: {facts.Flaps} times it subscribed again, or launched "
                     + "and killed a second copy of a task",
             CheckReason.Harmed(var problem) => $"without any failure, {problem.Text}",
-            null => NoFinding + JudgementText.RanAgain(facts.Seen.Jobs),
+            null => JudgementText.Join(NoFinding, facts.Seen.JobReasons),
             _ => throw new UnreachableException(),
         };
 
@@ -100,7 +100,7 @@ internal sealed class CheckSentences(
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
         CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),
         null when IsJob && facts.Seen.Jobs is not { Twice: > 0 } => DescribeRecovery(),
-        null => DescribeRecovery() + JudgementText.RanAgain(Framework.Jobs),
+        null => JudgementText.Join(DescribeRecovery(), Framework.JobReasons),
         _ => throw new UnreachableException(),
     };
 

@@ -112,8 +112,11 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
     /// <summary>When it was last lost, even if it has come back since; null if never.</summary>
     public Instant? LostAt { get; set; }
 
-    /// <summary>When it came back in place of a retry; null if it has not, or has ended.</summary>
-    public Instant? ReturnedAt { get; set; }
+    /// <summary>Whether it has come back in place of a retry, and has not ended since.</summary>
+    public bool ReplacesRetry { get; set; }
+
+    /// <summary>When it came back from its last loss; null if it has not.</summary>
+    public Instant? BackAt { get; set; }
 
     public bool IsRetry { get; init; }
 
@@ -147,7 +150,7 @@ internal enum RepeatKind
     /// <summary>It was launched while it ran.</summary>
     Copy,
 
-    /// <summary>Its lost task has come back after the retry was launched.</summary>
+    /// <summary>Its lost task has come back, before or after the launch of its retry.</summary>
     Return,
 }
 
@@ -163,6 +166,9 @@ internal sealed record JobRepeat(RepeatKind Kind, JobLaunch First, JobLaunch Sec
 
     /// <inheritdoc cref="JobLaunch.IsAgentLost"/>
     public bool WasAgentLost { get; init; }
+
+    /// <summary>Whether the first run had come back from a loss before the second began.</summary>
+    public bool FollowsReturn => First.BackAt <= Second.At;
 
     /// <summary>Whether the framework has subscribed again between the two launches.</summary>
     public bool IsOnNewStream => Second.Stream != First.Stream;

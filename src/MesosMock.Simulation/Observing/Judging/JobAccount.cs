@@ -63,6 +63,9 @@ internal sealed class JobAccount(JobAccounts accounts)
     /// <summary>The lost jobs, the oldest loss first.</summary>
     public IEnumerable<Job> Lost => _lost;
 
+    /// <summary>The newest jobs that have finished more than once.</summary>
+    public IEnumerable<Job> Twice => _twice;
+
     /// <summary>The earlier launches that the framework has killed right after its last
     /// subscription.</summary>
     public IEnumerable<JobLaunch> KilledWhenBack => _killedWhenBack;
@@ -207,11 +210,12 @@ internal sealed class JobAccount(JobAccounts accounts)
         {
             if (wasWanted && launch.Job.Unanswered > 0)
             {
-                launch.ReturnedAt = now;
+                launch.ReplacesRetry = true;
                 launch.Job.AnsweredByReturn++;
             }
 
             launch.Task = task;
+            launch.BackAt = now;
             Revive(launch);
             if (fate == JobFate.Running && launch.Job.Newest != launch)
             {
@@ -241,6 +245,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         else if (launch is { IsKillAsked: false })
         {
             launch.WasLost = true;
+            launch.BackAt = null;
         }
         else if (launch is null && Finished is not null && state != TaskState.Killed
             && _unseenLosses.Count < LostMax)
@@ -340,7 +345,8 @@ internal sealed class JobAccount(JobAccounts accounts)
         // A task may have finished while no master could hear of it.
         var runs = first.Task is { } task
             && (task.AgentState != TaskState.Finished || task.OverAt > launch.At);
-        var kind = runs ? RepeatKind.Copy : RepeatKind.Rerun;
+        var ofRunning = first.BackAt is null ? RepeatKind.Copy : RepeatKind.Return;
+        var kind = runs ? ofRunning : RepeatKind.Rerun;
         var repeat = new JobRepeat(kind, first, launch, launch.At)
         {
             JobsBefore = Count,
@@ -420,6 +426,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         FailedTasks++;
         launch.WasLost = true;
         launch.LostAt = now;
+        launch.BackAt = null;
         job.Failed = launch;
         job.Unanswered++;
         _lostLaunches.TryAdd(launch.Id, launch);
@@ -467,16 +474,16 @@ internal sealed class JobAccount(JobAccounts accounts)
     /// run the framework may have adopted it, and then cancelled the job.</summary>
     private void EndReturn(JobLaunch launch, Instant now)
     {
-        var returnedAt = launch.ReturnedAt;
-        launch.ReturnedAt = null;
-        if (returnedAt is null || launch.Job.AnsweredByReturn == 0)
+        var hasReplacedRetry = launch.ReplacesRetry;
+        launch.ReplacesRetry = false;
+        if (!hasReplacedRetry || launch.Job.AnsweredByReturn == 0)
         {
             return;
         }
 
         launch.Job.AnsweredByReturn--;
         var killedAt = launch.Task?.Kill?.StartedAt ?? now;
-        var isSoon = killedAt - returnedAt <= JobRules.KillTime * accounts.Speed;
+        var isSoon = killedAt - launch.BackAt <= JobRules.KillTime * accounts.Speed;
         if (isSoon && launch is { Fate: JobFate.Killed, IsKillAsked: true })
         {
             launch.Job.Unanswered++;

@@ -216,15 +216,39 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
         var recomputed = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost);
         Problem = forbidden is null ? null : Describe(forbidden) with { IsFinal = true };
-        Weakness = recomputed is null ? null : Describe(recomputed);
+        Weakness = recomputed is null ? null : DescribeWeakness(recomputed);
     }
 
-    /// <summary>The worst verdict on a second run at this moment, between two polls.</summary>
-    public Verdict JudgeRepeats()
+    /// <summary>The worst verdict on a second run or a lost job at this moment, between two polls.
+    /// </summary>
+    /// <param name="judgedAt">When the failure last got a verdict.</param>
+    public Verdict JudgeNow(Instant judgedAt)
     {
         Watch(hasLeft: false);
-        var repeats = GroupRepeats(Rules);
-        return Verdicts.Worst(repeats.Select(group => group.Key).Append(Verdict.Pass));
+        var rules = Rules;
+        var ofRepeats = GroupRepeats(rules).Select(group => group.Key);
+
+        // A job that had come back is lost again when the framework kills it as a stray.
+        var strays = LostSince.Where(
+            job => job.Failed?.LostAt <= judgedAt && job.Failed.EndedAt > judgedAt);
+        return Verdicts.Worst([Verdict.Pass, .. ofRepeats, .. strays.Select(rules.OfLost)]);
+    }
+
+    /// <summary>What a pass says of the jobs that the account has counted as lost or twice since
+    /// the failure: a clause for each reason.</summary>
+    public IReadOnlyList<string> ExplainCounts()
+    {
+        if (Account.AreAlike)
+        {
+            return [];
+        }
+
+        var rules = Rules;
+        var ofTwice = Account.Twice.Where(job => job.Finished?.EndedAt > _since)
+            .CountBy(job => rules.ExplainTwice(job, _watchedUntil))
+            .Select(reason => JobsText.OfTwice(reason.Value, reason.Key));
+        var lost = _design.RetriesJobs is false ? LostSince.Count() : 0;
+        return lost > 0 ? [JobsText.OfLostWithoutRetries(lost), .. ofTwice] : [.. ofTwice];
     }
 
     private void Forget(Instant until)
@@ -331,12 +355,26 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         };
     }
 
+    private Problem DescribeWeakness(JobRepeat repeat)
+    {
+        if (repeat.Kind != RepeatKind.Return)
+        {
+            return Describe(repeat);
+        }
+
+        return new(ProblemKind.WorkFinishedTwice, Name)
+        {
+            Tasks = [Account.NameOf(repeat.First.Job)],
+            Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
+        };
+    }
+
     private Problem? ExamineRepeats(JobRules rules)
     {
         var repeats = GroupRepeats(rules);
         if (repeats[Verdict.Weak].FirstOrDefault() is { } doubtful)
         {
-            Weakness ??= Describe(doubtful);
+            Weakness ??= DescribeWeakness(doubtful);
             AwaitOnce(doubtful);
         }
 

@@ -72,13 +72,36 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return OfReturn(repeat);
         }
 
-        if (repeat.First.WasLost)
+        // A retry may cross the news that the lost run has finished, and is then killed.
+        var hasKnownResult = repeat is { FollowsReturn: true, Second.IsKillAsked: false };
+        if (repeat.First.WasLost && !hasKnownResult)
         {
             return Verdict.Pass;
         }
 
         var verdict = repeat.Kind == RepeatKind.Copy ? OfCopy(repeat) : OfRerun(repeat);
         return repeat.Second.IsCertain || verdict == Verdict.Pass ? verdict : Verdict.Weak;
+    }
+
+    /// <summary>What speaks for a framework one of whose jobs has finished twice.</summary>
+    /// <param name="job">The job.</param>
+    /// <param name="watchedUntil">The end of the time that belongs to the failure.</param>
+    public TwiceReason ExplainTwice(Job job, Instant watchedUntil)
+    {
+        var runs = job.Launches.Where(one => one.Fate == JobFate.Finished).TakeLast(2).ToList();
+        var repeat = Account.Repeats.LastOrDefault(one => one.First.Job == job);
+        return Design switch
+        {
+            { RepeatsJobs: true } => TwiceReason.RepeatsJobs,
+            _ when runs.Exists(run => run.WasLost) => TwiceReason.SeemedLost,
+            _ when runs.Exists(run => run.IsKillAsked) => TwiceReason.LateKill,
+            { ReplacesHealthyTasks: true } => TwiceReason.ReplacesHealthyTasks,
+            _ when repeat is not null && IsUsual(repeat) => TwiceReason.Usual,
+            { GangSize: > 1 } when Account.FailedTasks > 0 => TwiceReason.Gang,
+            _ when repeat is { First.WasLost: true } => TwiceReason.SeemedLost,
+            _ when repeat?.At > watchedUntil => TwiceReason.AfterRecovery,
+            _ => TwiceReason.None,
+        };
     }
 
     private static bool Runs(JobLaunch launch) =>
@@ -92,15 +115,14 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
     private Verdict OfReturn(JobRepeat repeat)
     {
-        var (_, first, second, returnedAt) = repeat;
+        var (_, first, second, bothSince) = repeat;
         if (Runs(first) && Runs(second))
         {
             return Verdict.Open;
         }
 
-        var hadTime =
-            first.EndedAt - returnedAt >= KillTime * Speed && Account.SubscribedAt <= returnedAt;
-        var isIgnored = HaveBothFinished(repeat) && IsKept(first) && IsKept(second) && hadTime;
+        var isIgnored = HaveBothFinished(repeat) && IsKept(first) && IsKept(second)
+            && Account.SubscribedAt <= bothSince;
 
         // The next run of a periodic job looks like a retry.
         var isPeriodic = Design.RepeatsJobs ?? WasUsual(RepeatKind.Rerun);
@@ -109,7 +131,14 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return Verdict.Pass;
         }
 
-        return second.IsCertain ? Verdict.Fail : Verdict.Weak;
+        var hadTime = first.EndedAt - bothSince >= KillTime * Speed;
+        if (!hadTime && !repeat.FollowsReturn)
+        {
+            return Verdict.Pass;
+        }
+
+        var isMistake = hadTime || Design.RepeatsJobs is false;
+        return isMistake && second.IsCertain ? Verdict.Fail : Verdict.Weak;
     }
 
     private Verdict OfCopy(JobRepeat repeat)
@@ -178,4 +207,18 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             && (repeat.First.Job.IsLater || repeat.First.IsRetry);
         return Account.Followers >= FollowersMin && ranOnceBefore && (isForgotten || isAmidNewJobs);
     }
+}
+
+/// <summary>Why a pass may stand beside a job that has finished twice. <see cref="JobsText"/> has
+/// the words for each.</summary>
+internal enum TwiceReason
+{
+    None,
+    RepeatsJobs,
+    SeemedLost,
+    LateKill,
+    ReplacesHealthyTasks,
+    Usual,
+    Gang,
+    AfterRecovery,
 }

@@ -41,6 +41,31 @@ internal static class JobsText
         + NamesOf(jobs, JobFate.Lost, jobs.Lost)
         + NamesOf(jobs, JobFate.Twice, jobs.Twice);
 
+    /// <summary>Such as <c>2 jobs finished twice, since a run seemed lost</c>.</summary>
+    public static string OfTwice(int count, TwiceReason reason)
+    {
+        var why = reason switch
+        {
+            TwiceReason.RepeatsJobs => Allows($"{FrameworkDesign.RepeatsJobsKey} = true"),
+            TwiceReason.SeemedLost => ", since a run seemed lost",
+            TwiceReason.LateKill => ", since a KILL came too late",
+            TwiceReason.ReplacesHealthyTasks =>
+                Allows($"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
+            TwiceReason.Usual => ", as without a failure",
+            TwiceReason.Gang => Allows(FrameworkDesign.GangSizeKey),
+            TwiceReason.AfterRecovery => ", long after the recovery",
+            _ => "",
+        };
+        var jobs = count < JobsView.ListedMax ? Counts.Of(count, "job") : $"{count} or more jobs";
+        return $"{jobs} finished twice{why}";
+    }
+
+    public static string OfLostWithoutRetries(int count)
+    {
+        var jobs = count == 1 ? "1 job is" : $"{count:N0} jobs are";
+        return $"{jobs} lost{Allows($"{FrameworkDesign.RetriesJobsKey} = false")}";
+    }
+
     public static string TasksOf(JobsView jobs) =>
         $"tasks: {jobs.RunningTasks} live, {jobs.FinishedTasks} finished, "
         + $"{jobs.FailedTasks} failed or lost, {jobs.KilledTasks} killed by the framework";
@@ -91,6 +116,8 @@ internal static class JobsText
         var seconds = (end - launch.At).TotalSeconds;
         return string.Create(CultureInfo.InvariantCulture, $"{text} after {seconds:0.0} s");
     }
+
+    private static string Allows(string statement) => $", as {statement} allows";
 
     private static string NamesOf(JobsView jobs, JobFate fate, long count)
     {

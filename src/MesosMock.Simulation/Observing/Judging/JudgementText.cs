@@ -77,12 +77,9 @@ internal static class JudgementText
         _ => $"{Of(weakness)}; that may be its design",
     };
 
-    /// <summary>What a pass says of the jobs that have finished more than once; empty for none.
-    /// </summary>
-    public static string RanAgain(JobsView? jobs, string separator = "; ") =>
-        jobs is { AreAlike: false, Twice: > 0 and var count }
-            ? $"{separator}{Counts.Of(int.CreateSaturating(count), "finished job")} ran again"
-            : "";
+    /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
+    public static string Join(string sentence, IEnumerable<string> clauses) =>
+        string.Join("; ", clauses.Prepend(sentence));
 
     /// <summary>The lines printed after a failed verdict: the probe's output, and the judge's
     /// guess.</summary>

@@ -60,6 +60,9 @@ internal sealed class Judges(Simulator simulator)
     public Framework? Tested => All.FirstOrDefault()?.Framework
         ?? simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
 
+    /// <summary>Its judge, also after it has left; null without one.</summary>
+    public Judge? TestedJudge => All.FirstOrDefault() ?? _departed;
+
     /// <summary>Whether the tested framework is gone because its jobs are done.</summary>
     public bool IsWorkDone => _watched is []
         && _departed is { Problem: null, HasAllowedExit: false, Expectation.IsOfJobs: true };

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Notices that a framework's jobs come to harm soon after they seemed to recover, so that
-/// the last story can be opened again.</summary>
+/// <summary>Follows a framework's jobs after they seemed to recover, since a second run may end
+/// much later. The last story then says so, or is opened again.</summary>
 internal sealed class LateHarm(Judges judges)
 {
     private StoryDraft? _last;
@@ -15,20 +15,30 @@ internal sealed class LateHarm(Judges judges)
         _overAt = now;
     }
 
+    /// <summary>Keeps the last story's reasons in step with the account of jobs.</summary>
+    public void UpdateReasons()
+    {
+        if (judges.TestedJudge?.Jobs.ExplainCounts() is [_, ..] reasons)
+        {
+            _last?.OnJobReasons(reasons);
+        }
+    }
+
     /// <returns>The story to open again; null for none.</returns>
     public StoryDraft? FindStory(TimeSpan now)
     {
-        if (_last is not { } story || now - _overAt >= Steadiness.RecoveryTimeout)
+        if (_last is not { EndedAt: { } endedAt } story
+            || now - _overAt >= Steadiness.RecoveryTimeout)
         {
             return null;
         }
 
         var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
-        return judges.All.Any(judge => HasGivenUp(judge) || HasRepeatedJob(judge)) ? story : null;
+        return judges.All.Any(judge => HasGivenUp(judge) || HasHarmedJob(judge)) ? story : null;
 
         static bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone;
 
-        bool HasRepeatedJob(Judge judge) => story.End.Judgement.HasRecovered
-            && Verdicts.RankOf(judge.Jobs.JudgeRepeats()) > Verdicts.RankOf(known);
+        bool HasHarmedJob(Judge judge) => story.End.Judgement.HasRecovered
+            && Verdicts.RankOf(judge.Jobs.JudgeNow(endedAt)) > Verdicts.RankOf(known);
     }
 }

@@ -38,7 +38,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
-    private Instant? _endedAt;
     private CachedView? _view;
 
     public ActionStory Head => head;
@@ -59,6 +58,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// events become its steps.</summary>
     public bool IsFollowed { get; private set; }
 
+    /// <inheritdoc cref="ActionStory.EndedAt"/>
+    public Instant? EndedAt { get; private set; }
+
     /// <summary>How many services were missing before the action.</summary>
     public int LackBefore { get; set; }
 
@@ -74,7 +76,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void Follow()
     {
         IsFollowed = true;
-        _endedAt = null;
+        EndedAt = null;
         LastEffect = simulator.Observers.RealTime.Now;
         LastEntry = OpenEnded;
     }
@@ -82,7 +84,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void StopFollowing()
     {
         IsFollowed = false;
-        _endedAt = simulator.Now;
+        EndedAt = simulator.Now;
         LastEntry = simulator.Journal.Last;
         _view = null;
     }
@@ -193,8 +195,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Whether a newly launched task does the work of a task that this story tracks.
     /// </summary>
-    public bool IsContinuedBy(ClusterTask task) =>
-        task.Replaces is { } old && Knows(old.Id.Value);
+    public bool IsContinuedBy(ClusterTask task)
+    {
+        if (task.Replaces is { } old && Knows(old.Id.Value))
+        {
+            return true;
+        }
+
+        var account = simulator.Observers.Jobs.Of(task.Framework);
+        return account.FindLaunch(task.Id)?.Job is { } job && !account.IsAlike(job)
+            && job.Launches.Any(launch => launch.WasLost && Knows(launch.Id));
+    }
 
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
@@ -245,6 +256,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         _jobsBefore ??= (int)Math.Min(account.FinishedTasks, int.MaxValue);
         _hasRepeatedJobs |= account.Repeats.Any();
+    }
+
+    public void OnJobReasons(IReadOnlyList<string> reasons)
+    {
+        if (!reasons.SequenceEqual(End.JobReasons))
+        {
+            End.JobReasons = reasons;
+            _view = null;
+        }
     }
 
     /// <summary>Follows a change from services to jobs, or back.</summary>
@@ -342,7 +362,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             FirstHit = Hits.First,
             Hits = Hits.Views,
             OpenTasks = _openTasks,
-            EndedAt = _endedAt,
+            EndedAt = EndedAt,
 
             // A late task may have been taken for the replacement of a lost one, so the number of
             // tasks is then exact only where a surplus is the problem.

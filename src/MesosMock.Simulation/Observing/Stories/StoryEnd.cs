@@ -12,6 +12,12 @@ internal sealed record LastLine(string Text)
     /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>
     public LastLine Await(string wait, StoryWait? end = null) =>
         this with { Summary = $"{Summary}; {wait}", Awaits = end };
+
+    public LastLine With(params IReadOnlyList<string> clauses) => this with
+    {
+        Text = JudgementText.Join(Text, clauses),
+        Summary = JudgementText.Join(Summary, clauses),
+    };
 }
 
 /// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
@@ -77,6 +83,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// framework.</summary>
     public string? Running { get; private set; }
 
+    /// <inheritdoc cref="JobJudge.ExplainCounts"/>
+    public IReadOnlyList<string> JobReasons { get; set; } = [];
+
     /// <summary>When the frameworks recovered, if they then stayed steady for the calm time.
     /// </summary>
     public Instant? FirmRecovery => _isRecoveryFirm ? _recovery?.At : null;
@@ -110,15 +119,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return $"; {JudgementText.AllowedExit}";
         }
 
-        var ofJobs = JudgementText.RanAgain(all[0].Jobs.Account.View);
         if (all[0].HasStatedHealth)
         {
-            return $", healthy as stated{ofJobs}";
+            return ", healthy as stated";
         }
 
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        return replicas == 0 ? ofJobs : $", {replicas:N0} of {replicas:N0}{kind} running{ofJobs}";
+        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
     }
 
     /// <summary>Tells the story that another action begins, which may repair the framework's
@@ -258,6 +266,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return line;
         }
 
+        line = line.With(JobReasons);
         var remark = facts.Planned is { } planned ? $"; {planned.Text}" : "";
         var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
         return AddWeakness(line with { Text = text }, recovery.Judgement);
@@ -407,7 +416,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             : "";
         var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
         var summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn;
-        return AddWeakness(new(text) { Summary = summary }, pass);
+        return AddWeakness(new LastLine(text) { Summary = summary }.With(JobReasons), pass);
     }
 
     private LastLine DescribeFailures(Problem problem)
@@ -445,7 +454,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (_recovery is not { } recovery)
         {
             var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
-            return new($"no harm{soFar}{Running}");
+            var outcome = JobReasons is [] ? "no harm" : "steady";
+            return new($"{outcome}{soFar}{Running}");
         }
 
         if (state == StoryState.RecoveredSoFar)

@@ -338,6 +338,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
         else if (_hasChanged)
         {
+            _lateHarm.UpdateReasons();
+
             // An action may take effect much later, so the frameworks' reference states for judging
             // recovery are kept current.
             judges.AssumeBaselines(learnsWork: false);
@@ -526,8 +528,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             foreach (var story in _stories.Followed)
             {
                 story.End.Failures.OnLaunch(task);
-                var isStep = simulator.Observers.IsService(task) || story.IsContinuedBy(task);
-                if (isStep && !OnlyCounts && !story.End.Work.HasSpared(task.Framework))
+                var isStep = !OnlyCounts
+                    && (simulator.Observers.IsService(task) || story.IsContinuedBy(task));
+                if (isStep && !story.End.Work.HasSpared(task.Framework))
                 {
                     story.AwaitUpdateOf(task.Id.Value);
                     story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
@@ -555,9 +558,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
-        _stories.Undecided.ForEach(story => story.OnWork(work));
+        var reasons = judges.TestedJudge?.Jobs.ExplainCounts() ?? [];
         foreach (var story in _stories.Undecided)
         {
+            story.OnWork(work);
+            story.OnJobReasons(reasons);
             if (judges.All.FirstOrDefault() is { } tested)
             {
                 story.OnJobs(tested.Jobs.Account);
