@@ -268,7 +268,9 @@ internal sealed class CheckSession(ConsoleContext context)
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
             : outcome == StoryOutcome.Failed || newest?.Verdict == Verdict.Weak;
-        if (hasFailed || scheduler is { State: SchedulerState.Exited, ExitCode: not 0 })
+        var hasCrashed = scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
+            && newest is not { HasAllowedExit: true };
+        if (hasFailed || hasCrashed)
         {
             return SchedulerKeys.HintAfterFailure(context);
         }

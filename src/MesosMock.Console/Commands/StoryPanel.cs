@@ -184,6 +184,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
     private static bool IsEndOfWork(ClusterView view) => view.StoriesByLastAction switch
     {
+        [.., { HasAllowedExit: true, Judgement.HasRecovered: true }] => true,
         [.., { Judgement.Weakness.Kind: ProblemKind.JobGivenUp }] => view.Frameworks.Count == 0,
         [.., { Judgement: { HasRecovered: true } or { Problem.Damage: Damage.Twice } }] =>
             view.Scheduler?.ExitCode == 0,

@@ -39,6 +39,8 @@ internal static class StoryCopies
         TasksHit = codec.Number(source?.TasksHit),
         TimeToRecover = codec.NumberOrNull(source?.TimeToRecover),
         Awaits = codec.PartOrNull(source?.Awaits, CopyWait),
+        Missed = codec.PartOrNull(source?.Missed, CopyWait),
+        HasAllowedExit = codec.Flag(source?.HasAllowedExit),
     };
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(

@@ -9,6 +9,12 @@ internal static class WaitKeys
     /// <returns>Null if the story waits for nothing that a key would end.</returns>
     public static ToneText? Suggest(ActionStory story, ConsoleContext context)
     {
+        if (story is { Missed: { } missed, Source: StorySource.Action } && !context.IsReadOnly)
+        {
+            var undo = context.FindKey(GlobalKeys.Undo, context.Everywhere);
+            return Hint(undo, $"{EffectOn(missed)} sooner");
+        }
+
         var isOpen = story.Awaits is not null || StoryText.StateOf(story) == CheckState.Playing;
         if (context.IsReadOnly || context.View is not { } view || !isOpen || !story.HasFailure
             || story.Verdict == Verdict.Fail)
@@ -21,12 +27,7 @@ internal static class WaitKeys
             return SuggestForDoubt(story.Judgement?.Doubt, view, context);
         }
 
-        var effect = wait.ReturningAgents switch
-        {
-            0 => "ends it now",
-            1 => "brings it back now",
-            _ => "brings them back now",
-        };
+        var effect = $"{EffectOn(wait)} now";
         if (context.UndoableAction == story.Sequence)
         {
             return Hint(context.FindKey(GlobalKeys.Undo, context.Everywhere), effect);
@@ -36,6 +37,13 @@ internal static class WaitKeys
             ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), effect)
             : null;
     }
+
+    private static string EffectOn(StoryWait wait) => wait.ReturningAgents switch
+    {
+        0 => "ends it",
+        1 => "brings it back",
+        _ => "brings them back",
+    };
 
     private static ToneText? SuggestForDoubt(Doubt? doubt, ClusterView view, ConsoleContext context)
     {

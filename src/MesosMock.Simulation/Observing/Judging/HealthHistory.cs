@@ -183,6 +183,9 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="JobJudge.LacksExitCode"/>
     public bool LacksExitCode { get; init; }
 
+    /// <inheritdoc cref="Judge.HasEnded"/>
+    public bool HasEnded { get; init; }
+
     /// <summary>Whether the framework has a problem that ends its calm time. A verdict that only
     /// waits for evidence, such as the next result of a probe, does not.</summary>
     public bool IsUnhealthy => Problem is { Kind: not ProblemKind.RecentChange };
@@ -224,6 +227,7 @@ internal sealed record Poll(TimeSpan At)
             && Weakness?.Kind == earlier.Weakness?.Kind
             && WatchesJobs == earlier.WatchesJobs
             && LacksExitCode == earlier.LacksExitCode
+            && HasEnded == earlier.HasEnded
             && CalmNeeded == earlier.CalmNeeded
             && Failures == earlier.Failures
             && StepDueAt.HasValue == earlier.StepDueAt.HasValue

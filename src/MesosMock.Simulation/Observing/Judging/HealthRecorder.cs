@@ -82,6 +82,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             PatienceLeft = judge.Jobs.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,
             LacksExitCode = judge.Jobs.LacksExitCode,
+            HasEnded = judge.HasEnded,
         });
         _hasChanged = false;
         _assumedCalm = TimeSpan.Zero;

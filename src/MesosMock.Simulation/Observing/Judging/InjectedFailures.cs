@@ -61,6 +61,9 @@ internal sealed record PlannedStep(string Text, Instant? At)
     /// <summary>The words before a countdown, such as <c>S0 returns</c>.</summary>
     public string Coming { get; init; } = "";
 
+    /// <summary>The step as a noun, such as <c>the return of S0</c>.</summary>
+    public string Name { get; init; } = "the end of the failure";
+
     /// <summary>The kind of active change that ends with the step; null for none.</summary>
     public ActiveChangeKind? Change { get; init; }
 

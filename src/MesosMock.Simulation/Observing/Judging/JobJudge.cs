@@ -73,8 +73,15 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public bool LacksExitCode => _awaitsExitUntil is not null;
 
     /// <summary>Whether the framework has left after a job reached what may be its retry limit.
-    /// </summary>
-    public bool HasGivenUp => presence.Framework.HasLeft && LostSince.Any(JobRules.MayBeGivenUp);
+    /// Without retries, that is the first failure.</summary>
+    public bool HasGivenUp => presence.Framework.HasLeft
+        && LostSince.Any(job => _design.RetriesJobs is false || JobRules.MayBeGivenUp(job));
+
+    /// <summary>The guess without which <see cref="HasGivenUp"/> would hold.</summary>
+    public Guess GuessAgainstExit =>
+        presence.Framework.HasLeft && _design.RetriesJobs is null && LostSince.Any() && !HasGivenUp
+            ? Guess.RetriesJobs
+            : Guess.None;
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 

@@ -108,6 +108,9 @@ internal sealed partial class Judge
     /// <summary>Whether its process has exited as <see cref="AllowsExit"/> says.</summary>
     public bool HasAllowedExit { get; private set; }
 
+    /// <summary>Whether the framework had left or exited at the last poll.</summary>
+    public bool HasEnded { get; private set; }
+
     /// <inheritdoc cref="TaskKinds.HasJobs"/>
     public bool HasJobs => _kinds.HasJobs;
 
@@ -123,6 +126,8 @@ internal sealed partial class Judge
     private bool IsIdle => Expectation is { IsKindKnown: true, Kind: FrameworkKind.Idle };
 
     private bool ExpectsWholeJob => Expected.Kind == FrameworkKind.Batch;
+
+    private bool MayGiveUp => !ExpectsWholeJob && Expectation.MayFinish;
 
     private string Name => Framework.Info.Name;
 
@@ -242,7 +247,7 @@ internal sealed partial class Judge
 
     /// <inheritdoc cref="Excuses.AllowsExit"/>
     public bool AllowsExit(int code) => HasAllowedExit || _excuses.AllowsExit(code)
-        || (code != 0 && !ExpectsWholeJob && Expectation.MayFinish && Jobs.HasGivenUp);
+        || (code != 0 && MayGiveUp && Jobs.HasGivenUp);
 
     /// <summary>Lets the judge inspect the framework's state after a simulator turn.</summary>
     public void Poll(HostFacts host)
@@ -255,6 +260,12 @@ internal sealed partial class Judge
         }
 
         UpdateJobs(absence, host);
+        HasEnded = absence is { IsExit: true };
+        if (absence is { IsExit: true } && exitCode != 0 && MayGiveUp)
+        {
+            absence = absence with { Guess = Jobs.GuessAgainstExit };
+        }
+
         HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
         Problem = HasAllowedExit ? Jobs.Harm : Examine(absence, host);
         if (host.MayBeReplaced && Problem is { IsFinal: true } final)

@@ -40,6 +40,10 @@ internal static class JudgementText
     public static string FullOutage(TimeSpan length) =>
         $"that it survives an outage of {SpanText.Rough(length)}";
 
+    /// <summary>What a pass has not verified if the framework has ended amid the failure.</summary>
+    public static string EndedBefore(PlannedStep step) =>
+        $"that it survives {step.Name} (it ended first; \"undo\" ends a failure sooner)";
+
     /// <summary>The judge's guess behind a problem, and the configuration line that overrides it;
     /// empty for none.</summary>
     public static string[] GuessOf(Problem? problem)
@@ -217,6 +221,7 @@ internal static class JudgementText
                 $"the framework was not steady before the check: {subject}",
             DoubtKind.OtherAction => $"{subject} came in between",
             DoubtKind.SameName => $"two frameworks are named {subject}",
+            DoubtKind.NoFramework when subject is not "" => $"the framework ended before {subject}",
             DoubtKind.NoFramework => "no framework was subscribed, so nothing was tested",
             DoubtKind.MayWait => $"the framework may wait for its unreachable tasks {subject}",
             DoubtKind.SilenceUnnoticed =>

@@ -63,10 +63,6 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>Its judge, also after it has left; null without one.</summary>
     public Judge? TestedJudge => All.FirstOrDefault() ?? _departed;
 
-    /// <summary>Whether the tested framework is gone because its jobs are done.</summary>
-    public bool IsWorkDone => _watched is []
-        && _departed is { Problem: null, HasAllowedExit: false, Expectation.IsOfJobs: true };
-
     /// <summary>Whether enough time has passed for the judges to poll again without slowing the
     /// cluster.</summary>
     public bool MayPoll => simulator.Observers.RealTime.Now >= _nextPollAt;
@@ -179,7 +175,7 @@ internal sealed class Judges(Simulator simulator)
     {
         PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
-        foreach (var judge in _watched is [] && _departed is not null ? [_departed] : All)
+        foreach (var judge in All)
         {
             judge.TakesCensus = takesCensus;
             judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));

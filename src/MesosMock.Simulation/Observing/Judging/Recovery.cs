@@ -184,7 +184,7 @@ internal sealed class Recovery
     private Problem? FindPending(Poll poll, PlannedStep? awaited)
     {
         var isLeftToTest = awaited is { IsDefaultReturn: true } && !Policy.AwaitsDefaultReturn;
-        if (Policy.AwaitsEnd && awaited is not null && !isLeftToTest)
+        if (Policy.AwaitsEnd && awaited is not null && !isLeftToTest && !poll.HasEnded)
         {
             return new(ProblemKind.FailureNotOver, poll.Framework) { Detail = awaited.Text };
         }

@@ -140,6 +140,13 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>The rest of the failure, if the verdict waits for that; else null.</summary>
     public StoryWait? Awaits { get; init; }
 
+    /// <summary>The rest of the failure, if the framework has passed and ended before it; else
+    /// null.</summary>
+    public StoryWait? Missed { get; init; }
+
+    /// <summary>Whether the framework's process has exited, and a correct one may do so.</summary>
+    public bool HasAllowedExit { get; init; }
+
     public StoryId Id => new(Sequence, Time);
 
     /// <summary>The real time that the framework still has to end its problem; null without a

@@ -188,11 +188,23 @@ internal sealed class StoryCause(Simulator simulator)
             select new PlannedStep($"fault {rule.Number} has yet to end", at)
             {
                 Coming = $"fault {rule.Number} ends",
+                Name = NameEndOf(rule),
                 Change = ActiveChangeKind.Fault,
             };
         var outages = FindOutages();
         return PlannedStep.Earliest(
             [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
+    }
+
+    /// <summary>The next scheduled stage, or else the end of a fault that only the user can end;
+    /// null if the failure is over.</summary>
+    public PlannedStep? FindRest()
+    {
+        var ofRules =
+            from rule in Rules
+            where rule.GoesOn
+            select new PlannedStep(Doubt.Of(rule).Text, At: null) { Name = NameEndOf(rule) };
+        return FindPlannedStep() ?? ofRules.FirstOrDefault();
     }
 
     /// <summary>When the action's agents return, or its maintenance window ends; null for never.
@@ -282,6 +294,7 @@ internal sealed class StoryCause(Simulator simulator)
         {
             Coming = $"{subject} {(isOne ? "returns" : "return")}",
             Change = ActiveChangeKind.Agent,
+            Name = $"the return of {subject}",
             ReturningAgents = away.Count,
             IsDefaultReturn = HasDefaultReturn,
         };
@@ -327,6 +340,8 @@ internal sealed class StoryCause(Simulator simulator)
             ? new("its time is not over yet", EndsAt) { Coming = "the failure ends" }
             : null;
     }
+
+    private static string NameEndOf(FaultRule rule) => $"the end of fault {rule.Number}";
 
     private static bool MayHitAgain(FaultRule rule)
     {

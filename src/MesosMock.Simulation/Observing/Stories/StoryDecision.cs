@@ -84,6 +84,12 @@ internal sealed record StoryFacts(
 
     public bool HasFramework { get; init; }
 
+    /// <summary>Null unless the framework has left or exited, and no other is subscribed.</summary>
+    public FrameworkEnd? FrameworkEnd { get; init; }
+
+    /// <summary>The step of the failure before which the framework ended; null for none.</summary>
+    public PlannedStep? Missed { get; init; }
+
     public bool IsUnfired { get; init; }
 
     public bool HasHitNothing { get; init; }
@@ -125,6 +131,9 @@ internal sealed record StoryFacts(
     /// <summary>A problem that had lasted too long for a pass when the next action came; null for
     /// none.</summary>
     public LastingProblem? LeftToNextAction { get; init; }
+
+    /// <summary>Whether a further poll may still find something new.</summary>
+    public bool IsWatched => IsFollowed && FrameworkEnd is null;
 
     public bool IsDead =>
         Newest.Doubt is null && Problem is ({ Damage: Damage.Dead } or { IsFinal: true });

@@ -258,6 +258,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _hasRepeatedJobs |= account.Repeats.Any();
     }
 
+    /// <param name="end">Null if a framework is subscribed again.</param>
+    public void OnFrameworkEnd(FrameworkEnd? end)
+    {
+        End.OnFrameworkEnd(end, IsFollowed);
+        _view = null;
+    }
+
     public void OnJobReasons(IReadOnlyList<string> reasons)
     {
         if (!reasons.SequenceEqual(End.JobReasons))
@@ -326,10 +333,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         var hasResult = End.Weakness is not null || (Hits.IsAnyOver && !Hits.IsOverdue);
-        var facts = End.GatherFacts(IsFollowed, planned, hasResult) with
-        {
-            CalmLeft = FindCalmLeft(),
-        };
+        var facts = End.GatherFacts(IsFollowed, planned, hasResult, FindCalmLeft());
         var mistakes = new Circumstances
         {
             Finding = _worst?.Severity,
@@ -378,6 +382,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             TasksHit = End.Work.Tasks,
             TimeToRecover = cause.HasHitNothing ? null : End.TimeToRecover,
             Awaits = line.Awaits,
+            Missed = line.Missed,
+            HasAllowedExit = facts.FrameworkEnd is { IsAllowed: true, ExitCode: not null },
         };
         _view = new CachedView(story, pending);
         return story;

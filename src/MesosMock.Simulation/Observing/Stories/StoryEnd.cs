@@ -9,6 +9,9 @@ internal sealed record LastLine(string Text)
     /// <inheritdoc cref="ActionStory.Awaits"/>
     public StoryWait? Awaits { get; init; }
 
+    /// <inheritdoc cref="ActionStory.Missed"/>
+    public StoryWait? Missed { get; init; }
+
     /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>
     public LastLine Await(string wait, StoryWait? end = null) =>
         this with { Summary = $"{Summary}; {wait}", Awaits = end };
@@ -51,6 +54,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private bool _hasNextAction;
     private StoryRepair? _repair;
     private bool _isRepairNewest;
+    private FrameworkEnd? _frameworkEnd;
+    private PlannedStep? _missed;
 
     public Judgement Judgement { get; private set; } = Verdicts.Open;
 
@@ -163,6 +168,22 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _blamedSince = null;
     }
 
+    /// <param name="end">Null if a framework is subscribed again.</param>
+    /// <param name="isFollowed">Whether more polls will follow.</param>
+    public void OnFrameworkEnd(FrameworkEnd? end, bool isFollowed)
+    {
+        var rest = cause.FindRest();
+        var goesOn = isFollowed || rest is not null || cause.FindLasting() is not null;
+        if (_missed is not null && !goesOn)
+        {
+            // The missed step has passed, so no later framework can test it.
+            return;
+        }
+
+        _frameworkEnd = end;
+        _missed = end is null ? null : _missed ?? rest;
+    }
+
     /// <param name="judgement">The judgement of a poll.</param>
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <param name="running">The end of a sentence that counts the tasks.</param>
@@ -202,17 +223,22 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             _isRecoveryFirm = true;
         }
 
-        Running = running;
+        Running = _frameworkEnd is null ? running : running ?? Running;
     }
 
     /// <param name="isFollowed">Whether more polls will follow.</param>
     /// <param name="planned">The next step of the failure; null for none.</param>
     /// <param name="copesWithRatio">Whether some failures of a ratio or a rule are over, and none
     /// is overdue.</param>
-    public StoryFacts GatherFacts(bool isFollowed, PlannedStep? planned, bool copesWithRatio) =>
+    /// <param name="calmLeft">The time for which the framework must still stay steady.</param>
+    public StoryFacts GatherFacts(
+        bool isFollowed, PlannedStep? planned, bool copesWithRatio, TimeSpan calmLeft) =>
         new(Judgement, Problem, _passed, cause.Miss)
         {
             IsFollowed = isFollowed,
+            CalmLeft = calmLeft,
+            FrameworkEnd = _frameworkEnd,
+            Missed = _missed,
             HasFramework = Running is not null,
             IsUnfired = cause.IsUnfired,
             HasHitNothing = cause.HasHitNothing,
@@ -236,10 +262,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var judgement = recovery.Judgement;
         return (recovery.State, facts.Problem, judgement.Doubt) switch
         {
+            (StoryState.Missed, _, { } doubt) when facts.Missed is not null => Describe(doubt),
             (StoryState.Missed, _, _) when cause.FindDelay() is { } delay =>
                 new(delay) { Awaits = cause.FindOpenEnd() },
             (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
-                AddWait(Describe(doubt), facts.IsFollowed ? facts.Planned : null),
+                AddWait(Describe(doubt), facts.IsWatched ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
             (StoryState.CopesWithRatio, _, _) => DescribeRatio(judgement, facts),
             (StoryState.ExcusedAmidFailures, _, { } doubt) =>
@@ -267,9 +294,19 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         line = line.With(JobReasons);
-        var remark = facts.Planned is { } planned ? $"; {planned.Text}" : "";
+        var remark = facts is { Planned: { } planned, Missed: null } ? $"; {planned.Text}" : "";
         var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
-        return AddWeakness(line with { Text = text }, recovery.Judgement);
+        line = AddWeakness(line with { Text = text }, recovery.Judgement);
+        if (facts.Missed is not { } missed)
+        {
+            return line;
+        }
+
+        return line with
+        {
+            Summary = line.Summary + JudgementText.NotVerified([missed.Name]),
+            Missed = new(missed.Change, missed.ReturningAgents),
+        };
     }
 
     private string SummarizeSoFar()

@@ -86,6 +86,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private UncausedSteps Uncaused => field ??= new(_stories.All, _stories.Followed);
 
+    private FrameworkEnds Ends => field ??= new(_stories, judges, simulator);
+
     private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
 
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
@@ -345,6 +347,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             judges.AssumeBaselines(learnsWork: false);
             _hasChanged = false;
         }
+
+        Ends.Update();
     }
 
     /// <summary>Judges the open stories by the new expectation. A story that is over keeps its
@@ -556,6 +560,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var judgement = judges.Poll(changedAt);
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
+        Ends.Update();
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
         var reasons = judges.TestedJudge?.Jobs.ExplainCounts() ?? [];
@@ -568,9 +573,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
                 story.OnJobs(tested.Jobs.Account);
             }
 
-            // A framework that has finished its jobs need not stay for the rest of the failure.
-            var ofStory = judges.IsWorkDone ? story.End.Running : running;
-            story.OnJudgement(judgement, changedAt, ofStory, _stories.Followed);
+            story.OnJudgement(judgement, changedAt, running, _stories.Followed);
         }
 
         _hasChanged = false;

@@ -61,6 +61,11 @@ internal static class StoryVerdict
             return new(isUsual ? StoryState.Reacting : StoryState.Harmed, facts.Newest);
         }
 
+        if (facts is { HasFramework: true, FrameworkEnd.IsAllowed: false, Missed: { } missed })
+        {
+            return new(StoryState.Excused, Unclear(new(DoubtKind.NoFramework, missed.Name)));
+        }
+
         return facts.HasFramework
             ? WithRestOfFailure(DecideSteady(facts), facts)
             : new(StoryState.Excused, Unclear(Doubt.NoFramework));
@@ -89,7 +94,7 @@ internal static class StoryVerdict
             return new(StoryState.CopesWithRatio, weakness is null ? passed : weak);
         }
 
-        if (!facts.HasCountedFailures)
+        if (!facts.HasCountedFailures || facts.FrameworkEnd is not null)
         {
             return null;
         }
@@ -103,7 +108,7 @@ internal static class StoryVerdict
 
     private static StoryRecovery DecideSteady(StoryFacts facts) => facts switch
     {
-        { HasEndedProblem: false, IsFollowed: true } =>
+        { HasEndedProblem: false, IsWatched: true } =>
             new(StoryState.UnharmedSoFar, Verdicts.Open),
         { HasEndedProblem: false } => new(StoryState.Unharmed, facts.WorstPass),
         { IsRecoveryFirm: false } => new(StoryState.RecoveredSoFar, Verdicts.Open),
@@ -118,7 +123,8 @@ internal static class StoryVerdict
     {
         var isPass = steady.Judgement.HasRecovered;
         var isStepNear = facts.PlannedDelay <= RecoveryQuestion.HorizonMax;
-        if (facts.Lasting is not null || (isPass && isStepNear))
+        var hasMoreToSee = facts.Lasting is not null || (isPass && isStepNear);
+        if (hasMoreToSee && facts.FrameworkEnd is null)
         {
             return steady with { Judgement = Verdicts.Open, AwaitsFailure = true };
         }
@@ -129,6 +135,12 @@ internal static class StoryVerdict
         }
 
         var passed = Verdicts.WithUntested(steady.Judgement, facts.IsNoticed, facts.FullOutage);
+        if (facts.Missed is { } missed)
+        {
+            passed = Verdicts.With(passed, JudgementText.EndedBefore(missed));
+            return steady with { Judgement = passed, Untested = passed.Unverified };
+        }
+
         return steady with
         {
             Judgement = Verdicts.WithUnseen(passed, facts.Planned),
