@@ -22,6 +22,7 @@ internal static class EventEntries
                 Task = status.TaskId.Value,
                 Agent = status.AgentId?.Value,
                 State = EnumNames<TaskState>.Name(status.State),
+                Healthy = status.Healthy,
                 Reason = status.Reason is { } reason
                     ? EnumNames<TaskStatusReason>.Name(reason)
                     : null,

@@ -81,6 +81,9 @@ public readonly record struct JournalEntry
     /// <summary>Whether the entry is a KILL for an id of which the master knows no task.</summary>
     internal bool KillsUnknownTask { get; init; }
 
+    /// <summary>What a status update says of its task's health; null if it says nothing.</summary>
+    internal bool? Healthy { get; init; }
+
     /// <summary>Whether the store has cut the entry's texts and lists to save memory.</summary>
     internal bool IsShortened { get; init; }
 

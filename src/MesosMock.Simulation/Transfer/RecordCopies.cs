@@ -217,6 +217,7 @@ internal static class RecordCopies
         StreamChange = codec.Number<StreamChange>(source.StreamChange),
         Content = CopyNoteContent(codec, source.Content),
         KillsUnknownTask = codec.Flag(source.KillsUnknownTask),
+        Healthy = codec.FlagOrNull(source.Healthy),
     };
 
     /// <summary>Serializes a note's content with one optional property per type of content; at most

@@ -428,7 +428,7 @@ public sealed class RealTaskTests
         Apply(new Command.CheckDone(2, null));
         Apply(new Command.ProcessEnded(1, WaitStatus.Killed));
 
-        AssertCaused("KILLED: t");
+        AssertCaused("KILLED, unhealthy: t");
     }
 
     [Fact]

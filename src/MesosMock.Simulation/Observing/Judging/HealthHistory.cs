@@ -174,6 +174,9 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness { get; init; }
 
+    /// <inheritdoc cref="Judge.Suspicion"/>
+    public Problem? Suspicion { get; init; }
+
     /// <inheritdoc cref="JobJudge.PatienceLeft"/>
     public TimeSpan PatienceLeft { get; init; }
 
@@ -225,6 +228,7 @@ internal sealed record Poll(TimeSpan At)
             && Doubt?.Kind == earlier.Doubt?.Kind
             && Problem?.AtWorst?.Kind == earlier.Problem?.AtWorst?.Kind
             && Weakness?.Kind == earlier.Weakness?.Kind
+            && Suspicion?.Kind == earlier.Suspicion?.Kind
             && WatchesJobs == earlier.WatchesJobs
             && LacksExitCode == earlier.LacksExitCode
             && HasEnded == earlier.HasEnded

@@ -96,7 +96,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return;
         }
 
-        if (ProblemOf(judge) is { } problem)
+        if (ProblemOrSuspicionOf(judge) is { } problem)
         {
             _trouble ??= new Trouble(changedAt);
 
@@ -116,7 +116,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     public FrameworkHealth Describe()
     {
         var judge = ChooseJudge()!; // HealthLines has polled a line without a judge
-        var problem = ProblemOf(judge);
+        var problem = ProblemOrSuspicionOf(judge);
         var isGone = problem is null ? !Framework.IsConnected : IsOwnWill(judge, problem);
         var copies = FindCopies(judge);
         var (running, expected) = CountServices(judge, problem);
@@ -178,6 +178,16 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
         ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
 
+    /// <summary>A framework without a problem is not shown as steady while it could not pass.
+    /// Without a story, only the health of its tasks counts for that.</summary>
+    private Problem? ProblemOrSuspicionOf(Judge judge)
+    {
+        var suspicion = judge == _ofStories?.Judge || judge.Unhealthy is not null
+            ? judge.Suspicion
+            : null;
+        return ProblemOf(judge) ?? suspicion?.AsWeakAtWorst();
+    }
+
     private Judge? ChooseJudge()
     {
         Judge?[] judges = [_failed, _ofStories?.Judge, _own];
@@ -223,7 +233,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         // A poll of 200,000 tasks stops the cluster for most of a second.
         var state = (Framework.Launches, Framework.Tasks.Count, Framework.StreamId);
         var isUnchanged = state == _polledFor
-            && _own is { HasStatedHealth: false } idle && ProblemOf(idle) is null;
+            && _own is { HasStatedHealth: false } idle && ProblemOrSuspicionOf(idle) is null;
         if (!isSmall && isUnchanged)
         {
             return;

@@ -79,6 +79,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             LintError = _source.FindLintError(judge.Framework.Info.Name),
             Unverified = isSteady ? judge.Evidence.OfLastPass : [],
             Weakness = judge.Jobs.Weakness,
+            Suspicion = judge.Suspicion,
             PatienceLeft = judge.Jobs.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,
             LacksExitCode = judge.Jobs.LacksExitCode,

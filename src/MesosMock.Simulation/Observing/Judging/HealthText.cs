@@ -91,6 +91,8 @@ internal static class HealthText
             ProblemKind.WorkTwice or ProblemKind.HealthyTaskCopied => DescribeCopies(copies, tasks),
             ProblemKind.TooManyTasks => $"{problem.Found - problem.Expected:N0} too many",
             ProblemKind.HealthyTaskKilled => $"killed a healthy task: {tasks}",
+            ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} unhealthy",
+            ProblemKind.TaskUnhealthy => $"{problem.Found:N0} tasks unhealthy",
             ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
             _ => problem.Text,
         };

@@ -95,6 +95,15 @@ internal sealed partial class Judge
     public Problem? PresentProblem =>
         Problem is { IsOfHealthyTask: true } && Jobs.Harm is null ? _workProblem : Problem;
 
+    /// <summary>The tasks that failed their health checks at the last poll; null for none.
+    /// </summary>
+    public Problem? Unhealthy => HasEnded ? null : _tasks.DescribeUnhealthy();
+
+    /// <summary>What looks wrong, but may be the framework's design; null for nothing. It rules out
+    /// a pass while it lasts, and never fails the framework. The user's own condition decides in
+    /// its place.</summary>
+    public Problem? Suspicion => HasStatedHealth || Steady is null ? null : Unhealthy;
+
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
 

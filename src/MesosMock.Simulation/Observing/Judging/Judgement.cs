@@ -18,8 +18,8 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// </summary>
     public TimeSpan? TimeLeft { get; init; }
 
-    /// <summary>A lost or repeated job that makes a recovery weak, since it may be meant; null for
-    /// none.</summary>
+    /// <summary>What makes a recovery weak, since it may be meant, such as a lost job; null for
+    /// nothing.</summary>
     public Problem? Weakness { get; init; }
 
     public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
@@ -138,6 +138,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     };
 
     public string Text => JudgementText.Of(this);
+
+    public Problem AsWeakAtWorst() => this with { AtWorst = this };
 }
 
 /// <summary>The kinds of reasons why a framework is not steady. <see cref="JudgementText"/> has the
@@ -177,6 +179,7 @@ internal enum ProblemKind
     ConditionUnmet,
     JobRepeated,
     JobGivenUp,
+    TaskUnhealthy,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
@@ -200,6 +203,10 @@ internal enum Guess
 
     /// <summary>The judge assumes that the framework does not repeat a finished job.</summary>
     RunsJobsOnce,
+
+    /// <summary>The judge does not know whether the framework means to keep its tasks as they are.
+    /// </summary>
+    MayKeepTasks,
 }
 
 /// <summary>The damage that a failure has caused, the worst last.</summary>

@@ -14,6 +14,7 @@ internal static class JudgementText
     public const string Exits = "that it exits with 0 (its process still runs)";
     public const string Noticed = "that the failure has reached it";
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
+    public const string KeepsUnhealthy = "that it means to keep its unhealthy tasks";
     public const string Slow = "recovered, but slowly";
     public const string AllowedExit = "its process has exited, as it may after this failure";
 
@@ -78,6 +79,7 @@ internal static class JudgementText
         Guess.RunsJobsOnce => $"{Of(weakness)}; state {FrameworkDesign.RepeatsJobsKey}",
         Guess.KeepsHealthyTasks =>
             $"{Of(weakness)}; state {FrameworkDesign.ReplacesHealthyTasksKey}",
+        Guess.MayKeepTasks => $"{Of(weakness)}; state {FrameworkDesign.HealthyKey}",
         _ => $"{Of(weakness)}; that may be its design",
     };
 
@@ -128,6 +130,8 @@ internal static class JudgementText
             ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
             ProblemKind.JobRepeated => $"{tasks} ran again after it had finished",
             ProblemKind.JobGivenUp => $"{tasks} did not run again after {problem.Found} tries",
+            ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} is unhealthy",
+            ProblemKind.TaskUnhealthy => $"{found} are unhealthy",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",

@@ -41,6 +41,11 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
             clauses.Add($"that it meant to kill {JudgementText.List(ToleratedKills)}");
         }
 
+        if (tasks.Unhealthy is not [])
+        {
+            clauses.Add(JudgementText.KeepsUnhealthy);
+        }
+
         if (answers.IsSilent && !hasLaunched && _launchesAtAction >= 0)
         {
             clauses.Add(JudgementText.Answers);

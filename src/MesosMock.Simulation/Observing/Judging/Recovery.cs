@@ -17,6 +17,7 @@ internal sealed class Recovery
     private bool _lacksOnlyCalm;
     private bool _isLate;
     private bool _wasLate;
+    private bool _hasSuspicionLasted;
     private Problem? _weakness;
 
     // The value of RecoveryTimes.Ran when the framework became steady; null while it is not.
@@ -90,6 +91,7 @@ internal sealed class Recovery
             : null;
         _times.Advance(poll, isAgentAway: awaited is { IsReturn: true });
 
+        poll = WeighSuspicion(poll);
         var lacksCalm = poll.Problem is null && poll.Calm < poll.CalmNeeded;
         var problem = lacksCalm ? poll.LackOfCalm : poll.Problem;
         var decision = problem is null
@@ -110,6 +112,25 @@ internal sealed class Recovery
         }
 
         return decision;
+    }
+
+    /// <summary>A suspicion is the poll's problem while a pass is within reach, and then its
+    /// weakness. The rest of the failure is judged as usual.</summary>
+    private Poll WeighSuspicion(Poll poll)
+    {
+        if (poll.Suspicion is not { } suspicion || poll.IsUnhealthy || Policy.IsPrecondition)
+        {
+            return poll;
+        }
+
+        var timeForPass = Durations.Min(Limits.Prompt, Limits.Timeout) - _times.Counted;
+        _hasSuspicionLasted |= timeForPass <= TimeSpan.Zero || IsPatienceOver;
+        if (_hasSuspicionLasted)
+        {
+            return poll with { Weakness = poll.Weakness ?? suspicion };
+        }
+
+        return poll with { Problem = suspicion.AsWeakAtWorst(), PatienceLeft = timeForPass };
     }
 
     private Decision DecideSteady(Poll poll, PlannedStep? awaited)

@@ -5,6 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>A framework's tasks as the judge saw them at one poll.</summary>
 internal sealed class TaskSurvey
 {
+    private const int NamesMax = 20;
+
     private readonly Framework _framework;
     private readonly Simulator _simulator;
 
@@ -34,6 +36,9 @@ internal sealed class TaskSurvey
 
     /// <summary>The live tasks that end by themselves.</summary>
     public List<ClusterTask> Jobs { get; } = [];
+
+    /// <summary>The live tasks whose last health check has failed.</summary>
+    public List<ClusterTask> Unhealthy { get; } = [];
 
     public int Running { get; private set; }
 
@@ -74,6 +79,22 @@ internal sealed class TaskSurvey
             Services = steady.Replicas,
             MayGrow = steady.MayGrow,
             StartTime = time,
+        };
+    }
+
+    /// <returns>Null if no task is unhealthy.</returns>
+    public Problem? DescribeUnhealthy()
+    {
+        if (Unhealthy is [])
+        {
+            return null;
+        }
+
+        return new(ProblemKind.TaskUnhealthy, _framework.Info.Name)
+        {
+            Tasks = [.. Unhealthy.Take(NamesMax).Select(task => task.Id.Value)],
+            Found = Unhealthy.Count,
+            Guess = Guess.MayKeepTasks,
         };
     }
 
@@ -125,6 +146,11 @@ internal sealed class TaskSurvey
         if (task is { Kill: not null, IsKillAsked: false })
         {
             Evicted ??= task;
+        }
+
+        if (task is { Healthy: false, Kill: null })
+        {
+            Unhealthy.Add(task);
         }
 
         if (!isService)

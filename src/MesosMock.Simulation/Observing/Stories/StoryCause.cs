@@ -193,7 +193,7 @@ internal sealed class StoryCause(Simulator simulator)
             };
         var outages = FindOutages();
         return PlannedStep.Earliest(
-            [FindReturn(outages), FindDetection(outages), FindEnd(), .. ofRules]);
+            [FindReturn(outages), FindDetection(outages), FindCheck(), FindEnd(), .. ofRules]);
     }
 
     /// <summary>The next scheduled stage, or else the end of a fault that only the user can end;
@@ -315,6 +315,19 @@ internal sealed class StoryCause(Simulator simulator)
             Coming = "the master misses an agent",
             Change = ActiveChangeKind.Agent,
         };
+    }
+
+    /// <summary>Nobody knows that a task is unhealthy until its next health check.</summary>
+    private PlannedStep? FindCheck()
+    {
+        var first = Rules.SelectMany(rule => rule.Held)
+            .Take(TasksExaminedMax)
+            .Where(task => task is { FailsHealthChecks: true, Healthy: not false })
+            .SelectMany(task => task.CheckTimers.OfType<HealthChecker>())
+            .Min(check => check.IsWaiting ? check.Due : (Instant?)null);
+        return first is null
+            ? null
+            : new("a health check has yet to fail", first) { Coming = "a health check runs" };
     }
 
     private PlannedStep? FindEnd()

@@ -21,7 +21,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // it.
     private const long OpenEnded = long.MaxValue;
 
-    private readonly Dictionary<string, string?> _states = [];
+    private readonly Dictionary<string, (string? State, bool IsUnhealthy)> _states = [];
     private readonly SortedSet<long> _overlaps = [];
     private readonly HashSet<string> _lintRules = [];
     private readonly SortedSet<long> _related = [];
@@ -209,11 +209,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Adds a task to the story without a state, so that its next status update counts as
     /// a change.</summary>
-    public void AwaitUpdateOf(string task) => TryChange(task, state: null);
+    public void AwaitUpdateOf(string task) => TryChange(task, update: default);
 
-    /// <summary>Remembers the state of a task; false if the state is unchanged.</summary>
-    public bool TryChange(string task, string? state)
+    /// <summary>Remembers a task's state and health; false if both are unchanged.</summary>
+    public bool TryChange(string task, in JournalEntry update)
     {
+        var state = (update.State, IsUnhealthy: update.Healthy is false);
         if (_states.TryGetValue(task, out var known) && known == state)
         {
             return false;

@@ -126,7 +126,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (all[0].HasStatedHealth)
         {
-            return ", healthy as stated";
+            var remark = all[0].Unhealthy is { } unhealthy ? $"; {unhealthy.Text}" : "";
+            return $", healthy as stated{remark}";
         }
 
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);

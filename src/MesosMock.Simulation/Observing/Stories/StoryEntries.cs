@@ -30,6 +30,7 @@ internal static class StoryEntries
     public static bool IsRelevant(in JournalEntry update, bool isKnown) => update.TaskState switch
     {
         TaskState.Staging or TaskState.Starting or TaskState.Killing => false,
+        _ when update.Healthy is false => true,
         TaskState.Running or TaskState.Killed or TaskState.Finished => isKnown,
         _ => true,
     };

@@ -486,7 +486,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         if (entry is { Kind: JournalKind.Event, Task: { } id })
         {
-            if (!story.TryChange(id, entry.State))
+            if (!story.TryChange(id, entry))
             {
                 return;
             }

@@ -223,7 +223,7 @@ internal sealed partial record StepText(
     private static StepText? OfEvent(in JournalEntry entry, string prefix) => entry switch
     {
         { Task: { } task, State: { } state } =>
-            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..])
+            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..] + HealthOf(entry))
             {
                 NamesTaskState = true,
             },
@@ -238,6 +238,13 @@ internal sealed partial record StepText(
         { EventType: EventType.Message or EventType.InverseOffers } =>
             new(StoryStepKind.Told, $"{prefix} {entry.Type}"),
         _ => null,
+    };
+
+    private static string HealthOf(in JournalEntry update) => update.Healthy switch
+    {
+        true => ", healthy",
+        false => ", unhealthy",
+        null => "",
     };
 
     private static StepText OfAgent(string agent, AgentChange change) =>

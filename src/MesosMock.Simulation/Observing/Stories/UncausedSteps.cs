@@ -59,7 +59,7 @@ internal sealed class UncausedSteps(List<StoryDraft> all, List<StoryDraft> follo
         foreach (var story in stories)
         {
             var isRelevant = StoryEntries.IsRelevant(update, story.Knows(task));
-            if (isRelevant && story.TryChange(task, update.State))
+            if (isRelevant && story.TryChange(task, update))
             {
                 story.Add(update.Time, text, isCaused: false);
             }

@@ -1,0 +1,85 @@
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>There is no plain pass while a task fails its health check.</summary>
+public sealed class UnhealthyTaskTests
+{
+    private const string Sicken = "tasks flap-health all period=1h --max 3";
+    private const string Counted = "healthy = 'count(task(state=RUNNING)) == 3'";
+
+    [Theory]
+    [InlineData(RollingBug.None, "Pass")]
+    [InlineData(RollingBug.KeepsUnhealthy, "Weak")]
+    public async Task A_framework_that_keeps_unhealthy_tasks_is_weak_however_it_is_judged(
+        RollingBug bug, string expected)
+    {
+        var design = new RollingDesign(bug);
+        var run = design.Start(20);
+
+        var story = run.Act(Sicken, 60);
+        var replay = await HandRun.PlayAsync(run.Export(), design.Traits);
+        var test = design.Start(20).ExpectRecovery(120, Sicken);
+
+        Verdict[] verdicts = [story.Verdict, replay.Verdict, test.Verdict];
+        Assert.All(verdicts, verdict => Assert.Equal(expected, $"{verdict}"));
+        Assert.Contains(story.Steps, step => step.Text.Contains("3 tasks RUNNING, unhealthy"));
+    }
+
+    [Theory]
+    [InlineData("", "^Weak 3 tasks are unhealthy; state healthy$")]
+    [InlineData(Counted, "^Pass .*healthy as stated; 3 tasks are unhealthy")]
+    public void The_line_of_the_verdict_names_the_unhealthy_tasks(string statement, string expected)
+    {
+        var run = new RollingDesign(RollingBug.KeepsUnhealthy).Start(20, statement);
+
+        var story = run.Act(Sicken, 60);
+
+        Assert.Matches(expected, $"{story.Verdict} {story.Summary}");
+    }
+
+    [Fact]
+    public void The_board_shows_an_unhealthy_task_also_after_the_verdict()
+    {
+        var run = new RollingDesign(RollingBug.KeepsUnhealthy).Start(20);
+
+        run.Act(Sicken, 200);
+
+        var health = run.Cluster.Simulator.Observers.ObserveHealth()[0];
+        Assert.Equal(HealthState.Recovering, health.State);
+        Assert.Contains("3 tasks unhealthy", HealthText.Of(health, run.Cluster.View));
+    }
+
+    [Theory]
+    [InlineData(3, "Pass")]
+    [InlineData(int.MaxValue, "Weak")]
+    public void A_verdict_waits_for_a_rare_check_and_for_the_kill_by_the_executor(
+        uint failures, string expected)
+    {
+        var design = new RollingDesign(RollingBug.KeepsUnhealthy)
+        {
+            CheckInterval = 10,
+            ConsecutiveFailures = failures,
+        };
+        var run = design.Start(12);
+
+        var test = run.ExpectRecovery(120, Sicken);
+
+        Assert.Equal(expected, $"{test.Verdict}");
+        Assert.Contains(run.Stories[0].Steps, step => step.Text.Contains("unhealthy"));
+    }
+
+    [Theory]
+    [InlineData(RollingBug.KeepsUnhealthy, "tasks flap-health all period=3s --for 3m", true)]
+    [InlineData(RollingBug.StopsLaunchingAtFailure, "tasks force task:{task} FAILED", false)]
+    public void Flapping_health_fails_no_framework_and_hides_no_missing_task(
+        RollingBug bug, string failure, bool recovers)
+    {
+        var run = new RollingDesign(bug).Start(20);
+        run.Act("tasks flap-health all period=3s --for 3m", 0);
+
+        var story = run.Act(failure, 220);
+
+        Assert.Equal(recovers ? Verdict.Pass : Verdict.Fail, story.Verdict);
+    }
+}
