@@ -152,7 +152,7 @@ internal sealed class RollingFramework(
         {
             OnRunning(task, status);
         }
-        else if (status.State == TaskState.Unreachable
+        else if (status.State is TaskState.Unreachable or TaskState.Unknown
             && design.Bug == RollingBug.WaitsForKillOfUnreachable)
         {
             task?.IsAway = true;

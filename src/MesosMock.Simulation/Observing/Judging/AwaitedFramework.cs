@@ -188,7 +188,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     }
 
     private bool HasNewWorkload() => !_isDisturbed && !AreStoriesOpen
-        && Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 };
+        && (Judge?.Problem ?? Judge?.Suspicion) is { Guess: Guess.SameTasks, Found: > 0 };
 
     /// <summary>Chooses the framework that a wait for steady refers to. One mock may serve several
     /// tests in turn, each with its own framework.</summary>

@@ -139,8 +139,8 @@ internal sealed record Poll(TimeSpan At)
     /// calm time then begins anew.</summary>
     public bool HasChanged { get; init; }
 
-    /// <summary>Whether the counts of the condition <c>healthy</c> have begun anew, so that the
-    /// time limit must, too.</summary>
+    /// <summary>Whether the time limit begins anew: the counts of the condition <c>healthy</c> have
+    /// done so, or an upgrade has taken a step.</summary>
     public bool RestartsLimit { get; init; }
 
     /// <summary>The time since the last poll in which the framework or the mock could not

@@ -42,6 +42,9 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
         _assumedCalm = TimeSpan.Zero;
     }
 
+    /// <summary>Lets the time limit begin anew at the poll that is under way.</summary>
+    public void RestartLimit() => _poll = _poll with { RestartsLimit = true };
+
     /// <summary>Counts time before the next poll as calm, which the polls do not show.</summary>
     public void AssumeCalm(TimeSpan calm) => _assumedCalm = calm;
 

@@ -93,6 +93,8 @@ internal static class HealthText
             ProblemKind.HealthyTaskKilled => $"killed a healthy task: {tasks}",
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} unhealthy",
             ProblemKind.TaskUnhealthy => $"{problem.Found:N0} tasks unhealthy",
+            ProblemKind.UpgradeUnfinished => "upgrading",
+            ProblemKind.FewerAfterKills => $"{problem.Lack:N0} fewer",
             ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
             _ => problem.Text,
         };

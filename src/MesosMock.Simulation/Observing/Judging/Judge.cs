@@ -27,6 +27,9 @@ internal sealed partial class Judge
     private ServiceBasis _countedOn;
     private TimeSpan _changedAt;
 
+    // How often an upgrade may still restart the time limit. Endless upgrades must get a verdict.
+    private int _upgradeStepsLeft;
+
     // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
 
@@ -102,7 +105,8 @@ internal sealed partial class Judge
     /// <summary>What looks wrong, but may be the framework's design; null for nothing. It rules out
     /// a pass while it lasts, and never fails the framework. The user's own condition decides in
     /// its place.</summary>
-    public Problem? Suspicion => HasStatedHealth || Steady is null ? null : Unhealthy;
+    public Problem? Suspicion =>
+        HasStatedHealth || HasEnded || Steady is null ? null : Unhealthy ?? Steady.Suspicion;
 
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
@@ -180,6 +184,7 @@ internal sealed partial class Judge
         _healthy.OnAction();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
+        _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
@@ -431,6 +436,7 @@ internal sealed partial class Judge
 
         var baseline = new WorkComparison(_presence, _simulator, _tasks, IsService, learnsWork);
         baseline.Replicas = Design.Replicas ?? baseline.Replicas;
+        baseline.IsStated = Design.Replicas is not null;
         var health = HasStatedHealth ? _health : null;
         _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
         UpdateExpectation();

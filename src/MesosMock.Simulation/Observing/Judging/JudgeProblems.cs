@@ -19,6 +19,7 @@ internal sealed partial class Judge
         }
 
         workload.TakesCensus = TakesCensus;
+        FollowUpgrades(workload.Baseline.Upgrades);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         _workProblem = workProblem;
@@ -56,6 +57,28 @@ internal sealed partial class Judge
             ?? FindRecentChange(Design.CalmTime)
             ?? silence
             ?? _calls.FindFlood(Name);
+    }
+
+    /// <summary>An upgrade kills healthy tasks on purpose, and takes time for each of them.
+    /// </summary>
+    private void FollowUpgrades(Upgrades upgrades)
+    {
+        var killsBefore = upgrades.Kills;
+        if (TakesCensus)
+        {
+            upgrades.Update(_tasks);
+        }
+
+        if (upgrades.Kills > killsBefore && _upgradeStepsLeft > 0)
+        {
+            _upgradeStepsLeft--;
+            _recorder.RestartLimit();
+        }
+
+        if (upgrades.ExplainsKills)
+        {
+            _healthy.AllowReplacing();
+        }
     }
 
     /// <summary>Asks for a sign of life from a failure until the framework is steady after its last

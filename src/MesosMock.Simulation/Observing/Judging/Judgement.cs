@@ -180,6 +180,8 @@ internal enum ProblemKind
     JobRepeated,
     JobGivenUp,
     TaskUnhealthy,
+    UpgradeUnfinished,
+    FewerAfterKills,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>

@@ -51,6 +51,7 @@ internal static class JudgementText
     {
         return problem?.Guess switch
         {
+            Guess.SameTasks when problem.AtWorst is not null => [],
             Guess.SameTasks when problem.Found == 0 => Advise(
                 "keeps tasks running", $"{FrameworkDesign.KindKey} = \"queue\""),
             Guess.SameTasks => Advise(
@@ -79,6 +80,7 @@ internal static class JudgementText
         Guess.RunsJobsOnce => $"{Of(weakness)}; state {FrameworkDesign.RepeatsJobsKey}",
         Guess.KeepsHealthyTasks =>
             $"{Of(weakness)}; state {FrameworkDesign.ReplacesHealthyTasksKey}",
+        Guess.SameTasks => $"{Of(weakness)}; state {FrameworkDesign.ReplicasKey}",
         Guess.MayKeepTasks => $"{Of(weakness)}; state {FrameworkDesign.HealthyKey}",
         _ => $"{Of(weakness)}; that may be its design",
     };
@@ -132,6 +134,9 @@ internal static class JudgementText
             ProblemKind.JobGivenUp => $"{tasks} did not run again after {problem.Found} tries",
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} is unhealthy",
             ProblemKind.TaskUnhealthy => $"{found} are unhealthy",
+            ProblemKind.UpgradeUnfinished =>
+                $"an upgrade is unfinished: {problem.Found} of {problem.Expected} tasks are old",
+            ProblemKind.FewerAfterKills => $"{running}, perhaps after a rolling restart",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",

@@ -21,6 +21,7 @@ internal sealed class WorkComparison
     private Instant _steadyAt;
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
+    private Problem? _fewerAfterKills;
 
     /// <summary>Takes the framework's present tasks as its baseline workload.</summary>
     /// <param name="presence">The framework.</param>
@@ -45,8 +46,10 @@ internal sealed class WorkComparison
         _launchesAtBaseline = Framework.Launches;
         _launchesSeen = Framework.Launches;
         _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
+        Upgrades = new(presence, simulator);
         if (learnsWork)
         {
+            Upgrades.Update(tasks);
             var census = TakeCensus();
             Known = census.ToKnownWork();
             Naming = census.Naming;
@@ -62,6 +65,19 @@ internal sealed class WorkComparison
     /// <summary>How many long-running tasks the framework keeps running.</summary>
     public int Replicas { get; set; }
 
+    public Upgrades Upgrades { get; }
+
+    /// <summary>Whether the user has stated <see cref="Replicas"/>.</summary>
+    public bool IsStated { get; set; }
+
+    /// <inheritdoc cref="Judge.Suspicion"/>
+    public Problem? Suspicion => Upgrades.Unfinished switch
+    {
+        // The stated number says that the further task is wanted.
+        { Guess: Guess.SameTasks } when IsStated => null,
+        var unfinished => unfinished ?? _fewerAfterKills,
+    };
+
     /// <summary>The tasks that were last counted as services.</summary>
     public List<ClusterTask> Services { get; private set; }
 
@@ -70,7 +86,7 @@ internal sealed class WorkComparison
 
     /// <summary>How the framework's tasks were grouped into work when it was steady; null if that
     /// was not learned.</summary>
-    public KnownWork? Known { get; }
+    public KnownWork? Known { get; private set; }
 
     /// <summary>How the framework's pieces of work are distinguished; null if that was not
     /// learned.</summary>
@@ -135,6 +151,7 @@ internal sealed class WorkComparison
         List<ClusterTask> counted = [.. wanted.DistinctBy(task => task.Replica)];
         Services = [.. counted, .. FindKilledStrays(counted)];
         Replicas = stated ?? Services.Count;
+        IsStated = stated is not null;
         _steadyPieces = [.. Services.Select(task => WorkCensus.PieceOf(task, Known))];
         _countsByName = Services.CountBy(task => task.Info.Name).ToDictionary();
         _comparedFingerprint = null;
@@ -152,7 +169,24 @@ internal sealed class WorkComparison
 
         _comparedFingerprint = tasks.Fingerprint;
         IsByNumber = !takesCensus;
+        foreach (var upgrade in Upgrades.Completed.Where(upgrade => !upgrade.IsCounted))
+        {
+            FollowUpgrade(upgrade, tasks);
+        }
+
         _cachedProblem = CompareServices(tasks, takesCensus);
+        _fewerAfterKills = null;
+        if (_cachedProblem is { Kind: ProblemKind.WorkMissing } && MayLackOnlyExtras(tasks))
+        {
+            _fewerAfterKills = _cachedProblem with
+            {
+                Kind = ProblemKind.FewerAfterKills,
+                Tasks = [],
+                Guess = Guess.SameTasks,
+            };
+            _cachedProblem = null;
+        }
+
         return _cachedProblem;
     }
 
@@ -160,6 +194,42 @@ internal sealed class WorkComparison
         .Where(task => !task.IsKillAsked)
         .CountBy(task => task.Info.Name)
         .ToDictionary();
+
+    /// <summary>An app that was counted amid its upgrade may have had a task more or less. It is
+    /// complete with as many tasks as it had before.</summary>
+    private void FollowUpgrade(Upgrade upgrade, TaskSurvey tasks)
+    {
+        var live = CountByName(tasks).Where(app => upgrade.HasName(app.Key)).ToList();
+        var isComplete = tasks.Busy is null && live.Sum(app => app.Value) == upgrade.Old.Count;
+        if (!isComplete || _countsByName is null)
+        {
+            return;
+        }
+
+        upgrade.IsCounted = true;
+        var counted = _countsByName.ToLookup(app => upgrade.HasName(app.Key));
+        if (!IsStated)
+        {
+            Replicas += upgrade.Old.Count - counted[true].Sum(app => app.Value);
+        }
+
+        _countsByName = counted[false].Concat(live).ToDictionary();
+
+        // One task that was left of two has looked like a piece of work of its own.
+        var shared = live.Where(app => app.Value > 1).Select(app => app.Key).ToList();
+        if (Known is { } known && shared is not [])
+        {
+            var keys = known.Keys.Where(key => !shared.Contains(key.Key.Text));
+            Known = known with { Keys = keys.ToDictionary() };
+            Known = TakeCensus().ToKnownWork();
+        }
+    }
+
+    /// <summary>Only a baseline that was taken at once, without a calm time, can have caught a
+    /// rolling restart.</summary>
+    private bool MayLackOnlyExtras(TaskSurvey tasks) =>
+        AllowsNewWork && !IsStated && tasks.Busy is null && Copies is []
+        && Replicas - tasks.Running <= Upgrades.CountPossibleExtras(Services);
 
     /// <summary>The services that were lost, were killed when they came back, and are missing.
     /// </summary>

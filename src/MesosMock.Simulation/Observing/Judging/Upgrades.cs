@@ -1,0 +1,161 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Follows the rolling upgrades of one framework from a baseline on. It remembers them,
+/// since a new master lists no ended task.</summary>
+internal sealed class Upgrades(Presence presence, Simulator simulator)
+{
+    // Each upgrade is compared with all services at each change, so further ones are not followed.
+    private const int UpgradesMax = 16;
+
+    private readonly Instant _since = simulator.Now;
+    private readonly List<Upgrade> _open = [];
+    private List<ClusterTask> _justKilled = [];
+    private long? _fingerprint;
+    private long? _launches;
+    private int _killsOfCompleted;
+
+    /// <summary>The upgrades that have no old task left, the oldest first.</summary>
+    public List<Upgrade> Completed { get; } = [];
+
+    /// <summary>An upgrade that is half done; null for none.</summary>
+    public Problem? Unfinished { get; private set; }
+
+    /// <summary>How many old tasks the upgrades have killed so far.</summary>
+    public int Kills { get; private set; }
+
+    /// <summary>Whether an upgrade is under way that no failure can have provoked. After a failure,
+    /// the new version of a single task may be a mistaken copy with another port.</summary>
+    public bool ExplainsKills => Unfinished is not null
+        && _open.Exists(upgrade => upgrade.BeganAt <= _since || upgrade.Old.Count > 1);
+
+    private Framework Framework => presence.Framework;
+
+    private TimeSpan Pause => Steadiness.LearningTime * simulator.Clock.Speed;
+
+    public void Update(TaskSurvey tasks)
+    {
+        if (tasks.Fingerprint == _fingerprint || tasks.Services is [])
+        {
+            return;
+        }
+
+        _fingerprint = tasks.Fingerprint;
+        var killed = _justKilled.Union(Framework.ListedTasks.Where(Upgrade.WasKilledWhileWell));
+        _justKilled = [.. killed.Where(task => simulator.Now - task.OverAt <= Pause)];
+        if (Framework.Launches != _launches)
+        {
+            _launches = Framework.Launches;
+            _open.AddRange(FindNew(tasks).Take(UpgradesMax - _open.Count).ToList());
+        }
+
+        Unfinished = null;
+        foreach (var upgrade in _open.ToList())
+        {
+            var live = tasks.Services.FindAll(task => upgrade.HasName(task.Info.Name));
+            if (live.Any(upgrade.IsOld))
+            {
+                Unfinished ??= DescribeUnfinished(upgrade, live);
+            }
+            else
+            {
+                Complete(upgrade);
+            }
+        }
+
+        Kills = _killsOfCompleted + _open.Sum(upgrade => upgrade.Kills);
+    }
+
+    /// <summary>A rolling restart shows no version. Its extra task is one that was added to older
+    /// services shortly before the baseline, after which the framework has killed some of those.
+    /// </summary>
+    /// <param name="counted">The services of the baseline.</param>
+    /// <returns>How many of them may have been such extra tasks.</returns>
+    public int CountPossibleExtras(List<ClusterTask> counted)
+    {
+        var killed = counted.FindAll(Upgrade.WasKilledWhileWell);
+        var hasLoss = Framework.Succession.Unreplaced.Any(task => task.OverAt >= _since);
+        if (killed is [] || hasLoss || _open is not [] || Completed is not [])
+        {
+            return 0;
+        }
+
+        var settledAt = killed.Min(task => task.LaunchedAt) + Pause;
+        var lost = Framework.ListedTasks.Where(task => !task.IsKillAsked)
+            .Select(task => task.Id)
+            .ToHashSet();
+        var added = counted.Where(task => task.Replaces is not { } old || !lost.Contains(old.Id));
+        var extras = added.Count(task => task.LaunchedAt >= settledAt && IsRecent(task.LaunchedAt));
+        return Math.Min(extras, killed.Count);
+    }
+
+    private bool IsRecent(Instant? moment) =>
+        _since - moment < Steadiness.RecoveryTimeout * simulator.Clock.Speed;
+
+    /// <summary>An app is all tasks with alike names, such as <c>web-1</c> and <c>web-2</c>, or
+    /// else those of one name.</summary>
+    private IEnumerable<Upgrade> FindNew(TaskSurvey tasks)
+    {
+        var apps = Framework.ListedTasks.Concat(_justKilled)
+            .Where(simulator.Observers.IsService)
+            .Union(tasks.Services)
+            .Where(task => !_open.Exists(upgrade => upgrade.HasName(task.Info.Name)))
+            .OrderBy(task => task.LaunchedAt)
+            .GroupBy(task => NamePattern.Of(task.Info.Name));
+        return apps.SelectMany(FindInApp).Where(IsNew);
+    }
+
+    private IEnumerable<Upgrade> FindInApp(IGrouping<string, ClusterTask> app)
+    {
+        if (Upgrade.Find([.. app], name => NamePattern.Of(name) == app.Key, Pause) is { } whole)
+        {
+            return [whole];
+        }
+
+        return app.GroupBy(task => task.Info.Name)
+            .Where(same => same.Count() > 1)
+            .Select(same => Upgrade.Find([.. same], name => name == same.Key, Pause))
+            .OfType<Upgrade>();
+    }
+
+    private bool IsNew(Upgrade upgrade)
+    {
+        var wasOver = upgrade.BeganAt <= _since
+            && upgrade.Old.TrueForAll(task => _since - task.OverAt > Pause);
+        return !wasOver && !Completed.Exists(known => known.Old.Contains(upgrade.Old[0]));
+    }
+
+    private void Complete(Upgrade upgrade)
+    {
+        _open.Remove(upgrade);
+
+        // Without a kill, the old tasks have only failed, and each may need a replacement.
+        if (upgrade.Kills > 0)
+        {
+            _killsOfCompleted += upgrade.Kills;
+            Completed.Add(upgrade);
+            Completed.RemoveRange(0, Math.Max(0, Completed.Count - UpgradesMax));
+        }
+    }
+
+    /// <returns>Null if the two versions are more likely meant to run side by side: they have done
+    /// so from the start or for long, or a failed task was merely replaced by another version.
+    /// </returns>
+    private Problem? DescribeUnfinished(Upgrade upgrade, List<ClusterTask> live)
+    {
+        var hasExtra = live.Count > upgrade.Old.Count;
+        var isAfterStart = upgrade.Lead >= Pause || upgrade.BeganAt > _since;
+        var hasRecentKill = upgrade.Old.Where(Upgrade.WasKilledWhileWell)
+            .Any(task => task.OverAt is null || IsRecent(task.OverAt));
+        if (!hasRecentKill && !(hasExtra && isAfterStart && IsRecent(upgrade.BeganAt)))
+        {
+            return null;
+        }
+
+        return new(ProblemKind.UpgradeUnfinished, Framework.Info.Name)
+        {
+            Found = live.Count(upgrade.IsOld),
+            Expected = live.Count,
+            Guess = hasExtra ? Guess.SameTasks : Guess.MayKeepTasks,
+        };
+    }
+}

@@ -1,0 +1,156 @@
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A failure that meets a rolling upgrade.</summary>
+public sealed class UpgradeTests
+{
+    private const string Short = "timeout = '30s'";
+    private const string FailOld = "tasks force task:{task} FAILED";
+    private const string FailNew = "tasks force task:{newest} FAILED";
+    private const string Kill = "agents kill task:{task} --detect 1s";
+
+    public static TheoryData<string, string, int, int> Moments
+    {
+        get
+        {
+            string[] failures =
+                [FailNew, FailOld, Kill, "master failover --gap 2s", "frameworks disconnect all"];
+            var rows = new TheoryData<string, string, int, int>();
+            foreach (var marking in new[] { "command", "label", "command and counter" })
+            {
+                foreach (var failure in failures)
+                {
+                    foreach (var second in new[] { 21, 23, 26, 29, 34 })
+                    {
+                        rows.Add(marking, failure, second, 0);
+                        rows.Add(marking, failure, second, 1);
+                    }
+                }
+            }
+
+            return rows;
+        }
+    }
+
+    [SampledTheory(6)]
+    [MemberData(nameof(Moments))]
+    public void A_correct_upgrade_passes_whenever_the_failure_comes(
+        string marking, string failure, int second, int extra)
+    {
+        var design = new RollingDesign(RollingBug.None, 20) { Marking = marking, Extra = extra };
+
+        var story = Act(design.Start(second), failure);
+
+        Assert.True(story.Verdict == Verdict.Pass, story.End);
+    }
+
+    [Theory]
+    [InlineData(1, "", "Pass")]
+    [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
+    [InlineData(0, "", "Fail")]
+    public void An_upgrade_that_begins_with_a_kill_right_after_a_failover_needs_a_statement(
+        int extra, string statement, string expected)
+    {
+        var run = new RollingDesign(RollingBug.None, 20) { Extra = extra }.Start(19, statement);
+
+        var story = Act(run, "master failover --gap 2s");
+
+        var namesKey = story.Steps.Any(step => step.Text.Contains("replaces_healthy_tasks"));
+        Assert.Equal((expected, expected == "Fail"), ($"{story.Verdict}", namesKey));
+    }
+
+    [Theory]
+    [InlineData(RollingBug.None, 3, "Pass recovered.*3 of 3 running")]
+    [InlineData(RollingBug.None, 1, "Pass recovered.*1 of 1 running")]
+    [InlineData(RollingBug.None, 12, "Pass recovered.*12 of 12 running")]
+    [InlineData(RollingBug.StopsLaunchingAtFailure, 3, "Fail .*missing")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, 3, "Fail .*missing")]
+    public void The_extra_task_is_not_missing_once_the_upgrade_is_complete(
+        RollingBug bug, int replicas, string expected)
+    {
+        var run = new RollingDesign(bug, 20) { Replicas = replicas }.Start(23, Short);
+
+        var story = Act(run, FailNew);
+
+        Assert.Matches(expected, $"{story.Verdict} {story.End}");
+    }
+
+    [Theory]
+    [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
+    [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*state replicas")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "replicas = 3", "Fail .*runs twice")]
+    public void An_upgrade_that_hangs_after_an_early_failure_does_not_pass(
+        RollingBug bug, string statement, string expected)
+    {
+        var run = new RollingDesign(bug, 11).Start(8, $"{Short}\n{statement}");
+
+        var story = Act(run, Kill);
+
+        Assert.Matches(expected, $"{story.Verdict} {story.End}");
+    }
+
+    [Theory]
+    [InlineData("nothing", RollingBug.None, "", "Weak .*state replicas")]
+    [InlineData("port", RollingBug.None, "", "Weak .*state replicas")]
+    [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
+    [InlineData("nothing", RollingBug.StopsLaunchingAtFailure, "", "Fail")]
+    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Fail")]
+    public void A_rolling_restart_without_versions_asks_for_the_replicas(
+        string marking, RollingBug bug, string statement, string expected)
+    {
+        var run = new RollingDesign(bug, 20) { Marking = marking }.Start(23, statement);
+
+        var story = Act(run, FailNew);
+
+        Assert.Matches(expected, $"{story.Verdict} {story.End}");
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, 0)]
+    [InlineData(2, 2)]
+    [InlineData(8, 3)]
+    public void An_upgrade_passes_with_any_number_of_extra_tasks(int replicas, int extra)
+    {
+        var design = new RollingDesign(RollingBug.None, 20) { Replicas = replicas, Extra = extra };
+
+        var story = design.Start(21).Act("frameworks disconnect all", 200);
+
+        Assert.True(story.Verdict == Verdict.Pass, story.End);
+    }
+
+    [Theory]
+    [InlineData(RollingBug.None, 1, "Pass")]
+    [InlineData(RollingBug.None, 2, "Pass")]
+    [InlineData(RollingBug.None, 5, "Pass")]
+    [InlineData(RollingBug.KillsOldestAtFailure, 2, "Fail")]
+    [InlineData(RollingBug.KillsOldestAtFailure, 5, "Fail")]
+    public void A_command_that_differs_at_each_launch_is_no_upgrade(
+        RollingBug bug, int replicas, string expected)
+    {
+        var run = new RollingDesign(bug) { Marking = "port", Replicas = replicas }.Start(23);
+
+        Assert.Equal(expected, $"{Act(run, FailNew).Verdict}");
+    }
+
+    [Theory]
+    [InlineData(RollingBug.None, "Pass")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "Fail")]
+    public void A_test_judges_an_upgrade_that_begins_during_its_recovery(
+        RollingBug bug, string expected)
+    {
+        var run = new RollingDesign(bug, 28).Start(20);
+
+        var test = run.ExpectRecovery(60, "agents kill agent({agent}) --detect 1s");
+
+        Assert.Equal(expected, $"{test.Verdict}");
+    }
+
+    private static ActionStory Act(HandRun run, string failure)
+    {
+        var newest = run.Cluster.View.Frameworks[0].Tasks[^1].Id.Value;
+        return run.Act(failure.Replace("{newest}", newest), 200);
+    }
+}
