@@ -7,6 +7,13 @@ namespace MesosMock.Scenarios.Supervision;
 /// <param name="Output">The last output lines since the start, safe for a terminal.</param>
 internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string> Output)
 {
+    /// <summary>The configuration with which no custom executor sends TASK_STARTING.</summary>
+    public const string RuleWithoutStarting =
+        """executor_rule = [{ match = "all", send_starting = false }]""";
+
+    private const string SentStarting = "the simulated executor sent TASK_STARTING. If yours never "
+        + $"does, begin the file of --config with: {RuleWithoutStarting}";
+
     /// <summary>The user is told after this time without a subscription. Nothing fails
     /// then.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -41,7 +48,7 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
 
         if (facts.HasSubscribed)
         {
-            return null;
+            return facts.MayCrashAtStarting ? trouble with { LikelyCause = SentStarting } : null;
         }
 
         var cause = FindProgramProblem(plan, facts) ?? facts.Refusal;
@@ -106,6 +113,9 @@ internal sealed record StartFacts(int? ExitCode, TimeSpan Waited, IReadOnlyList<
     /// <summary>Whether an action before the start may keep the framework from
     /// subscribing.</summary>
     public bool MayBeHeldUp { get; init; }
+
+    /// <inheritdoc cref="SchedulerWatch.MayCrashAtStarting"/>
+    public bool MayCrashAtStarting { get; init; }
 
     /// <inheritdoc cref="RefusalLog.Last"/>
     public string? Refusal { get; init; }

@@ -12,6 +12,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
     private readonly Lock _lock = new();
     private volatile bool _hasSubscribed;
     private volatile bool _mayBeHeldUp;
+    private volatile bool _mayCrashAtStarting;
     private long _starvedTicks;
 
     /// <summary>Knows why the mock has refused a client; null if its log says so.</summary>
@@ -25,6 +26,9 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
 
     /// <inheritdoc cref="StartFacts.MayBeHeldUp"/>
     public void NoteEarlyAction() => _mayBeHeldUp = true;
+
+    /// <inheritdoc cref="StartFacts.MayCrashAtStarting"/>
+    public void NoteStartingUpdate(bool mayCrash) => _mayCrashAtStarting = mayCrash;
 
     public void NoteStarvation(TimeSpan span) => Interlocked.Add(ref _starvedTicks, span.Ticks);
 
@@ -70,6 +74,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
         {
             HasSubscribed = _hasSubscribed,
             MayBeHeldUp = _mayBeHeldUp,
+            MayCrashAtStarting = _mayCrashAtStarting,
             Refusal = Refusals?.Last,
         };
         return StartTrouble.Find(plan, facts);

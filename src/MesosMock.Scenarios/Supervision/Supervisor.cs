@@ -168,6 +168,12 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             StartWatch?.NoteSubscription();
         }
 
+        // The last such turn is the one that first sees the exit.
+        if (watch.View?.ExitCode is null)
+        {
+            StartWatch?.NoteStartingUpdate(watch.MayCrashAtStarting);
+        }
+
         // Read the process's state before deciding on a restart, so that observers never see an
         // exit that is about to be followed by one.
         var current = Process;

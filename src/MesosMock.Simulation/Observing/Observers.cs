@@ -299,6 +299,10 @@ internal sealed class Observers
         if (effect is Effect.Send send)
         {
             Jobs.OnSent(send.StreamId, send.Event);
+            if (send.Event.Update is { } update)
+            {
+                Scheduler.OnUpdateSent(send.StreamId, update.Status);
+            }
         }
     }
 

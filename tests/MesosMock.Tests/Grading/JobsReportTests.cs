@@ -52,7 +52,7 @@ public sealed class JobsReportTests
 
         Assert.Equal(
             "jobs cannot be told apart; tasks: 42 finished, 33 failed; "
-                + "give each job its own name or command",
+                + "unless they are copies, give each job its own name or command",
             JobsText.WithNames(alike));
         Assert.Contains("\"lost\": null", report);
         Assert.Empty(JobsText.List(alike, _ => ""));

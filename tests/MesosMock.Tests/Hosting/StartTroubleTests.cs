@@ -1,3 +1,7 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Judging;
+using MesosMock.Tests.Stories;
+
 namespace MesosMock.Tests.Hosting;
 
 /// <summary>Tests what the user is told about a framework that does not get started.</summary>
@@ -33,6 +37,30 @@ public sealed class StartTroubleTests
                 "  log: out/baseline.log",
             ],
             StartText.Notice(Assert.IsType<StartTrouble>(trouble), "out/baseline.log"));
+    }
+
+    [Theory]
+    [InlineData(Design.Executor, "", 4, true)]
+    [InlineData(Design.Executor, "", 30, false)]
+    [InlineData(Design.Executor, StartTrouble.RuleWithoutStarting, 4, false)]
+    [InlineData(Design.Task, "", 4, false)]
+    public void A_crash_at_the_TASK_STARTING_of_a_custom_executor_shows_the_rule_that_ends_it(
+        Design design, string rule, int seconds, bool isShown)
+    {
+        var cluster = $"{AgreementTests.Roomy}\n{rule}";
+        var options = new AgreementTests.Row(default, "heal", "", cluster).Options;
+        var run = new HandRun(new FrameworkTraits { Design = design }, options, seconds);
+        var facts = Waiting with
+        {
+            ExitCode = 1,
+            HasSubscribed = true,
+            MayCrashAtStarting = run.Cluster.Simulator.Observers.Scheduler.MayCrashAtStarting,
+        };
+
+        var cause = StartTrouble.Find(_plan, facts)?.LikelyCause ?? "";
+
+        Assert.NotEmpty(run.Cluster.View.Frameworks[0].Tasks);
+        Assert.Equal(isShown, cause.Contains(StartTrouble.RuleWithoutStarting));
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Judging;
 /// caller escapes them.</summary>
 internal static class JobsText
 {
-    public const string Advice = "give each job its own name or command";
+    public const string Advice = "unless they are copies, give each job its own name or command";
 
     private const int NamesMax = 3;
 

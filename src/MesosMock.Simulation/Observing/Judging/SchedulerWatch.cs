@@ -1,9 +1,17 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>The state of the framework's process, which the simulator's host reports to the
 /// observers before each turn. Like real time, it does not affect the simulation.</summary>
 internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 {
+    // A framework that gives up may take this long to leave and to exit.
+    private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(5);
+
+    private TimeSpan? _startingSentAt;
+    private bool _hasTaskEnded;
+
     /// <summary>The state of the framework's process; null unless the mock runs the
     /// framework.</summary>
     public SchedulerView? View { get; private set; }
@@ -22,6 +30,11 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// That takes milliseconds.</summary>
     public Func<string, IReadOnlySet<string>?> ListProcesses { get; set; } = _ => null;
 
+    /// <summary>Whether a simulated custom executor has just sent TASK_STARTING, which the real one
+    /// may never do, and nothing else has happened that would explain a crash.</summary>
+    public bool MayCrashAtStarting => !_hasTaskEnded && simulator.Observers.Failures.IsEmpty
+        && simulator.Observers.RealTime.Now - _startingSentAt <= ReactionTime;
+
     private IEnumerable<Judge> OwnJudges => judges.All.Append(simulator.Observers.Awaited.Judge)
         .OfType<Judge>()
         .Where(judge => judge.Framework.Info.Name == Name);
@@ -35,6 +48,22 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         }
 
         Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
+    }
+
+    public void OnUpdateSent(string stream, TaskStatusInfo status)
+    {
+        // A framework may kill the task whose state it does not know.
+        _hasTaskEnded |= status.State != TaskState.Killed && status.State.IsTerminal();
+        if (_hasTaskEnded || status.State != TaskState.Starting)
+        {
+            return;
+        }
+
+        var task = simulator.FrameworkTable.FindByStream(stream)?.Tasks.Find(status.TaskId);
+        if (task is { Executor.IsDefault: false, Process: null })
+        {
+            _startingSentAt = simulator.Observers.RealTime.Now;
+        }
     }
 
     /// <summary>Whether an exit of the framework's process may be the end of its work, and no
