@@ -243,7 +243,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>What a pass says of the jobs that the account has counted as lost or twice since
     /// the failure: a clause for each reason.</summary>
-    public IReadOnlyList<string> ExplainCounts()
+    /// <param name="failedAt">When the failure began; null for the present test's.</param>
+    public IReadOnlyList<string> ExplainCounts(Instant? failedAt = null)
     {
         if (Account.AreAlike)
         {
@@ -251,10 +252,13 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
 
         var rules = Rules;
-        var ofTwice = Account.Twice.Where(job => job.Finished?.EndedAt > _since)
+        var since = failedAt ?? _since;
+        var ofTwice = Account.Twice.Where(job => job.Finished?.EndedAt > since)
             .CountBy(job => rules.ExplainTwice(job, _watchedUntil))
             .Select(reason => JobsText.OfTwice(reason.Value, reason.Key));
-        var lost = _design.RetriesJobs is false ? LostSince.Count() : 0;
+        var lost = _design.RetriesJobs is false
+            ? Account.Lost.Count(job => job.Failed?.LostAt >= since)
+            : 0;
         return lost > 0 ? [JobsText.OfLostWithoutRetries(lost), .. ofTwice] : [.. ofTwice];
     }
 
@@ -390,9 +394,18 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             return Describe(harm) with { IsFinal = true };
         }
 
-        return repeats[Verdict.Open].FirstOrDefault() is { } running
-            ? Describe(running) with { Kind = ProblemKind.WorkTwice }
-            : null;
+        if (repeats[Verdict.Open].FirstOrDefault() is not { } running)
+        {
+            return null;
+        }
+
+        // The verdict comes with the end of the second run, long after that of the first.
+        if (running.Second.Task is { } second && _awaited?.Contains(second) is false)
+        {
+            _awaited.Add(second);
+        }
+
+        return Describe(running) with { Kind = ProblemKind.WorkTwice };
     }
 
     /// <summary>What follows a second run may show that the jobs are not periodic.</summary>

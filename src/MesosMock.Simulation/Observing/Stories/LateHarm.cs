@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Follows a framework's jobs after they seemed to recover, since a second run may end
@@ -5,6 +7,7 @@ namespace MesosMock.Simulation.Stories;
 internal sealed class LateHarm(Judges judges)
 {
     private StoryDraft? _last;
+    private FrameworkId? _framework;
     private TimeSpan _overAt;
 
     /// <param name="story">A story whose recording stops.</param>
@@ -12,15 +15,16 @@ internal sealed class LateHarm(Judges judges)
     public void OnStoryOver(StoryDraft story, TimeSpan now)
     {
         _last = story;
+        _framework = judges.TestedJudge?.Framework.Id;
         _overAt = now;
     }
 
     /// <summary>Keeps the last story's reasons in step with the account of jobs.</summary>
     public void UpdateReasons()
     {
-        if (judges.TestedJudge?.Jobs.ExplainCounts() is [_, ..] reasons)
+        if (judges.TestedJudge is { } judge && judge.Framework.Id == _framework)
         {
-            _last?.OnJobReasons(reasons);
+            _last?.ExplainCounts(judge.Jobs);
         }
     }
 

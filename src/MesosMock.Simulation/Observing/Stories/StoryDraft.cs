@@ -266,8 +266,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    public void OnJobReasons(IReadOnlyList<string> reasons)
+    public void ExplainCounts(JobJudge jobs)
     {
+        var reasons = jobs.ExplainCounts(head.Time);
         if (!reasons.SequenceEqual(End.JobReasons))
         {
             End.JobReasons = reasons;

@@ -563,11 +563,14 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Ends.Update();
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
-        var reasons = judges.TestedJudge?.Jobs.ExplainCounts() ?? [];
+        if (judges.TestedJudge is { } judge)
+        {
+            _stories.Followed.ForEach(story => story.ExplainCounts(judge.Jobs));
+        }
+
         foreach (var story in _stories.Undecided)
         {
             story.OnWork(work);
-            story.OnJobReasons(reasons);
             if (judges.All.FirstOrDefault() is { } tested)
             {
                 story.OnJobs(tested.Jobs.Account);
