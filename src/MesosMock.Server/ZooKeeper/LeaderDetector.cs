@@ -42,9 +42,7 @@ internal static class LeaderDetector
         await connection.OpenAsync(server, ZooKeeperSession.New(Timeout), cancellation)
             .ConfigureAwait(false);
         var names = await connection.ListAsync(path, cancellation).ConfigureAwait(false) ?? [];
-        var oldest = names
-            .Where(name => name.StartsWith(MasterNodes.Prefix, StringComparison.Ordinal))
-            .Min(StringComparer.Ordinal);
+        var oldest = MasterNodes.MembersOf(names).FirstOrDefault();
         var node = oldest is null
             ? null
             : await connection.ReadAsync($"{path}/{oldest}", cancellation).ConfigureAwait(false);

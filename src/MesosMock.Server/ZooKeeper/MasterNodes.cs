@@ -1,8 +1,8 @@
 using System.Buffers;
+using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.ZooKeeper;
@@ -14,17 +14,18 @@ namespace MesosMock.Server.ZooKeeper;
 /// <param name="connection">An open connection.</param>
 /// <param name="path">The parent of the nodes.</param>
 /// <param name="sessionId">The session of the connection.</param>
-internal sealed partial class MasterNodes(
-    ZooKeeperConnection connection, string path, long sessionId)
+internal sealed class MasterNodes(ZooKeeperConnection connection, string path, long sessionId)
 {
     // src/master/constants.hpp, MASTER_INFO_JSON_LABEL.
-    public const string Prefix = "json.info_";
+    private const string Prefix = "json.info_";
 
     // src/master/main.cpp: the replicated log registers here, and detectors have to skip it.
     private const string Replicas = "log_replicas";
 
-    // Each node's data, sorted by name and so by sequence number. It is null for foreign nodes.
-    private readonly SortedDictionary<string, string?> _nodes = new(StringComparer.Ordinal);
+    private static readonly Comparer<string> ByNumber = Comparer<string>.Create(Compare);
+
+    // Each node's data, which is null for foreign nodes.
+    private readonly SortedDictionary<string, string?> _nodes = new(ByNumber);
 
     /// <summary>The names of the nodes that other ZooKeeper sessions own.</summary>
     public IEnumerable<string> Foreign =>
@@ -32,6 +33,11 @@ internal sealed partial class MasterNodes(
 
     /// <summary>The node that clients follow, if another session owns it; else null.</summary>
     public string? ForeignLeader => _nodes.Keys.Take(1).Intersect(Foreign).FirstOrDefault();
+
+    /// <summary>The nodes that take part in the election, the leader first: the lowest number
+    /// leads (src/zookeeper/detector.cpp, watched).</summary>
+    public static IEnumerable<string> MembersOf(IEnumerable<string> names) =>
+        names.Where(name => NumberOf(name) is not null).Order(ByNumber);
 
     /// <summary>
     /// The data of a master's node: JSON with sorted keys (src/master/contender/zookeeper.cpp,
@@ -66,7 +72,7 @@ internal sealed partial class MasterNodes(
             _nodes.Remove(gone);
         }
 
-        foreach (var name in names.Where(name => MemberName().IsMatch(name)))
+        foreach (var name in MembersOf(names))
         {
             if (!_nodes.ContainsKey(name))
             {
@@ -86,7 +92,7 @@ internal sealed partial class MasterNodes(
     {
         var leaderOnly = masters.Take(1);
         await AddMissingAsync(leaderOnly, cancellation).ConfigureAwait(false);
-        var obsoleteHighestFirst = FindObsolete(masters).OrderDescending(StringComparer.Ordinal);
+        var obsoleteHighestFirst = FindObsolete(masters).OrderDescending(ByNumber);
         foreach (var name in obsoleteHighestFirst)
         {
             await connection.DeleteAsync($"{path}/{name}", cancellation).ConfigureAwait(false);
@@ -116,9 +122,17 @@ internal sealed partial class MasterNodes(
         json.WriteEndObject();
     }
 
-    // Matches names such as json.info_0000000042. Masters before Mesos 0.24 wrote "info_".
-    [GeneratedRegex(@"\A(json\.)?info_[0-9]{10}\z")]
-    private static partial Regex MemberName();
+    // src/zookeeper/group.cpp, cache: the number follows the last underscore, under any label.
+    private static int? NumberOf(string name) =>
+        int.TryParse(name.Split('_')[^1], CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
+
+    private static int Compare(string first, string second)
+    {
+        var order = Nullable.Compare(NumberOf(first), NumberOf(second));
+        return order != 0 ? order : string.CompareOrdinal(first, second);
+    }
 
     /// <summary>The names of this session's nodes that have to be deleted.</summary>
     private List<string> FindObsolete(IReadOnlyList<string> masters)

@@ -16,8 +16,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 {
     private const int NamesShownMax = 5;
 
-    // Longer than the usual session timeout, after which the nodes of a killed run are gone.
-    public static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan LeaderWaitMin = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
@@ -42,6 +41,9 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private readonly Task _running;
     private volatile IReadOnlyList<MasterInfo> _masters = [];
     private volatile LeaderWait? _leaderWait;
+
+    // The session timeout that ZooKeeper has granted last; 0 before its first answer.
+    private volatile int _grantedMilliseconds;
 
     // Only the background task that talks to ZooKeeper uses these fields.
     private ZooKeeperSession _session;
@@ -102,20 +104,28 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         var wait = new LeaderWait(isRequired);
         _leaderWait = wait;
         _wakeUps.Writer.TryWrite(true);
-        try
+        if (await EndsWithinAsync(LeaderWaitMin).ConfigureAwait(false) || !isRequired)
         {
-            await wait.Ended.WaitAsync(LeaderTimeMax, _time, cancellationToken)
-                .ConfigureAwait(false);
+            return;
         }
-        catch (TimeoutException error)
+
+        // The nodes of a killed run stay for a session timeout and a tick, which is at most half as
+        // long. They are read again after a third of the timeout.
+        var expiry = TimeSpan.FromMilliseconds(_grantedMilliseconds) * 2;
+        var total = expiry > LeaderWaitMin ? expiry : LeaderWaitMin;
+        if (!await EndsWithinAsync(total - LeaderWaitMin).ConfigureAwait(false))
         {
-            if (isRequired)
-            {
-                throw new IOException(
-                    $"the framework was not started: after {LeaderTimeMax.TotalSeconds} s, "
-                        + $"ZooKeeper at {_url} {wait.Obstacle}",
-                    error);
-            }
+            throw new IOException(
+                $"the framework was not started: after {total.TotalSeconds:0} s, "
+                    + $"ZooKeeper at {_url} {wait.Obstacle}");
+        }
+
+        async Task<bool> EndsWithinAsync(TimeSpan limit)
+        {
+            await wait.Ended.WaitAsync(limit, _time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
+            return wait.Ended.IsCompleted;
         }
     }
 
@@ -226,6 +236,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
 
         _session = granted;
+        _grantedMilliseconds = (int)granted.Timeout.TotalMilliseconds;
         var cancellation = _givingUp.Token;
         if (_url.Credentials is { } credentials)
         {

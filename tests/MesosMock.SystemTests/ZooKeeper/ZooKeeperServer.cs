@@ -63,6 +63,10 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             zk.create(f"{path}/json.info_", b"{}", ephemeral=True, sequence=True, makepath=True)
             return nodes(path)
 
+        def number(prefix):
+            zk.create(prefix, None, ephemeral=True, sequence=True, makepath=True)
+            return []
+
         def delete(path):
             zk.delete(path)
             return []
@@ -119,7 +123,7 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
         _ = await AskAsync("nodes", "/none");
     }
 
-    /// <summary>Runs a command in the ZooKeeper client Kazoo: nodes, leader, join or
+    /// <summary>Runs a command in the ZooKeeper client Kazoo: nodes, leader, join, number or
     /// delete.</summary>
     public async Task<Node[]> AskAsync(string command, string path)
     {

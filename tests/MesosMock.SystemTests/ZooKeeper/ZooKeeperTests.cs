@@ -365,6 +365,38 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
+    public async Task The_wait_for_a_killed_runs_node_outlasts_the_granted_session_timeout()
+    {
+        await server.AskAsync("join", _path);
+
+        Assert.Contains("after 30 s", await GiveUpAsync(sessionSeconds: 10));
+        Assert.Contains("after 80 s", await GiveUpAsync(sessionSeconds: 40));
+
+        // This server grants 600 s at most.
+        Assert.Contains("after 1200 s", await GiveUpAsync(sessionSeconds: 900));
+    }
+
+    [FactWithZooKeeper]
+    public async Task The_lowest_number_leads_under_any_prefix()
+    {
+        await server.AskAsync("number", $"{_path}/member_");
+        using var connection = new ZooKeeperConnection(TimeProvider.System, Patience.Max);
+        var session = await connection.OpenAsync(
+            new(IPAddress.Loopback, server.Port), ZooKeeperSession.New(Patience.Max), default);
+        Assert.NotNull(session);
+        var nodes = new MasterNodes(connection, _path, session.Id);
+
+        await nodes.ReadAsync(default);
+        await nodes.WriteAsync(["own"], default);
+        var before = nodes.ForeignLeader;
+        await server.AskAsync("delete", $"{_path}/member_0000000000");
+        await server.AskAsync("number", $"{_path}/info_");
+        await nodes.ReadAsync(default);
+
+        Assert.Equal(("member_0000000000", null), (before, nodes.ForeignLeader));
+    }
+
+    [FactWithZooKeeper]
     public async Task The_command_of_an_export_with_ZooKeeper_fails_only_with_the_bug()
     {
         await using var screen = await Terminal.TmuxScreen.OpenAsync();
@@ -405,14 +437,33 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     private static void Update(ZooKeeperGroup group, string ids) =>
         group.Update([.. ids.Split(' ').Select(Master)]);
 
-    private ZooKeeperGroup Open(string servers, double sessionSeconds = 60) => new(
+    private ZooKeeperGroup Open(
+        string servers, double sessionSeconds = 60, TimeProvider? time = null) => new(
         new()
         {
             ZooKeeper = $"zk://{servers}{_path}",
             ZooKeeperSessionTimeout = TimeSpan.FromSeconds(sessionSeconds),
         },
-        new PatientTime(),
+        time ?? new PatientTime(),
         _log);
+
+    /// <summary>Lets the wait for a leader run out, and returns its error.</summary>
+    private async Task<string> GiveUpAsync(double sessionSeconds)
+    {
+        const string Registered = "the masters register at";
+        var time = new FakeTimeProvider();
+        var earlier = _log.Count(Registered);
+        await using var group = Open($"127.0.0.1:{server.Port}", sessionSeconds, time);
+        await UntilLoggedAsync(Registered, earlier + 1);
+        var wait = group.AwaitLeaderAsync(isRequired: true, CancellationToken.None);
+        await Patience.UntilAsync(() =>
+        {
+            time.Advance(TimeSpan.FromHours(1));
+            return Task.FromResult(wait.IsCompleted ? null : "the end of the wait");
+        });
+        var error = await Assert.ThrowsAsync<IOException>(() => wait);
+        return error.Message;
+    }
 
     /// <summary>The masters' ids in the order of the numbers of their ZooKeeper nodes.</summary>
     private async Task<string> MastersAsync() => string.Join(
@@ -466,7 +517,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
         public override ITimer CreateTimer(
             TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
-            var due = dueTime == ZooKeeperGroup.LeaderTimeMax ? Patience.Max : dueTime;
+            var due = dueTime == ZooKeeperGroup.LeaderWaitMin ? Patience.Max : dueTime;
             return base.CreateTimer(callback, state, due, period);
         }
     }
