@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using MesosMock.Scenarios.Reports;
 
 namespace MesosMock.Testing;
 
@@ -55,36 +56,23 @@ internal static class TestRun
     /// <param name="seed">The seed; null if the test does not choose it.</param>
     public static string CommandFor(string? test, ulong? seed)
     {
-        var command = "dotnet test";
+        List<string> words = ["dotnet", "test"];
         if (ProjectFolder is not null)
         {
-            command += $" {Quote(ProjectFolder)}";
+            words.Add(ProjectFolder);
         }
 
         if (test is not null)
         {
-            command += " --filter " + Quote($"FullyQualifiedName~{test}");
+            words.AddRange(["--filter", $"FullyQualifiedName~{test}"]);
         }
 
         if (seed is not null)
         {
-            command += $" -e {SeedVariable}={seed}";
+            words.AddRange(["-e", $"{SeedVariable}={seed}"]);
         }
 
-        return command;
-    }
-
-    /// <summary>
-    /// Double quotes suit bash, PowerShell and cmd. A text that a shell would expand in them gets
-    /// single quotes: those of PowerShell on Windows, else those of bash.
-    /// </summary>
-    public static string Quote(string text)
-    {
-        var expandedInDoubleQuotes = OperatingSystem.IsWindows() ? "$`\"" : "$`\"\\!";
-        var escapedApostrophe = OperatingSystem.IsWindows() ? "''" : @"'\''";
-        return text.AsSpan().ContainsAny(expandedInDoubleQuotes)
-            ? $"'{text.Replace("'", escapedApostrophe, StringComparison.Ordinal)}'"
-            : $"\"{text}\"";
+        return Shell.Current.LineOf(words);
     }
 
     /// <summary>The full name of a stack frame's method; null if it is not a test.</summary>

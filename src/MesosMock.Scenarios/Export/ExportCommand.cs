@@ -15,7 +15,7 @@ internal static class ExportCommand
 
         words.AddRange(view.Options.Rerun?.Words ?? InferOptions(view));
         var framework = view.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
-        return $"{TerminalLines.Join(words)} -- {framework}";
+        return $"{Shell.Current.LineOf(words)} -- {framework}";
     }
 
     /// <summary>The sentences that say what the user must add to the command or the file.</summary>

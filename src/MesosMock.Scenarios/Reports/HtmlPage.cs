@@ -222,9 +222,7 @@ internal static class HtmlPage
         }
 
         WriteWhole(html, scenario.Note, file.Text);
-        html.AddMarkup("""<p class="quiet">Again: <code>""");
-        html.AddWhole(file.RunLine);
-        html.AddMarkup("</code></p>");
+        html.AddCommand("Again", file.RunLine);
     }
 
     private static void WriteWhole(HtmlText html, string title, string text)
@@ -246,15 +244,12 @@ internal static class HtmlPage
 
     private static void WriteAgain(HtmlText html, HtmlSection section)
     {
-        html.AddMarkup("""<p class="quiet">Again: <code>""");
-        html.AddWhole(TerminalLines.Join(section.Again));
+        html.AddCommand("Again", Shell.Current.LineOf(section.Again));
         if (section.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear)
         {
-            html.AddMarkup("""</code></p><p class="quiet">In the console: <code>""");
-            html.AddWhole(TerminalLines.Join(TerminalLines.InConsole(section.Again)));
+            var words = TerminalLines.InConsole(section.Again);
+            html.AddCommand("In the console", Shell.Current.LineOf(words));
         }
-
-        html.AddMarkup("</code></p>");
     }
 
     private static void WriteFindings(HtmlText html, IReadOnlyList<Finding> findings, int countMax)

@@ -30,6 +30,16 @@ internal sealed class HtmlText
     /// <summary>Adds escaped text without truncating it.</summary>
     public void AddWhole(string text) => _html.Append(WebUtility.HtmlEncode(SafeText.Of(text)));
 
+    /// <summary>Adds a command to copy. Its spaces are kept, since they may be in quotes.</summary>
+    public void AddCommand(string label, string line)
+    {
+        _html.Append("""<p class="quiet command">""");
+        AddWhole(label);
+        _html.Append(": <code>");
+        AddWhole(line);
+        AddMarkup("</code></p>");
+    }
+
     public override string ToString() => _html.ToString();
 
     private static object? Escape(object? value) => value switch

@@ -29,8 +29,8 @@ internal sealed class ScenarioReports(
         json.WriteString("file", result.Scenario.File);
         json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
         var again = commandFor(result.Scenario);
-        json.WriteString("again", TerminalLines.Join(again));
-        json.WriteString("console", TerminalLines.Join(TerminalLines.InConsole(again)));
+        json.WriteString("again", Shell.Current.LineOf(again));
+        json.WriteString("console", Shell.Current.LineOf(TerminalLines.InConsole(again)));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);

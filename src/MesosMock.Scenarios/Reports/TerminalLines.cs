@@ -1,10 +1,9 @@
-using System.Text.RegularExpressions;
 using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Reports;
 
 /// <summary>Lines for a terminal: 80 columns, no colour, no control character.</summary>
-internal static partial class TerminalLines
+internal static class TerminalLines
 {
     public const string Indent = "         ";
     public const string ConsoleFlag = "--console";
@@ -99,10 +98,6 @@ internal static partial class TerminalLines
     public static IEnumerable<string> QuoteOutput(IEnumerable<string> output) =>
         output.SelectMany(line => Wrap("  | ", line).Take(RowsPerOutputLineMax));
 
-    /// <summary>Quotes and joins arguments into a command line for a POSIX shell, or on Windows for
-    /// PowerShell.</summary>
-    public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
-
     /// <summary>Derives the command that opens a test in the console from the command that repeats
     /// the test.</summary>
     public static string[] InConsole(IEnumerable<string> again)
@@ -124,12 +119,17 @@ internal static partial class TerminalLines
     private static List<string> FormatCommand(
         string indent, string label, IEnumerable<string> words)
     {
-        var lines = new List<string>();
         var line = $"{indent}{label}:";
-        foreach (var word in words.Select(word => SafeText.Of(Quote(word))))
+        if (Shell.Current != Shell.Posix)
+        {
+            return [$"{line} {Shell.Current.LineOf(words)}"];
+        }
+
+        var lines = new List<string>();
+        foreach (var word in words.Select(Shell.Posix.Quote))
         {
             var isTooLong = $"{line} {word}{Continuation}".Length > Columns;
-            if (isTooLong && !OperatingSystem.IsWindows())
+            if (isTooLong)
             {
                 lines.Add(line + Continuation);
                 line = $"{indent}  ";
@@ -154,50 +154,4 @@ internal static partial class TerminalLines
 
         return char.IsLowSurrogate(text[width]) ? width - 1 : width;
     }
-
-    private static string Quote(string word)
-    {
-        if (PlainWord().IsMatch(word))
-        {
-            return word;
-        }
-
-        if (OperatingSystem.IsWindows())
-        {
-            return QuoteForWindows(word);
-        }
-
-        if (word.Any(char.IsControl))
-        {
-            return $"$'{string.Concat(word.Select(Escape))}'";
-        }
-
-        var escaped = word.Replace("'", @"'\''", StringComparison.Ordinal);
-        return $"'{escaped}'";
-    }
-
-    /// <summary>Quotes a word for Windows. Double quotes suit cmd.exe too, but PowerShell expands
-    /// some characters in them.</summary>
-    private static string QuoteForWindows(string word)
-    {
-        var needsSingleQuotes = word.AsSpan().ContainsAny('$', '`', '"');
-        if (!needsSingleQuotes)
-        {
-            return $"\"{word}\"";
-        }
-
-        var escaped = word.Replace("'", "''", StringComparison.Ordinal);
-        return $"'{escaped}'";
-    }
-
-    private static string Escape(char character) => character switch
-    {
-        '\'' or '\\' => $"\\{character}",
-        _ when char.IsControl(character) => $"\\u{(int)character:x4}",
-        _ => $"{character}",
-    };
-
-    // Matches a word that needs no quotes. Braces are left out, since PowerShell reads them.
-    [GeneratedRegex(@"^[A-Za-z0-9_./:=@%+-]+\z")]
-    private static partial Regex PlainWord();
 }

@@ -83,7 +83,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <param name="command">The words after <c>--</c>; null for none.</param>
     /// <param name="flags">How the framework is run.</param>
     public static FrameworkPlan PlanOf(IReadOnlyList<string>? command, FrameworkFlags flags) =>
-        new() { Command = command, CommandLine = TerminalLines.Join(command ?? []), Flags = flags };
+        new() { Command = command, CommandLine = Shell.Current.Join(command ?? []), Flags = flags };
 
     /// <param name="options">The server.</param>
     /// <param name="settings">Has the framework's command and flags.</param>

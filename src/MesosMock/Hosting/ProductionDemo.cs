@@ -88,19 +88,23 @@ internal sealed class ProductionDemo : IDisposable
         var file = WriteCredential(setup);
         var url = setup.Masters[0];
         var authority = Quote($"{setup.CaFile}");
-        var ctlCertificate = "";
+        List<(string, string)> variables =
+        [
+            ("MESOSMOCK_URL", $"{url}"),
+            ("MESOSMOCK_CA_FILE", $"{setup.CaFile}"),
+            ("MESOSMOCK_CREDENTIAL", file),
+        ];
         var curlCertificate = "";
         if (setup.CertFile is { } path)
         {
-            ctlCertificate = $" MESOSMOCK_CERT_FILE={Quote(path)}";
+            variables.Add(("MESOSMOCK_CERT_FILE", path));
             curlCertificate = $" --cert {Quote(path)}";
         }
 
         yield return $"for ctl, console and a browser, principal:secret is in {file}";
         yield return "to try it in another terminal:";
-        yield return $"  export MESOSMOCK_URL={url} MESOSMOCK_CA_FILE={authority} "
-            + $"MESOSMOCK_CREDENTIAL={Quote(file)}{ctlCertificate}";
-        yield return $"  {TerminalLines.Join(OwnProgram.Printed)} ctl master failover";
+        yield return $"  {Shell.Current.Export(variables)}";
+        yield return $"  {Shell.Current.LineOf(OwnProgram.Printed)} ctl master failover";
         yield return $"  curl --cacert {authority}{curlCertificate} -u \"$(cat {Quote(file)})\" "
             + $"--location-trusted {url}/state-summary";
         if (_usesDemoAcls)
@@ -111,7 +115,7 @@ internal sealed class ProductionDemo : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static string Quote(string word) => TerminalLines.Join([word]);
+    private static string Quote(string word) => Shell.Current.Quote(word);
 
     // The secret is not drawn from the seed, because the seed is public.
     private static KeyValuePair<string, string> CreateCredential(string principal) =>

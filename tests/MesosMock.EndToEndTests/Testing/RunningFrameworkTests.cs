@@ -118,9 +118,9 @@ public sealed class RunningFrameworkTests : IDisposable
         var failure = await Assert.ThrowsAsync<ExpectationException>(
             () => cluster.ExpectCallAsync("SUBSCRIBE", within: TimeSpan.FromMilliseconds(1)));
 
-        Assert.Contains(
-            $"--filter \"FullyQualifiedName~{GetType().FullName}."
-                + $"{nameof(A_failure_names_the_test_even_if_a_helper_made_the_cluster)}\" "
+        Assert.Matches(
+            $"--filter ['\"]FullyQualifiedName~{GetType().FullName}."
+                + $"{nameof(A_failure_names_the_test_even_if_a_helper_made_the_cluster)}['\"] "
                 + "-e MESOSMOCK_SEED=1",
             failure.Message);
     }

@@ -30,7 +30,8 @@ public sealed class ReportTests
     [LinuxFact(Linux.Shell)]
     public void The_rerun_command_in_a_scenario_report_escapes_a_newline_in_an_argument() =>
         Assert.Contains(
-            @"again: sh -c $'a\u000ab\''", TextReport.End(_result, ["sh", "-c", "a\nb'"]));
+            @"again: sh -c ""$(printf %b 'a\nb\0047')""",
+            TextReport.End(_result, ["sh", "-c", "a\nb'"]));
 
     [LinuxFact(Linux.Shell)]
     public void The_text_report_of_a_scenario_fits_80_columns_without_control_characters()

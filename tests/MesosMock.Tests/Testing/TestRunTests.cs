@@ -33,12 +33,4 @@ public sealed class TestRunTests
 
         Assert.EndsWith("behind_a_dynamic_method", stub.CreateDelegate<Func<string>>()());
     }
-
-    [Theory]
-    [InlineData("/home/my tests", "\"/home/my tests\"")]
-    [InlineData("/home/$me", "'/home/$me'")]
-    [InlineData("/home/`me`", "'/home/`me`'")]
-    public void A_folder_in_the_rerun_command_is_quoted_so_that_a_shell_expands_nothing(
-        string folder, string quoted) =>
-        Assert.Equal(quoted, TestRun.Quote(folder));
 }

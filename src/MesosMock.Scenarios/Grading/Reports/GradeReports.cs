@@ -86,7 +86,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             var shown = areTooMany ? AnnotationsMax - 1 : kind.Count();
             foreach (var check in kind.Take(shown))
             {
-                var again = TerminalLines.Join(grade.Again(check.Check));
+                var again = Shell.Current.LineOf(grade.Again(check.Check));
                 yield return $"::{kind.Key} title={check.Check.Id} {check.Word}::"
                     + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}"
                     + $"%0Aconsole: {Escape(ConsoleCommandOf(check))}";
@@ -130,7 +130,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
     }
 
     private string ConsoleCommandOf(CheckResult result) =>
-        TerminalLines.Join(TerminalLines.InConsole(grade.Again(result.Check)));
+        Shell.Current.LineOf(TerminalLines.InConsole(grade.Again(result.Check)));
 
     private string AnnotationKindOf(CheckResult check) =>
         check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error";
@@ -152,7 +152,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         // Write "started_anew" only because format 1 of the JSON report has it. Each check has a
         // fresh start now, so it is always null.
         json.WriteNull("started_anew");
-        json.WriteString("again", TerminalLines.Join(grade.Again(result.Check)));
+        json.WriteString("again", Shell.Current.LineOf(grade.Again(result.Check)));
         json.WriteString("console", ConsoleCommandOf(result));
         json.WriteNumberOrNull("exit_code", result.ExitCode);
         json.WriteStrings("output", result.Output);

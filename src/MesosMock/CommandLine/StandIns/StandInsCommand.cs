@@ -147,7 +147,7 @@ internal sealed class StandInsCommand
             : "tasks are simulated, and run until they are killed; --run-tasks runs their commands";
         var written = Scripts.Where(name => !IsForeign(Path.Combine(folder, name)));
         context.Error.WriteLine($"wrote {string.Join(", ", written)}; {tasks}");
-        context.Output.WriteLine($"export PATH={TerminalLines.Join([folder])}:\"$PATH\"");
+        context.Output.WriteLine($"export PATH={Shell.Posix.Quote(folder)}:\"$PATH\"");
         return ExitCodes.Good;
     }
 

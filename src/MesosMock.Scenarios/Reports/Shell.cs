@@ -1,0 +1,106 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Reports;
+
+/// <summary>Writes commands for a kind of shell. A command is one line of visible characters, so
+/// that it stays whole in a terminal, a report and a comment.</summary>
+internal abstract partial class Shell
+{
+    /// <summary>bash, dash and zsh.</summary>
+    public static Shell Posix { get; } = new PosixSyntax();
+
+    /// <summary>PowerShell from 7.3 on. Older ones drop the double quotes in an argument.</summary>
+    public static Shell PowerShell { get; } = new PowerShellSyntax();
+
+    /// <summary>The shell into which the user pastes. Git Bash sets <c>MSYSTEM</c>.</summary>
+    public static Shell Current { get; } =
+        OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("MSYSTEM") is null
+            ? PowerShell
+            : Posix;
+
+    public abstract string Quote(string word);
+
+    /// <summary>The command that sets variables for later commands.</summary>
+    public abstract string Export(IEnumerable<(string Name, string Value)> variables);
+
+    /// <summary>The command that starts a program with its arguments.</summary>
+    public virtual string LineOf(IEnumerable<string> words) => Join(words);
+
+    /// <summary>Arguments for the middle or the end of a command.</summary>
+    public string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
+
+    // SafeText keeps the line and paragraph separators, and two characters that XML refuses.
+    private static bool IsVisible(string word) =>
+        SafeText.Of(word) == word && !word.AsSpan().ContainsAny("\u2028\u2029\uFFFE\uFFFF");
+
+    private sealed partial class PosixSyntax : Shell
+    {
+        public override string Quote(string word)
+        {
+            if (PlainWord().IsMatch(word))
+            {
+                return word;
+            }
+
+            if (IsVisible(word))
+            {
+                var escaped = word.Replace("'", @"'\''", StringComparison.Ordinal);
+                return $"'{escaped}'";
+            }
+
+            // dash has no $'…'. The shell drops line breaks at the very end of this word.
+            var bytes = string.Concat(Encoding.UTF8.GetBytes(word).Select(Escape));
+            return $"\"$(printf %b '{bytes}')\"";
+        }
+
+        public override string Export(IEnumerable<(string Name, string Value)> variables) =>
+            "export " + string.Join(' ', variables.Select(one => $"{one.Name}={Quote(one.Value)}"));
+
+        // The history expansion of bash does not follow nested quotes, so it must see none.
+        private static string Escape(byte code) => (char)code switch
+        {
+            '\n' => @"\n",
+            '\\' or '\'' or '"' or '!' or < ' ' or > '~' =>
+                @"\0" + Convert.ToString(code, toBase: 8).PadLeft(3, '0'),
+            var character => $"{character}",
+        };
+
+        // zsh replaces =name by the path of that program.
+        [GeneratedRegex(@"^(?!=)[A-Za-z0-9_./:=@%+-]+\z")]
+        private static partial Regex PlainWord();
+    }
+
+    private sealed partial class PowerShellSyntax : Shell
+    {
+        public override string Quote(string word) =>
+            PlainWord().IsMatch(word) ? word : StringOf(word);
+
+        public override string Export(IEnumerable<(string Name, string Value)> variables) =>
+            string.Join("; ", variables.Select(one => $"$env:{one.Name} = {StringOf(one.Value)}"));
+
+        public override string LineOf(IEnumerable<string> words)
+        {
+            // Without the call operator, a quoted program is only a string.
+            var line = Join(words);
+            return line.StartsWith('"') ? $"& {line}" : line;
+        }
+
+        /// <summary>Uses double quotes, so that a simple command suits cmd.exe, too.</summary>
+        private static string StringOf(string word) =>
+            $"\"{string.Concat(word.EnumerateRunes().Select(Escape))}\"";
+
+        // PowerShell takes typographic quotes for plain ones.
+        private static string Escape(Rune rune) => rune.Value switch
+        {
+            '\n' => "`n",
+            '$' or '`' or '"' or '\u201C' or '\u201D' or '\u201E' => $"`{rune}",
+            _ when IsVisible($"{rune}") => $"{rune}",
+            _ => $"`u{{{rune.Value:x}}}",
+        };
+
+        // PowerShell reads @name as a variable, and splits -name at a dot or a colon.
+        [GeneratedRegex(@"^(?!@|-.*[.:])[A-Za-z0-9_./:=@%+-]+\z")]
+        private static partial Regex PlainWord();
+    }
+}
