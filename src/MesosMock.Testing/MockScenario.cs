@@ -62,7 +62,7 @@ public static class MockScenario
                 .ConfigureAwait(false);
             cancellationToken.ThrowIfCancellationRequested();
             result = result with { Output = newest?.Process.LastLines ?? [] };
-            var report = string.Join('\n', [.. lines, .. TextReport.End(result, again: [])]);
+            var report = string.Join('\n', [.. lines, .. TextReport.End(result, again: null)]);
             var hasFailed = result.Verdict switch
             {
                 Verdict.Fail or Verdict.Unclear => true,

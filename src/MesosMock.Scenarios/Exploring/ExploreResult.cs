@@ -33,9 +33,9 @@ internal sealed record ExploreResult(
         }
     }
 
-    /// <param name="commandFor">The words of the command that runs the file of a finding; null
+    /// <param name="commandFor">The command that runs the file of a finding; null
     /// if the file could not be written, which is then printed.</param>
-    public IEnumerable<string> Summarize(Func<ExploreFinding, IEnumerable<string>?> commandFor)
+    public IEnumerable<string> Summarize(Func<ExploreFinding, PrintedCommand?> commandFor)
     {
         List<string> lines =
             ["", $"{Counts.Of(Findings.Count, "finding")} in {Counts.Of(Sequences, "sequence")}"];

@@ -205,7 +205,7 @@ internal static class HtmlPage
             WriteLines(html, "Last output of the framework", isOpen, section.Output);
         }
 
-        if (section.Again.Count > 0)
+        if (section.Again.Words.Count > 0)
         {
             WriteAgain(html, section);
         }
@@ -244,11 +244,15 @@ internal static class HtmlPage
 
     private static void WriteAgain(HtmlText html, HtmlSection section)
     {
-        html.AddCommand("Again", Shell.Current.LineOf(section.Again));
+        html.AddCommand("Again", section.Again.Line);
         if (section.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear)
         {
-            var words = TerminalLines.InConsole(section.Again);
-            html.AddCommand("In the console", Shell.Current.LineOf(words));
+            html.AddCommand("In the console", section.Again.InConsole().Line);
+        }
+
+        foreach (var note in section.Again.Notes)
+        {
+            html.Add($"""<p class="quiet">{note}</p>""");
         }
     }
 
@@ -369,7 +373,6 @@ internal sealed record HtmlSection(string Name, Verdict Verdict, string Word, st
     /// <summary>The last output lines of the framework's process.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>The command line that reruns the check or scenario, as a list of
-    /// arguments.</summary>
-    public IReadOnlyList<string> Again { get; init; } = [];
+    /// <summary>The command that reruns the check or scenario.</summary>
+    public PrintedCommand Again { get; init; } = PrintedCommand.None;
 }

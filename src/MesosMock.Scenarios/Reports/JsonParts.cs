@@ -20,6 +20,13 @@ internal static class JsonParts
         json.WriteEndObject();
     }
 
+    public static void Write(this Utf8JsonWriter json, PrintedCommand command)
+    {
+        json.WriteString("again", command.Line);
+        json.WriteString("console", command.InConsole().Line);
+        json.WriteStrings("again_notes", command.Notes);
+    }
+
     public static void WriteSeconds(this Utf8JsonWriter json, string name, double seconds) =>
         json.WriteNumber(name, Math.Round(seconds, 3));
 

@@ -4,9 +4,9 @@ namespace MesosMock.Scenarios.Reports;
 
 /// <summary>Writes the report files for scenario results.</summary>
 /// <param name="results">The results of the scenarios.</param>
-/// <param name="commandFor">The words of the command that repeats a scenario.</param>
+/// <param name="commandFor">The command that repeats a scenario.</param>
 internal sealed class ScenarioReports(
-    IReadOnlyList<ScenarioResult> results, Func<Scenario, IReadOnlyList<string>> commandFor)
+    IReadOnlyList<ScenarioResult> results, Func<Scenario, PrintedCommand> commandFor)
     : IReports
 {
     private const string Title = "mesosmock scenario";
@@ -28,9 +28,7 @@ internal sealed class ScenarioReports(
         json.WriteString("name", result.Scenario.Name);
         json.WriteString("file", result.Scenario.File);
         json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
-        var again = commandFor(result.Scenario);
-        json.WriteString("again", Shell.Current.LineOf(again));
-        json.WriteString("console", Shell.Current.LineOf(TerminalLines.InConsole(again)));
+        json.Write(commandFor(result.Scenario));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);

@@ -98,20 +98,12 @@ internal static class TerminalLines
     public static IEnumerable<string> QuoteOutput(IEnumerable<string> output) =>
         output.SelectMany(line => Wrap("  | ", line).Take(RowsPerOutputLineMax));
 
-    /// <summary>Derives the command that opens a test in the console from the command that repeats
-    /// the test.</summary>
-    public static string[] InConsole(IEnumerable<string> again)
-    {
-        string[] words = [.. again];
-        var ownCount = words.TakeWhile(word => word != "--").Count();
-        return words is [] ? [] : [.. words[..ownCount], ConsoleFlag, .. words[ownCount..]];
-    }
-
     /// <summary>The commands that repeat a test, and that open it in the console.</summary>
-    public static List<string> Again(string indent, IEnumerable<string> words) =>
+    public static List<string> Again(string indent, PrintedCommand command) =>
     [
-        .. FormatCommand(indent, "again", words),
-        .. FormatCommand(indent, "console", InConsole(words)),
+        .. FormatCommand(indent, "again", command.Words),
+        .. FormatCommand(indent, "console", command.InConsole().Words),
+        .. command.Notes.SelectMany(note => Wrap(indent, note)),
     ];
 
     /// <summary>Wraps a command with trailing backslashes, so that it can be pasted. Windows shells

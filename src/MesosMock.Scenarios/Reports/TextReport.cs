@@ -15,9 +15,8 @@ internal static class TextReport
 
     /// <summary>The summary at the end of a scenario.</summary>
     /// <param name="result">The scenario's result.</param>
-    /// <param name="again">The words of the command that repeats the scenario; empty for
-    /// none.</param>
-    public static IEnumerable<string> End(ScenarioResult result, IReadOnlyList<string> again)
+    /// <param name="again">The command that repeats the scenario; null for none.</param>
+    public static IEnumerable<string> End(ScenarioResult result, PrintedCommand? again)
     {
         var lines = new List<string>();
         foreach (var step in result.Steps)
@@ -44,7 +43,7 @@ internal static class TextReport
         {
             var advice = StartText.Advise("", result.LikelyCause, result.LogFile);
             lines.AddRange([.. output, .. advice, ""]);
-            if (again.Count > 0)
+            if (again is not null)
             {
                 lines.AddRange(Again("", again));
             }

@@ -12,7 +12,8 @@ internal sealed record FrameworkPlan
     /// <summary>The program and its arguments, with their placeholders; null for none.</summary>
     public IReadOnlyList<string>? Command { get; init; }
 
-    /// <summary>The command as a line of a shell, or the framework's name.</summary>
+    /// <summary>The command as a shell's line with masked secrets, or the framework's name.
+    /// </summary>
     public string CommandLine { get; init; } = "scheduler";
 
     /// <summary>Additional environment variables for the command, with their

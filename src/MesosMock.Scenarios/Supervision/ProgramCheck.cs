@@ -19,8 +19,9 @@ internal static class ProgramCheck
     public static string? FindProblem(IReadOnlyList<string> command, string? folder)
     {
         var program = ProgramStart.Locate(OwnProgram.Resolve(command)[0], folder);
+        var shown = Secrets.MaskIn([program]).Words[0];
         return FindProblem(program) is { } reason
-            ? SafeText.Of($"cannot start {program}: {reason}")
+            ? SafeText.Of($"cannot start {shown}: {reason}")
             : null;
     }
 

@@ -225,12 +225,10 @@ internal static class CommandLineProgram
             if (current.Settings is not null)
             {
                 var server = current.Settings.Server;
-                var rerun = PrintedOptions.Of(result, server.ZooKeeperFile ?? server.ZooKeeper);
-                var prepared = prepare(current.Settings with
-                {
-                    Rows = current.Rows,
-                    Cluster = server.Cluster with { Rerun = rerun },
-                });
+                var prepared = prepare(current.Settings with { Rows = current.Rows });
+                var zooKeeper = server.ZooKeeperFile ?? server.ZooKeeper;
+                var rerun = PrintedOptions.OfExport(result, zooKeeper, prepared.Framework);
+                prepared = prepared with { Cluster = prepared.Cluster with { Rerun = rerun } };
                 var warnings = current.Warnings.Union(WarningsOf(prepared));
                 return current with { Settings = prepared, Warnings = [.. warnings] };
             }

@@ -41,7 +41,7 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
 
         // Reads the input on another thread, so that Ctrl-C works even if a pipe blocks.
         var plan = await Task.Run(
-            () => _options.Read(line, problems, warnings),
+            () => _options.Read(line, framework, problems, warnings),
             CancellationToken.None).WaitAsync(cancellationToken);
         plan = plan with { Profile = Profile.Full, Checks = [] };
         var limit = TextOptions.Read(
@@ -117,14 +117,14 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
         }
     }
 
-    private string[]? RerunCommandOf(ParseResult line, string? path)
+    private PrintedCommand? RerunCommandOf(ParseResult line, string? path)
     {
         if (path is null)
         {
             return null;
         }
 
-        var arguments = _options.Framework.RerunArguments(line, framework);
-        return [.. OwnProgram.Printed, ScenarioCommand.Name, "run", path, .. arguments];
+        string[] words = [.. OwnProgram.Printed, ScenarioCommand.Name, "run", path];
+        return _options.Framework.CompleteCommand(words, line, framework);
     }
 }

@@ -34,6 +34,15 @@ internal static class FrameworkCommand
             yield return "--: the framework's command is missing after it";
         }
 
+        // With the mask for a password, a correct framework would fail.
+        foreach (var (name, value) in Secrets.MaskIn(framework ?? []).Hidden)
+        {
+            if (value == Secrets.Mask)
+            {
+                yield return SafeText.Of($"--: replace {Secrets.Mask} with the secret of {name}");
+            }
+        }
+
         // PowerShell passes a script block as these arguments.
         if (framework is not null && framework.Contains("-encodedCommand")
             && framework.Contains("-inputFormat"))

@@ -35,12 +35,16 @@ internal sealed class FrameworkOptions
     }
 
     /// <summary>Applies to a mock the options that only the command line may set.</summary>
-    public MasterServerOptions Apply(ParseResult line, MasterServerOptions server) =>
-        _realTasks.Apply(line, server with
+    public MasterServerOptions Apply(
+        ParseResult line, string[]? framework, MasterServerOptions server)
+    {
+        var rerun = PrintedOptions.OfExport(line, _zk.GivenIn(line), framework);
+        return _realTasks.Apply(line, server with
         {
             ZooKeeper = _zk.Read(line, out _),
-            Cluster = server.Cluster with { Rerun = PrintedOptions.Of(line, _zk.GivenIn(line)) },
+            Cluster = server.Cluster with { Rerun = rerun },
         });
+    }
 
     /// <summary>The warning that tasks run as real processes; none if they do not.</summary>
     public IEnumerable<string> Warnings(ParseResult line) =>
@@ -64,12 +68,13 @@ internal sealed class FrameworkOptions
         Token = MockAddress.Token,
     };
 
-    /// <summary>The trailing arguments of a command that runs the framework in the same
-    /// way.</summary>
-    public IEnumerable<string> RerunArguments(ParseResult line, string[]? framework)
+    /// <summary>Appends the arguments that run the framework in the same way.</summary>
+    public PrintedCommand CompleteCommand(
+        IEnumerable<string> start, ParseResult line, string[]? framework)
     {
-        var words = PrintedOptions.Of(line, _zk.GivenIn(line)).Words;
-        return framework is null ? words : [.. words, "--", .. framework];
+        var options = PrintedOptions.Of(line, _zk.GivenIn(line), framework);
+        string[] end = framework is null ? [] : ["--", .. Secrets.MaskIn(framework).Words];
+        return new([.. start, .. options.Words, .. end], options.Notes);
     }
 
     /// <summary>The problems that keep a mock and its framework from starting.</summary>

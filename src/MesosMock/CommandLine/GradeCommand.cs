@@ -64,7 +64,9 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         // Reads the inputs on another thread, so that Ctrl-C works even if a pipe blocks.
         var reading = Task.Run(
-            () => (_options.Read(line, problems, warnings), ReadBaseline(line, problems)),
+            () => (
+                _options.Read(line, framework, problems, warnings),
+                ReadBaseline(line, problems)),
             CancellationToken.None);
         var (plan, baseline) = await reading.WaitAsync(cancellationToken);
         var failOn = _failOn.Read(line, problems);
@@ -217,7 +219,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             Baseline = plan.Known,
             FailOn = failOn,
             Duration = time.GetElapsedTime(start),
-            Again = check => [.. _options.RerunCommandOf(line, plan, check, _failOn, framework)],
+            Again = check => _options.RerunCommandOf(line, plan, check, _failOn, framework),
         };
     }
 

@@ -140,10 +140,12 @@ internal sealed class GradeOptions(string name, CommandContext context)
     }
 
     /// <param name="line">The command line.</param>
+    /// <param name="framework">The command after <c>--</c>; null for none.</param>
     /// <param name="problems">Receives the errors.</param>
     /// <param name="warnings">Receives warnings about settings that have no effect.</param>
     /// <returns>A plan that must not be run if there are mistakes.</returns>
-    public GradePlan Read(ParseResult line, List<string> problems, List<string> warnings)
+    public GradePlan Read(
+        ParseResult line, string[]? framework, List<string> problems, List<string> warnings)
     {
         var loaded = GradeCluster.Load(
             ConfigOf(line), line.GetValue(_seed), _cluster.Read(line), context.ReadInput);
@@ -159,7 +161,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
             ?? Profile.Standard;
         var port = TextOptions.Read(line, _port, OptionTypes.Port.Text, problems) ?? 0;
         var calm = ScenarioReader.WithDesign(GradeCluster.ServerOf(loaded, keepsRunTimes), design);
-        var server = Framework.Apply(line, calm with { Port = port });
+        var server = Framework.Apply(line, framework, calm with { Port = port });
         warnings.AddRange(Framework.Warnings(line));
         if (line.GetValue(_framework) is "")
         {
@@ -179,7 +181,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
         };
     }
 
-    public IEnumerable<string> RerunCommandOf(
+    public PrintedCommand RerunCommandOf(
         ParseResult line, GradePlan plan, Check check, FailOnOption failOn, string[]? framework)
     {
         List<string> words = [.. OwnProgram.Printed, GradeCommand.Name, _only.Name, check.Id];
@@ -195,8 +197,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
             words.Add(_wait.Name);
         }
 
-        words.AddRange(Framework.RerunArguments(line, framework));
-        return words;
+        return Framework.CompleteCommand(words, line, framework);
     }
 
     private static Option<string[]> Patterns(string name, string description) => new(name)

@@ -60,12 +60,26 @@ internal static class PrintedOptions
     /// <param name="line">The command line of the run.</param>
     /// <param name="zooKeeper">The run's <c>zk://</c> or <c>file://</c> URL, which may come from
     /// its configuration; null for none.</param>
-    public static RerunOptions Of(ParseResult line, string? zooKeeper)
+    /// <param name="framework">The command after <c>--</c>, which only adds notes.</param>
+    public static RerunOptions Of(
+        ParseResult line, string? zooKeeper, IReadOnlyList<string>? framework)
     {
         RerunOptions[] parts =
             [.. Table.SelectMany(row => row.Names.Select(name => Print(row.Use, name)))];
-        return new(
-            [.. parts.SelectMany(part => part.Words)], [.. parts.SelectMany(part => part.Notes)]);
+        List<string> notes = [.. parts.SelectMany(part => part.Notes)];
+        var masked = Secrets.MaskIn(framework ?? []).Hidden.Select(one => one.Name).ToList();
+        if (masked.Count > 0)
+        {
+            notes.Add($"Replace {Secrets.Mask} with the secret of {string.Join(", ", masked)}.");
+        }
+
+        // A reader who sees one secret withheld would assume that all are.
+        if (notes.Count > 0)
+        {
+            notes.Add(Secrets.Warning);
+        }
+
+        return new([.. parts.SelectMany(part => part.Words)], notes);
 
         RerunOptions Print(OptionUse use, string name) => (use, FindGiven(line, name)) switch
         {
@@ -74,10 +88,23 @@ internal static class PrintedOptions
             (OptionUse.Printed, Option<string?> text) => new([name, $"{line.GetValue(text)}"], []),
             (OptionUse.Variables, Option<string[]> list) =>
                 OfVariables(name, line.GetValue(list) ?? []),
-            (OptionUse.Unsupported, not null) =>
-                new([], [$"A scenario has no {name}, so the framework may behave differently."]),
             _ => new([], []),
         };
+    }
+
+    /// <summary>Also names the options that a scenario lacks. Users commit an export, so it warns
+    /// of secrets whenever it has an argument of theirs.</summary>
+    public static RerunOptions OfExport(
+        ParseResult line, string? zooKeeper, IReadOnlyList<string>? framework)
+    {
+        var options = Of(line, zooKeeper, framework);
+        var hasArguments = options.Words.Count > 0 || framework is { Count: > 1 };
+        var notes = hasArguments ? options.Notes.Union([Secrets.Warning]) : options.Notes;
+        var unsupported = Table.Where(row => row.Use == OptionUse.Unsupported)
+            .SelectMany(row => row.Names)
+            .Where(name => FindGiven(line, name) is not null)
+            .Select(name => $"A scenario has no {name}, so the framework may behave differently.");
+        return options with { Notes = [.. notes, .. unsupported] };
     }
 
     private static Option? FindGiven(ParseResult line, string name) =>

@@ -112,7 +112,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             Print(context.Output, TextReport.Begin(scenario));
             var result = await PlayAsync(line, scenario, plan, cancellationToken);
             results.Add(result);
-            var again = result.Verdict == Verdict.Pass ? [] : RerunCommandOf(line, scenario);
+            var again = result.Verdict == Verdict.Pass ? null : RerunCommandOf(line, scenario);
             Print(context.Output, TextReport.End(result, again));
             if (cancellationToken.IsCancellationRequested)
             {
@@ -191,7 +191,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     /// <summary>Adds the settings that only the command line may set.</summary>
     private Scenario Prepare(ParseResult line, Scenario scenario) => scenario with
     {
-        Server = _frameworkOptions.Apply(line, scenario.Server),
+        Server = _frameworkOptions.Apply(line, framework, scenario.Server),
         Assumptions =
             scenario.Assumptions with { IsSupervised = _frameworkOptions.IsSupervised(line) },
     };
@@ -292,7 +292,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
     }
 
-    private string[] RerunCommandOf(ParseResult line, Scenario scenario)
+    private PrintedCommand RerunCommandOf(ParseResult line, Scenario scenario)
     {
         const string Folder = $"{Name}-output";
         var file = _saved.Keep(scenario.File, Folder);
@@ -309,6 +309,6 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             }
         }
 
-        return [.. words, .. _frameworkOptions.RerunArguments(line, framework)];
+        return _frameworkOptions.CompleteCommand(words, line, framework);
     }
 }

@@ -82,8 +82,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     /// <param name="command">The words after <c>--</c>; null for none.</param>
     /// <param name="flags">How the framework is run.</param>
-    public static FrameworkPlan PlanOf(IReadOnlyList<string>? command, FrameworkFlags flags) =>
-        new() { Command = command, CommandLine = Shell.Current.Join(command ?? []), Flags = flags };
+    public static FrameworkPlan PlanOf(IReadOnlyList<string>? command, FrameworkFlags flags)
+    {
+        var line = Shell.Current.Join(Secrets.MaskIn(command ?? []).Words);
+        return new() { Command = command, CommandLine = line, Flags = flags };
+    }
 
     /// <param name="options">The server.</param>
     /// <param name="settings">Has the framework's command and flags.</param>

@@ -12,7 +12,7 @@ public sealed class FrameworkStartTests : IDisposable
     private const string Secret = "swordfish";
 
     private const string Script = """
-        printf '\033[2Jat %s, port %s, %s letters\n' "$MASTER" "$PORT" ${#TOKEN}
+        printf '\033[2Jat %s, port %s, %s letters\n' "$MASTER" "$PORT" ${#DB}
         echo 'bind: address already in use'
         exit 7
         """;
@@ -30,15 +30,16 @@ public sealed class FrameworkStartTests : IDisposable
     private string[] Framework =>
     [
         "--cwd", _folder.Path, "--env", "MASTER={address}", "--env", "PORT={free_port}",
-        "--env", $"TOKEN={Secret}", "--", "sh", "fw.sh",
+        "--env", $"DB={Secret}", "--", "sh", "fw.sh", "--password", Secret,
     ];
 
     private string Printed => $"--cwd {_folder.Path} --env 'MASTER={{address}}' "
-        + "--env 'PORT={free_port}' --env TOKEN -- sh fw.sh";
+        + "--env 'PORT={free_port}' --env DB -- sh fw.sh --password '***'";
 
     [LinuxTheory(Linux.Processes)]
     [InlineData("grade --output DIR --junit DIR/r.xml --html DIR/r.html --json-file DIR/r.json")]
-    [InlineData("scenario run DIR/a.toml --junit DIR/r.xml --html DIR/r.html")]
+    [InlineData(
+        "scenario run DIR/a.toml --junit DIR/r.xml --html DIR/r.html --json-file DIR/r.json")]
     [InlineData("explore --output DIR")]
     public async Task A_test_command_passes_folder_and_variables_on_and_explains_a_crash_at_start(
         string command)
@@ -57,8 +58,15 @@ public sealed class FrameworkStartTests : IDisposable
         Assert.All([output, errors, .. files], text => Assert.DoesNotContain(Secret, text));
         foreach (var report in Directory.GetFiles(_folder.Path, "r.*ml").Select(File.ReadAllText))
         {
-            Assert.Contains("--env TOKEN -- sh fw.sh", Unwrap(report));
+            Assert.Contains("--env DB -- sh fw.sh", Unwrap(report));
             Assert.Contains("likely cause: its port is in use", report);
+        }
+
+        var reports = Directory.GetFiles(_folder.Path, "r.*").Select(File.ReadAllText);
+        foreach (var text in reports.Append(output).Where(text => text.Contains("fw.sh")))
+        {
+            Assert.Contains("First export DB", text);
+            Assert.Contains("Replace *** with the secret of --password.", text);
         }
     }
 

@@ -9,7 +9,14 @@ public sealed class FrameworkVariableTests
     [InlineData("API=http://localhost:{free_port}/api")]
     [InlineData("TLS_KEY={key_file}")]
     [InlineData("DB={state_dir}/db.sqlite")]
-    [InlineData("LOG_LEVEL=DEBUG")]
+    [InlineData("MESOS_URL={url}/api/v1/scheduler")]
+    [InlineData("PATH=/opt/py3/bin:/usr/bin:/bin")]
+    [InlineData("ZK=zk://zk1:2181,zk2:2181/mesos")]
+    [InlineData("API=https://api2.example.com/")]
+    [InlineData("PEERS=[::1]:80,10.0.0.2:80")]
+    [InlineData(@"LIB=C:\py3\lib;..\lib")]
+    [InlineData("KEY_FILE=file:///etc/k8s.pem")]
+    [InlineData("MAPPING=0.5")]
     [InlineData("REDIS=127.0.0.1:6379")]
     [InlineData("INTERVAL=15s")]
     [InlineData("PASSWORD=")]
@@ -23,6 +30,19 @@ public sealed class FrameworkVariableTests
     [InlineData("USER", "admin:swordfish")]
     [InlineData("DB", "postgres://me:swordfish@localhost/db{port}")]
     [InlineData("JAVA_OPTS", "-Dpassword=swordfish")]
+    [InlineData("DB", "Swordfish")]
+    [InlineData("BASIC", "admin:12345")]
+    [InlineData("BASIC", "john.doe:12345")]
+    [InlineData("BASIC", "1000:12345")]
+    [InlineData("ZK", "zk1:2181")]
+    [InlineData("PSK", "correct-horse-battery-staple")]
+    [InlineData("X", "open sesame")]
+    [InlineData("X", "sesame{port}")]
+    [InlineData("X", "/bin/db -p sesame")]
+    [InlineData("X", "{url}/api?sig=sesame")]
+    [InlineData("X", "https://chat.example.com/hooks/sesame")]
+    [InlineData("X", "4111111111111111")]
+    [InlineData("X", "wss://feed.example.com/v3/sesame")]
     [InlineData("X", "hunter2")]
     [InlineData("X", "{swordfish}")]
     [InlineData("X", "c55c8e4d-0a1b-4c2d-9e3f-13a98655ab01")]
@@ -70,6 +90,44 @@ public sealed class FrameworkVariableTests
             await CommandLineHarness.InvokeAsync(["grade", "--env", argument, "--", "true"]);
 
         Assert.Equal((ExitCodes.Usage, expected), (code, errors));
+    }
+
+    [Theory]
+    [InlineData("--password=***", "--password")]
+    [InlineData("zk://me:***@host/a", "zk://me")]
+    public async Task A_pasted_command_that_still_has_a_mask_is_refused(string word, string name)
+    {
+        var (code, _, errors, _) = await CommandLineHarness.InvokeAsync(["--", "dotnet", word]);
+
+        Assert.Equal(
+            (ExitCodes.Usage, $"--: replace *** with the secret of {name}\n"), (code, errors));
+    }
+
+    [Fact]
+    public async Task A_secret_in_place_of_the_program_is_masked()
+    {
+        var (_, _, errors, _) = await CommandLineHarness.InvokeAsync(["--", "TOKEN=abc", "fw"]);
+
+        Assert.Contains("cannot start TOKEN=***", errors);
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("--password=hunter2", "'--password=***'")]
+    [InlineData("--api-key -a=b run", "--api-key '***' run")]
+    [InlineData("--auth --secret a", "--auth --secret '***'")]
+    [InlineData("-DdbPasswordOld=a=b", "'-DdbPasswordOld=***'")]
+    [InlineData("--conf=mesos.secret=a", "'--conf=mesos.secret=***'")]
+    [InlineData("-e PGPASSWORD=a", "-e 'PGPASSWORD=***'")]
+    [InlineData("--zk=zk://me:a/@b@host/c", "'--zk=zk://me:***@host/c'")]
+    [InlineData("db://me:a@host?token=b", "'db://me:***@host?token=***'")]
+    [InlineData("--key {key_file} --auth {url}/v1", "--key '{key_file}' --auth '{url}/v1'")]
+    [InlineData("--secret-file a --keyspace b token c", "--secret-file a --keyspace b token c")]
+    public void Only_an_argument_that_is_named_like_a_secret_is_masked(string given, string shown)
+    {
+        var plan = HostedCluster.PlanOf(given.Split(' '), FrameworkFlags.None);
+
+        Assert.Equal(shown, plan.CommandLine);
+        Assert.Equal(given.Split(' '), plan.Command);
     }
 
     private static IEnumerable<System.CommandLine.Command> WithDescendants(

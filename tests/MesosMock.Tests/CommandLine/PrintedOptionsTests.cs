@@ -31,7 +31,7 @@ public sealed class PrintedOptionsTests
             .SelectMany(WithValue)
             .ToArray();
 
-        var printed = PrintedOptions.Of(root.Parse(words), "file://url").Words;
+        var printed = PrintedOptions.Of(root.Parse(words), "file://url", framework: null).Words;
 
         Assert.Equal([.. words, "--zk", "file://url"], printed);
         var again = root.Parse(["scenario", "run", "a.toml", .. printed]);
@@ -40,7 +40,7 @@ public sealed class PrintedOptionsTests
         string[] WithValue(string name) =>
             root.Options.Single(option => option.Name == name).ValueType == typeof(bool)
                 ? [name]
-                : [name, "A=b"];
+                : [name, "A=1"];
     }
 
     [LinuxTheory(Linux.Processes)]
@@ -49,7 +49,10 @@ public sealed class PrintedOptionsTests
     [InlineData($"--zk {SecretUrl}", "", "# In --zk, replace *** with the password")]
     [InlineData("", "master.zk = 'file://url'", " --zk file://FOLDER/url -- ")]
     [InlineData("--env KEY=hush", "", "# First export KEY:")]
-    [InlineData("--run-tasks --task-env MODE=fast --task-env KEY=hush", "", "MODE=fast")]
+    [InlineData("--run-tasks --task-env SIZE=3 --task-env KEY=hush", "", "SIZE=3")]
+    [InlineData("--run-tasks --task-env DB=hush", "", "# First export DB:")]
+    [InlineData("", "", "# Replace *** with the secret of --token.")]
+    [InlineData("", "", "# Arguments without *** are printed whole")]
     [InlineData("--agent-port 0", "", "# A scenario has no --agent-port")]
     [InlineData("", "master.credentials = 'users'", "to [cluster]:\n#   master.credentials\n")]
     [InlineData("", "master.zk_relay_port = 0", "[cluster.master]\nzk_relay_port = 0")]
@@ -64,7 +67,7 @@ public sealed class PrintedOptionsTests
         await File.WriteAllTextAsync(folder.PathOf("c.toml"), configuration);
         var words = options.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var (_, _, errors, settings) = await CommandLineHarness.InvokeAsync(
-            ["-c", folder.PathOf("c.toml"), .. words, "--", "sh"]);
+            ["-c", folder.PathOf("c.toml"), .. words, "--", "sh", "--token=hush"]);
         Assert.True(settings is not null, errors);
         var world =
             new WorkWorld(settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) });

@@ -52,6 +52,18 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    public async Task Each_grade_report_says_what_its_command_lacks()
+    {
+        var grade = await Mixed.Value;
+
+        var reports = new GradeReports(grade with { Again = _ => new(["a"], ["First export DB"]) });
+
+        Assert.All(
+            ScenarioFiles.ReportTests.TextsOf(reports).Append(reports.Annotations().First()),
+            text => Assert.Contains("First export DB", text));
+    }
+
+    [Fact]
     public async Task The_JSON_grade_report_has_the_unchanged_framework_name_and_the_timeline()
     {
         var reports = new GradeReports(await Mixed.Value);

@@ -91,9 +91,9 @@ public sealed class JobsReportTests
     {
         var result = await HandRun.PlayAsync(Scenario, Dropping);
 
-        var reports = new ScenarioReports([result], _ => ["mesosmock"]);
+        var reports = new ScenarioReports([result], _ => new(["mesosmock"], []));
 
-        AssertHasLostJob(TextReport.End(result, again: []), reports, "scenarios");
+        AssertHasLostJob(TextReport.End(result, again: null), reports, "scenarios");
     }
 
     [Fact]

@@ -59,7 +59,7 @@ internal sealed class SimulatedGrade(FrameworkTraits traits, GradePlan plan) : I
             new Grader(plan, listener.StartAsync, listener, default) { OnFinding = onFinding };
         return await grader.RunAsync() with
         {
-            Again = check => ["mesosmock", "grade", "--only", check.Id, "--", "./flawed"],
+            Again = check => new(["mesosmock", "grade", "--only", check.Id, "--", "./flawed"], []),
         };
     }
 

@@ -96,7 +96,7 @@ internal static class CurrentLists
             ReleasedFiles.Fifth, "samples/scenarios/rack.toml", Bug.KeepsReplacedTasks);
         var scenario = new ScenarioReports(
             [result with { Scenario = result.Scenario with { File = "rack.toml" } }],
-            _ => ["mesosmock"]);
+            _ => new(["mesosmock"], []));
         return
         [
             .. FieldsOf(grade.WriteJson).Select(field => $"grade {field}"),

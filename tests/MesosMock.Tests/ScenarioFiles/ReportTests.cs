@@ -8,8 +8,8 @@ public sealed class ReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF";
 
-    private static readonly string[] Again =
-        ["mesosmock", "scenario", "run", "a.toml", "--", new('x', 50), "it's", "{url}"];
+    private static readonly PrintedCommand Again =
+        new(["mesosmock", "scenario", "run", "a.toml", "--", new('x', 50), "it's", "{url}"], []);
 
     private readonly ScenarioResult _result;
 
@@ -31,7 +31,7 @@ public sealed class ReportTests
     public void The_rerun_command_in_a_scenario_report_escapes_a_newline_in_an_argument() =>
         Assert.Contains(
             @"again: sh -c ""$(printf %b 'a\nb\0047')""",
-            TextReport.End(_result, ["sh", "-c", "a\nb'"]));
+            TextReport.End(_result, new(["sh", "-c", "a\nb'"], [])));
 
     [LinuxFact(Linux.Shell)]
     public void The_text_report_of_a_scenario_fits_80_columns_without_control_characters()
@@ -42,13 +42,14 @@ public sealed class ReportTests
         Assert.Contains("FAIL     a.toml:3: step 2: expect call(KILL)", lines);
         Assert.Contains("         because: it is to kill", lines);
         Assert.Contains("again: mesosmock scenario run a.toml -- \\", lines);
-        Assert.Contains($"   {Again[5]} 'it'\\''s' '{{url}}'", lines);
+        Assert.Contains($"   {Again.Words[5]} 'it'\\''s' '{{url}}'", lines);
     }
 
     [LinuxFact(Linux.Shell)]
     public void Each_scenario_report_has_the_command_to_rerun_it_in_the_console()
     {
-        string[] again = ["mesosmock", "scenario", "run", "a b", "--", "env", "--", "{url}"];
+        var again = new PrintedCommand(
+            ["mesosmock", "scenario", "run", "a b", "--", "env", "--", "{url}"], []);
 
         var texts = TextsOf(new ScenarioReports([_result], _ => again));
 

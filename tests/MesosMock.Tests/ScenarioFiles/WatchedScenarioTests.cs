@@ -31,7 +31,8 @@ public sealed class WatchedScenarioTests
         var result = await PlayAsync(Recovery, new(bug), line, second);
 
         Assert.Equal(1, _stops);
-        Assert.True(expected == $"{result.Verdict}", string.Join('\n', TextReport.End(result, [])));
+        var report = string.Join('\n', TextReport.End(result, again: null));
+        Assert.True(expected == $"{result.Verdict}", report);
     }
 
     [Fact]

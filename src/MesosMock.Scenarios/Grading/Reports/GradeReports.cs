@@ -86,10 +86,11 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             var shown = areTooMany ? AnnotationsMax - 1 : kind.Count();
             foreach (var check in kind.Take(shown))
             {
-                var again = Shell.Current.LineOf(grade.Again(check.Check));
+                var again = grade.Again(check.Check);
                 yield return $"::{kind.Key} title={check.Check.Id} {check.Word}::"
-                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again)}"
-                    + $"%0Aconsole: {Escape(ConsoleCommandOf(check))}";
+                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again.Line)}"
+                    + $"%0Aconsole: {Escape(again.InConsole().Line)}"
+                    + string.Concat(again.Notes.Select(note => $"%0A{Escape(note)}"));
             }
 
             if (areTooMany)
@@ -129,9 +130,6 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         return new(Causes.IndexOf(cause), text.Title, text.Remedy);
     }
 
-    private string ConsoleCommandOf(CheckResult result) =>
-        Shell.Current.LineOf(TerminalLines.InConsole(grade.Again(result.Check)));
-
     private string AnnotationKindOf(CheckResult check) =>
         check.Verdict == Verdict.Weak && !grade.Fails(check) ? "warning" : "error";
 
@@ -152,8 +150,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         // Write "started_anew" only because format 1 of the JSON report has it. Each check has a
         // fresh start now, so it is always null.
         json.WriteNull("started_anew");
-        json.WriteString("again", Shell.Current.LineOf(grade.Again(result.Check)));
-        json.WriteString("console", ConsoleCommandOf(result));
+        json.Write(grade.Again(result.Check));
         json.WriteNumberOrNull("exit_code", result.ExitCode);
         json.WriteStrings("output", result.Output);
         json.Write(result.Evidence);

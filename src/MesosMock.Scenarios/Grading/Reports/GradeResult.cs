@@ -30,8 +30,8 @@ internal sealed record GradeResult(
     /// <summary>Whether a signal ended the run before its last verdict.</summary>
     public bool IsInterrupted { get; init; }
 
-    /// <summary>The command line that reruns a check, as a list of arguments.</summary>
-    public Func<Check, IReadOnlyList<string>> Again { get; init; } = _ => [];
+    /// <summary>The command that reruns a check.</summary>
+    public Func<Check, PrintedCommand> Again { get; init; } = _ => PrintedCommand.None;
 
     public string Name => Facts.Seen.Name switch
     {

@@ -1,0 +1,116 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Scenarios.Supervision;
+
+/// <summary>Decides what is printed of the framework's variables and arguments.</summary>
+internal static partial class Secrets
+{
+    public const string Mask = "***";
+
+    public const string Warning =
+        $"Arguments without {Mask} are printed whole; check them for secrets.";
+
+    private const string Placeholder =
+        @"\{(url|address|port|free_port|state_dir|masters|zk|(ca|cert|key)_file)\}";
+
+    private const string Number = @"-?[0-9]{1,5}(\.[0-9]{1,5})?(ms|s|m|h)?";
+    private const string Folders = $@"([/\\]([\w./\\+-]|{Placeholder})*)";
+    private const string FilePath = $@"((\.\.?|~|[A-Za-z]:)?{Folders}|\.|{Placeholder}{Folders}?)";
+    private const string Web = "(http|ws)s?://";
+    private const string Port = $"(:([0-9]{{1,5}}|{Placeholder}))";
+
+    // A host's name needs a scheme before it, since name:12345 may be a user and a password.
+    private const string Endpoint =
+        $@"((localhost|[0-9]{{1,3}}(\.[0-9]{{1,3}}){{3}}|\[[0-9a-f:]+\]|{Placeholder}){Port}?)";
+
+    private const string Host = $@"(([\w.-]+|\[[0-9a-f:]+\]|{Placeholder}){Port}?)";
+
+    // The path of a named web server may be a credential, as that of a webhook is.
+    private const string Address = $"({Port}|({Web})?{Endpoint}{Folders}?|{Web}{Host}/?"
+        + $"|(?!{Web})[a-z]+://({Host}(,{Host})*)?{Folders}?)";
+
+    /// <summary>A variable's value is printed only if it is a number, a path, a placeholder or an
+    /// address without credentials, and the variable is not named like a secret.</summary>
+    public static bool IsPrinted(string name, string value) =>
+        Setting().IsMatch(value) && !IsNamedSecret(name, value);
+
+    /// <summary>Masks the values of arguments that are named like a secret, and the passwords of
+    /// URLs.</summary>
+    public static MaskedCommand MaskIn(IEnumerable<string> command)
+    {
+        List<string> words = [];
+        List<(string, string)> found = [];
+        var previous = "";
+        foreach (var word in command)
+        {
+            var isValue = OptionName().IsMatch(previous) && word is not ['-', '-', ..];
+            var isSecret = isValue && IsNamedSecret(previous, word);
+            words.Add(isSecret ? Hide(previous, word) : MaskInside(word));
+            previous = word;
+        }
+
+        return new(words, found);
+
+        string MaskInside(string word)
+        {
+            foreach (Match name in AssignedName().Matches(word))
+            {
+                var start = name.Index + name.Length + 1;
+                if (IsNamedSecret(name.Value, word[start..]))
+                {
+                    return MaskUrl(word[..start]) + Hide(name.Value, word[start..]);
+                }
+            }
+
+            return MaskUrl(word);
+        }
+
+        string MaskUrl(string text) =>
+            UrlPassword().Replace(text, match => Hide(match.Groups["user"].Value, match.Value));
+
+        string Hide(string name, string value)
+        {
+            found.Add((name, value));
+            return Mask;
+        }
+    }
+
+    private static bool IsNamedSecret(string name, string value) =>
+        SecretWord().IsMatch(name) && !FileName().IsMatch(name) && !OfMock().IsMatch(value);
+
+    // Each address is matched once, so a long list takes linear time.
+    [GeneratedRegex(
+        $@"^(|{Number}|{FilePath}([:;]+{FilePath})*|(?>{Address}(,|\z))+)\z",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex Setting();
+
+    // Matches nothing, or a value that the mock supplies.
+    [GeneratedRegex($@"^({Placeholder}{Folders}?)?\z")]
+    private static partial Regex OfMock();
+
+    // Matches the end of a word, as in PGPASSWORD, api-key-2 and dbSecretOld, but not in keyspace.
+    [GeneratedRegex(
+        "(?i:(pass(word|wd|phrase|code)?|pwd?|secret|token|key|cred(ential)?|auth(orization)?"
+        + "|login|salt|cookie|jwt|psk|pin)s?)((?![A-Za-z])|(?<=[a-z])(?=[A-Z]))",
+        RegexOptions.CultureInvariant)]
+    private static partial Regex SecretWord();
+
+    [GeneratedRegex(@"(?i)(file|path|dir)\z", RegexOptions.CultureInvariant)]
+    private static partial Regex FileName();
+
+    [GeneratedRegex(@"^-[\w.:-]+\z")]
+    private static partial Regex OptionName();
+
+    // The text after a space may be a script, in which nothing tells where a value ends.
+    [GeneratedRegex(@"(?<![\w.-])[\w.-]+(?==)(?<=^\S*)")]
+    private static partial Regex AssignedName();
+
+    [GeneratedRegex(@"(?<=^\S*(?<user>\b\w+://[^\s:/@]*):)\S+(?=@)")]
+    private static partial Regex UrlPassword();
+}
+
+/// <summary>A command that may be printed.</summary>
+/// <param name="Words">The program and its arguments, with masks.</param>
+/// <param name="Hidden">What the masks stand for. Only the names may be printed.</param>
+internal sealed record MaskedCommand(
+    IReadOnlyList<string> Words, IReadOnlyList<(string Name, string Value)> Hidden);
