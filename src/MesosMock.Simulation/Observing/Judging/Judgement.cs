@@ -137,6 +137,18 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
         _ => Damage.Wrong,
     };
 
+    /// <summary>The key of <c>[framework]</c> that turns this weakness into a pass or a failure;
+    /// null for none.</summary>
+    public string? DecidingKey => Guess switch
+    {
+        Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
+        Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
+        Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,
+        Guess.SameTasks => FrameworkDesign.ReplicasKey,
+        Guess.MayKeepTasks => FrameworkDesign.HealthyKey,
+        _ => null,
+    };
+
     public string Text => JudgementText.Of(this);
 
     public Problem AsWeakAtWorst() => this with { AtWorst = this };

@@ -74,16 +74,9 @@ internal static class JudgementText
     }
 
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
-    public static string OfWeakness(Problem weakness) => weakness.Guess switch
-    {
-        Guess.RetriesJobs => $"{Of(weakness)}; state {FrameworkDesign.RetriesJobsKey}",
-        Guess.RunsJobsOnce => $"{Of(weakness)}; state {FrameworkDesign.RepeatsJobsKey}",
-        Guess.KeepsHealthyTasks =>
-            $"{Of(weakness)}; state {FrameworkDesign.ReplacesHealthyTasksKey}",
-        Guess.SameTasks => $"{Of(weakness)}; state {FrameworkDesign.ReplicasKey}",
-        Guess.MayKeepTasks => $"{Of(weakness)}; state {FrameworkDesign.HealthyKey}",
-        _ => $"{Of(weakness)}; that may be its design",
-    };
+    public static string OfWeakness(Problem weakness) => weakness.DecidingKey is { } key
+        ? $"{Of(weakness)}; state {key}"
+        : $"{Of(weakness)}; that may be its design";
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
