@@ -90,6 +90,16 @@ public sealed class TaskSelection : Selection<TaskSelection>
     public Task<ActionReport> ReadyAsync(CancellationToken cancellationToken = default) =>
         ActAsync("tasks ready", [], cancellationToken);
 
+    /// <summary>Fails the task's health checks until it is healed, or killed for that.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> UnhealthyAsync(CancellationToken cancellationToken = default) =>
+        ActAsync("tasks unhealthy", [], cancellationToken);
+
+    /// <summary>Heals a task that <see cref="UnhealthyAsync"/> has hit.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> HealthyAsync(CancellationToken cancellationToken = default) =>
+        ActAsync("tasks healthy", [], cancellationToken);
+
     /// <summary>Sends SIGSTOP to the processes of a real task, or of its executor.</summary>
     /// <param name="lasting">Simulated time until the processes are resumed; null for
     /// never.</param>

@@ -18,6 +18,7 @@ public static class ActionCatalogue
         .. TaskAction.All,
         .. ProcessActions.All,
         .. ReadinessActions.All,
+        .. HealthActions.All,
         .. OfferAction.All,
         .. AgentAction.OnOffers,
         new ShortageAction(),

@@ -35,7 +35,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
 
     public override void Fire(Simulator simulator)
     {
-        if (task.FailsHealthChecks)
+        if (task.FailsHealthChecks || simulator.TaskChecks.IsMadeUnhealthy(task))
         {
             Fail(simulator);
         }

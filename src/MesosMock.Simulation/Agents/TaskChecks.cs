@@ -13,6 +13,11 @@ internal sealed class TaskChecks(Simulator simulator)
     /// stand still.</summary>
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
+    private readonly LinkedDictionary<ClusterTask, ClusterTask> _madeUnhealthy = new();
+
+    /// <summary>The running tasks that an action has made unhealthy, the oldest first.</summary>
+    public IEnumerable<ClusterTask> MadeUnhealthy => _madeUnhealthy;
+
     public void Begin(ClusterTask task)
     {
         if (IsWatchedByRealExecutor(task))
@@ -64,6 +69,7 @@ internal sealed class TaskChecks(Simulator simulator)
         }
 
         task.CheckTimers = [];
+        _madeUnhealthy.Remove(task);
     }
 
     /// <summary>Pauses the checks of a lost task; they keep their due times.</summary>
@@ -140,15 +146,40 @@ internal sealed class TaskChecks(Simulator simulator)
     /// </summary>
     public void SetHealth(ClusterTask task, bool isHealthy)
     {
-        if (!HasHealthChecker(task))
+        if (HasHealthChecker(task))
         {
-            ReportHealth(task, isHealthy);
-            return;
+            task.FailsHealthChecks = !isHealthy;
         }
 
-        task.FailsHealthChecks = !isHealthy;
-        var checker = task.CheckTimers.OfType<HealthChecker>().FirstOrDefault();
-        checker?.OnHealthChanged(simulator);
+        if (!IsMadeUnhealthy(task))
+        {
+            OnHealthChanged(task, isHealthy);
+        }
+    }
+
+    public bool IsMadeUnhealthy(ClusterTask task) => _madeUnhealthy.Contains(task);
+
+    /// <summary>Keeps a task unhealthy, whatever its plan or its real check says.</summary>
+    public void MakeUnhealthy(ClusterTask task)
+    {
+        _madeUnhealthy.Add(task, task);
+        OnHealthChanged(task, isHealthy: false);
+    }
+
+    public void Heal(ClusterTask task)
+    {
+        _madeUnhealthy.Remove(task);
+
+        // The checks of a lost task are paused, and it reports nothing.
+        if (task.Stage == TaskStage.Running)
+        {
+            OnHealthChanged(task, isHealthy: true);
+        }
+        else if (!HasHealthChecker(task))
+        {
+            // This timer reports the health when the task is back.
+            task.CheckTimers = [.. task.CheckTimers, new HealthFlap(task)];
+        }
     }
 
     /// <summary>Runs a simulated task's check now.</summary>
@@ -174,6 +205,18 @@ internal sealed class TaskChecks(Simulator simulator)
         task.Healthy = isHealthy;
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskHealthCheckStatusUpdated));
+    }
+
+    private void OnHealthChanged(ClusterTask task, bool isHealthy)
+    {
+        if (HasHealthChecker(task))
+        {
+            task.CheckTimers.OfType<HealthChecker>().FirstOrDefault()?.OnHealthChanged(simulator);
+        }
+        else
+        {
+            ReportHealth(task, isHealthy);
+        }
     }
 
     private static bool MayFireAgain(Timer timer)

@@ -198,6 +198,11 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// <summary>A real executor reports a state of its task.</summary>
     public void OnReport(ClusterTask task, TaskStatusInfo status)
     {
+        if (status.State == TaskState.Running && simulator.TaskChecks.IsMadeUnhealthy(task))
+        {
+            status = status with { Healthy = false };
+        }
+
         task.Container = status.ContainerStatus;
         task.Healthy = status.Healthy ?? task.Healthy;
         if (status.State.IsTerminal())

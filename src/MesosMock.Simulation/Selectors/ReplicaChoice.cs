@@ -54,7 +54,7 @@ internal sealed class ReplicaChoice(Framework framework)
     }
 
     private static bool HasFields(ClusterTask task, Selector selector) => selector.Fields.All(
-        field => field.Field == TargetField.State || SelectorMatcher.Matches(task, field));
+        field => TargetFields.IsStatus(field.Field) || SelectorMatcher.Matches(task, field));
 
     private Choice Find(Selector selector)
     {

@@ -51,7 +51,7 @@ public sealed class Selector
     /// </summary>
     internal bool SelectsExistingTasks => Kind == TargetKind.Task
         && (IsExact
-            || Fields.Any(condition => condition.Field is TargetField.Id or TargetField.State));
+            || Fields.Any(one => one.Field == TargetField.Id || TargetFields.IsStatus(one.Field)));
 
     /// <summary>Whether the selector counts replicas; see <see cref="ReplicaChoice"/>.</summary>
     internal bool HasOrder { get; }

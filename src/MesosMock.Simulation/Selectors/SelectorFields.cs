@@ -32,6 +32,9 @@ internal enum TargetField
     /// <summary>The number of a job among all work that its framework has begun, if no task has one
     /// of the selector's names.</summary>
     ElseJob,
+
+    /// <summary>What the master last heard of a running task's health.</summary>
+    Healthy,
 }
 
 /// <summary>The selector fields of each kind of target, and their names.</summary>
@@ -50,6 +53,7 @@ internal static class TargetFields
         ("agent", TargetField.Agent),
         ("cpus", TargetField.Cpus),
         ("mem", TargetField.Mem),
+        ("healthy", TargetField.Healthy),
         ("replica", TargetField.Replica),
         ("else_replica", TargetField.ElseReplica),
         ("else_job", TargetField.ElseJob),
@@ -59,8 +63,8 @@ internal static class TargetFields
 
     public static bool Has(TargetKind kind, TargetField field) => kind switch
     {
-        _ when field is TargetField.Cpus or TargetField.Mem || IsOrder(field) =>
-            kind == TargetKind.Task,
+        _ when field is TargetField.Cpus or TargetField.Mem or TargetField.Healthy
+            || IsOrder(field) => kind == TargetKind.Task,
         TargetKind.Agent => field is not (TargetField.Role or TargetField.Label
             or TargetField.Agent),
         TargetKind.Task => true,
@@ -73,12 +77,21 @@ internal static class TargetFields
     public static bool IsOrder(TargetField field) =>
         field is TargetField.Replica or TargetField.ElseReplica or TargetField.ElseJob;
 
+    /// <summary>Whether a field says how a target does now, and not which one it is.</summary>
+    public static bool IsStatus(TargetField field) =>
+        field is TargetField.State or TargetField.Healthy;
+
     /// <summary>Why a value is invalid for a field; null if it is valid.</summary>
     public static ActionRefusal? Check(TargetKind kind, TargetField field, string value)
     {
         if (field == TargetField.State)
         {
             return TargetStates.Check(kind, value);
+        }
+
+        if (field == TargetField.Healthy && TextTypes.Boolean.Check(value) is { } error)
+        {
+            return ActionRefusal.Bad($"healthy: {TextTypes.Boolean.Explain(error, value)}");
         }
 
         var isPlace = value == "*" || (value.All(char.IsAsciiDigit) && value[0] != '0');

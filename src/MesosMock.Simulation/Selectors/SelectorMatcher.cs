@@ -1,4 +1,5 @@
 using System.Globalization;
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Selectors;
@@ -63,6 +64,7 @@ internal static class SelectorMatcher
             TargetField.Host or TargetField.Rack or TargetField.Attribute =>
                 Matches(task.Agent, condition),
             TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.ResourcesView),
+            TargetField.Healthy => HasHealth(condition, task.State, task.Statuses),
 
             // The selector evaluates these fields, since they depend on its other ones.
             _ when TargetFields.IsOrder(condition.Field) => true,
@@ -77,6 +79,7 @@ internal static class SelectorMatcher
             TargetField.Host or TargetField.Rack or TargetField.Attribute =>
                 view.FindAgent(task.AgentId) is { } agent && Matches(agent, condition, view),
             TargetField.Cpus or TargetField.Mem => HasAmount(condition, task.Resources),
+            TargetField.Healthy => HasHealth(condition, task.State, task.Statuses),
 
             // A snapshot does not know the order of replicas, so only a name can match.
             TargetField.ElseReplica or TargetField.ElseJob => true,
@@ -207,6 +210,18 @@ internal static class SelectorMatcher
         var amount = condition.Field == TargetField.Cpus ? resources.Cpus : resources.Mem;
         return condition.Globs.Any(
             glob => double.Parse(glob.Text, CultureInfo.InvariantCulture) == amount);
+    }
+
+    private static bool HasHealth(
+        FieldCondition condition, TaskState state, Repeated<TaskStatusInfo> statuses)
+    {
+        if (state != TaskState.Running || statuses is not [.., { Healthy: { } isHealthy }])
+        {
+            return false;
+        }
+
+        return condition.Globs.Any(glob =>
+            TextTypes.Boolean.Read(glob.Text, out var wanted) is null && wanted == isHealthy);
     }
 
     private static bool IsInRack(FieldCondition condition, AgentInfo agent) =>

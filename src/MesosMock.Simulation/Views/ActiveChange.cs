@@ -30,6 +30,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     [
         .. FindAgents(view),
         .. FindPausedTasks(view),
+        .. DescribeTasks([.. view.MadeUnhealthy], "unhealthy", HealthActions.Healthy),
         .. FindStoppedScheduler(view.Scheduler?.State),
         .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
         .. view.Faults.Where(IsActive).Select(DescribeFault),
@@ -73,14 +74,19 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             .Where(task => task.Process is { IsPaused: true })
             .Select(task => task.Id.Value)
             .ToArray();
+        return DescribeTasks(ids, "paused", "tasks resume");
+    }
+
+    private static ActiveChange[] DescribeTasks(string[] ids, string condition, string endingAction)
+    {
         if (ids.Length == 0)
         {
             return [];
         }
 
         var which = ids.Length == 1 ? $": {ShortNames.Of(ids[0])}" : "";
-        var text = $"{Counts.Of(ids.Length, "task")} paused{which}";
-        var line = $"tasks resume {SelectorWriter.Write(TargetKind.Task, ids)}";
+        var text = $"{Counts.Of(ids.Length, "task")} {condition}{which}";
+        var line = $"{endingAction} {SelectorWriter.Write(TargetKind.Task, ids)}";
         return [new ActiveChange(ActiveChangeKind.Task, text, line)];
     }
 

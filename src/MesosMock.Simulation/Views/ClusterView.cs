@@ -56,6 +56,7 @@ public sealed partial class ClusterView
         Settings = simulator.Roles;
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
+        MadeUnhealthy = [.. simulator.TaskChecks.MadeUnhealthy.Select(task => task.Id.Value)];
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
@@ -234,6 +235,9 @@ public sealed partial class ClusterView
 
     /// <summary>The events and calls that are held in transit, the oldest first.</summary>
     public ViewList<HeldMessageView> HeldMessages { get; }
+
+    /// <summary>The ids of the running tasks that an action has made unhealthy.</summary>
+    internal IReadOnlyList<string> MadeUnhealthy { get; }
 
     /// <summary>
     /// What the cluster waits for frameworks to do, the longest wait first: at most

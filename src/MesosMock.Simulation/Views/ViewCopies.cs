@@ -49,6 +49,7 @@ public sealed partial class ClusterView
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
         Health = codec.List(source?.Health, HealthCopies.Of);
+        MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id, "id"));
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

@@ -12,7 +12,7 @@ internal static class Preconditions
     public static ClusterOptions OptionsFor(string name, ClusterOptions usual) => name switch
     {
         _ when NeedsProcess(name) => usual with { RunsTasks = true, AgentPort = 5051 },
-        "tasks unready" or "tasks ready" => usual.KeepingTasksRunning() with
+        _ when NeedsRunningTask(name) => usual.KeepingTasksRunning() with
         {
             TaskState = usual.TaskState with
             {
@@ -63,6 +63,7 @@ internal static class Preconditions
         "offers release" => ["offers withhold all"],
         "frameworks heal" => ["frameworks no-offers all"],
         "tasks ready" => ["tasks unready all"],
+        "tasks healthy" => ["tasks unhealthy all"],
         "tasks resume" => ["tasks pause all"],
         "time resume" or "undo" => ["time pause"],
         "record stop" => ["record start journal.jsonl"],
@@ -96,6 +97,9 @@ internal static class Preconditions
             }));
         }
     }
+
+    private static bool NeedsRunningTask(string name) =>
+        name is "tasks unready" or "tasks ready" or "tasks unhealthy" or "tasks healthy";
 
     private static bool NeedsProcess(string name) =>
         name is "tasks pause" or "tasks resume" or "tasks disconnect";

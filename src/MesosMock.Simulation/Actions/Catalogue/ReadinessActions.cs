@@ -52,9 +52,7 @@ internal static class ReadinessActions
     {
         { Info.Check: null } => $"task {task.Id.Value} has no check",
         { Process: not null } => $"task {task.Id.Value} is real, and so is its check",
-        { Stage: not TaskStage.Running } => $"task {task.Id.Value} does not run",
-        { Kill: not null } => $"task {task.Id.Value} is being killed",
-        _ => null,
+        _ => HealthActions.RefuseUnlessRunning(task),
     };
 
     private static string? RefuseIfFailing(ClusterTask task) =>

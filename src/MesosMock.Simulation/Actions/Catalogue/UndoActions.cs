@@ -276,6 +276,10 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         }
 
         AddCount(done, unready.Length, "task", "made ready");
+
+        var unhealthy = simulator.TaskChecks.MadeUnhealthy.ToList();
+        unhealthy.ForEach(simulator.TaskChecks.Heal);
+        AddCount(done, unhealthy.Count, "task", "made healthy");
     }
 
     private static void HealFrameworks(

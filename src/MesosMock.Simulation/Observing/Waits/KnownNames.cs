@@ -44,7 +44,7 @@ internal sealed class KnownNames(Simulator simulator)
         var ofNames = selector.Names.Select(name => FindUnmatchedName(kind, name));
         var ofFields =
             from condition in selector.Fields
-            where condition.Field != TargetField.State
+            where !TargetFields.IsStatus(condition.Field)
             from glob in condition.Globs
             select FindUnmatched(kind, condition with { Globs = [glob] });
         return ofNames.Concat(ofFields).OfType<string>();

@@ -1,0 +1,59 @@
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Actions that make a running task unhealthy, and heal it.</summary>
+internal static class HealthActions
+{
+    public const string Healthy = "tasks healthy";
+
+    public static readonly TaskAction[] All =
+    [
+        new(new ActionInfo(
+            "tasks unhealthy",
+            "fail task's health check",
+            "Fails the task's health checks until it is healed, or killed after "
+            + "consecutive_failures. A task without a health check is only reported as unhealthy.")
+        {
+            Role = ActionRole.Failure,
+            StoryTitle = (targets, _) => $"make {targets} unhealthy",
+            IsRare = true,
+            Key = 'i',
+            Undo = UndoKind.Healing,
+            Keywords = "unhealthy, sick, liveness probe, REASON_TASK_HEALTH_CHECK_STATUS_UPDATED",
+        })
+        {
+            Refuse = RefuseUnhealthy,
+            Describe = (_, _) => "made unhealthy",
+            Act = (task, context) => context.Simulator.TaskChecks.MakeUnhealthy(task),
+            UndoneBy = _ => Healthy,
+        },
+        new(new ActionInfo(
+            Healthy, "pass task's health check", "Heals a task that tasks unhealthy has hit.")
+        {
+            Role = ActionRole.Repair,
+            StoryTitle = (targets, _) => $"make {targets} healthy",
+            IsRare = true,
+            Danger = Danger.None,
+            Key = 'w',
+        })
+        {
+            Refuse = (task, context) => context.Simulator.TaskChecks.IsMadeUnhealthy(task)
+                ? null
+                : RefuseUnlessRunning(task) ?? $"task {task.Id.Value} was not made unhealthy",
+            Describe = (_, _) => "made healthy",
+            Act = (task, context) => context.Simulator.TaskChecks.Heal(task),
+        },
+    ];
+
+    private static string? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
+        context.Simulator.TaskChecks.IsMadeUnhealthy(task)
+            ? $"task {task.Id.Value} is unhealthy already"
+            : RefuseUnlessRunning(task);
+
+    /// <summary>Why a task's executor runs no checks now; null if it does.</summary>
+    public static string? RefuseUnlessRunning(ClusterTask task) => task switch
+    {
+        { Stage: not TaskStage.Running } => $"task {task.Id.Value} does not run",
+        { Kill: not null } => $"task {task.Id.Value} is being killed",
+        _ => null,
+    };
+}
