@@ -63,6 +63,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
                 IsOfOlderRecord = behaviour <= RecordJson.OlderBehaviourVersion,
                 IsOfRecordUpTo6 = behaviour <= 6,
                 IsOfRecordUpTo7 = behaviour <= 7,
+                IsOfRecordUpTo8 = behaviour <= 8,
             };
             return (options, _lastLineTime);
         });

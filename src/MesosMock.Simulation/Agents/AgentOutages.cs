@@ -6,6 +6,8 @@ namespace MesosMock.Simulation.Agents;
 /// </summary>
 internal sealed class AgentOutages(Simulator simulator)
 {
+    private const string UnknownContainer = "Abnormal executor termination: unknown container";
+
     // Mesos src/master/master.cpp, the message of SlaveObserver.
     private string NeverReregistered => "agent did not reregister within "
         + $"{DurationFlag.Print(simulator.Options.AgentReregisterTimeout)} after disconnecting";
@@ -63,6 +65,10 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         agent.IsRebooting |= start.IsRebooted;
         GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
+        if (start.IsRebooted && !simulator.Options.IsOfRecordUpTo8)
+        {
+            EndTasks(agent, UnknownContainer);
+        }
     }
 
     /// <summary>Whether agents that are down for this long are certain to be back before any
@@ -91,9 +97,53 @@ internal sealed class AgentOutages(Simulator simulator)
         simulator.Agents.Losses.DiscardWithoutCheckpoint(agent);
         if (agent.IsRebooting)
         {
+            // The tasks have ended with the host, but their updates date from the agent's start.
             agent.IsRebooting = false;
-            EndTasks(agent, "Abnormal executor termination: unknown container");
+            EndTasks(agent, UnknownContainer);
         }
+    }
+
+    /// <summary>Ends the tasks of an agent that a new one has replaced.</summary>
+    public void EndOrphans(Agent former) => EndTasks(former, UnknownContainer);
+
+    /// <summary>A task has ended. While its agent's process is down, only its executor knows how
+    /// (src/exec/exec.cpp, ExecutorProcess::reconnect).</summary>
+    public void OnTaskEnded(ClusterTask task)
+    {
+        if (task.Agent.IsStoppedByOutage && !simulator.Options.IsOfRecordUpTo8)
+        {
+            task.Agent.Outage?.EndedTasks.Add(task);
+        }
+    }
+
+    /// <summary>An executor dies with the results that it has kept for its agent.</summary>
+    public void LoseResults(Executor executor)
+    {
+        var ended = executor.Agent.Outage?.EndedTasks ?? [];
+        foreach (var task in ended.Where(task => task.Executor == executor))
+        {
+            LoseResult(task);
+        }
+    }
+
+    /// <summary>Replaces the end of a task that its agent has never received.</summary>
+    /// <param name="task">A task that has ended while its agent's process was down.</param>
+    /// <param name="message">The agent's message; null for the usual one.</param>
+    public void LoseResult(ClusterTask task, string? message = null)
+    {
+        if (task is not { Updates: { } updates, LastReport: { } end })
+        {
+            return;
+        }
+
+        if (end.Source == Protocol.V1.TaskStatusSource.Executor)
+        {
+            simulator.Note(task.Agent, AgentChange.LostEndOfTask(task.Id.Value));
+        }
+
+        var status = simulator.Statuses.ExecutorTerminated(task);
+        task.LastReport = status with { Message = message ?? status.Message };
+        updates.Replace(end, task.LastReport);
     }
 
     /// <summary>Cancels the pending consequences of the agent's outage.</summary>
@@ -159,12 +209,13 @@ internal sealed class AgentOutages(Simulator simulator)
     }
 
     /// <summary>
-    /// Ends the tasks of a restarted agent that recovers them but finds none of their executors
+    /// Ends all executors of an agent that is down. It reports their tasks when it recovers them
     /// (src/slave/state.cpp, RunState::recover; src/slave/slave.cpp,
     /// sendExecutorTerminatedStatusUpdate).
     /// </summary>
     private void EndTasks(Agent agent, string message)
     {
+        agent.Outage?.EndedTasks.ForEach(task => LoseResult(task, message));
         agent.TasksLostByMaster.Clear();
         foreach (var task in agent.Tasks.Where(task => !task.IsUnknownToAgent).ToArray())
         {
@@ -191,6 +242,7 @@ internal sealed class AgentOutages(Simulator simulator)
         simulator.Timers.Cancel(earlier?.Return);
         agent.Outage = outage with
         {
+            EndedTasks = earlier?.EndedTasks ?? [],
             Detection = KeepFirst(earlier?.Detection, outage.Detection),
             RecoveryEnd = earlier?.RecoveryEnd
                 ?? Schedule(new RecoveryTimer(agent), agent.Flags.RecoveryTimeout),
@@ -290,6 +342,9 @@ internal sealed record AgentOutage(AgentOutageKind Kind)
     /// <summary>The recovery timeout that ends the agent's executors; null while the agent's
     /// process runs.</summary>
     public Timer? RecoveryEnd { get; init; }
+
+    /// <summary>The tasks that have ended since the agent's process went down.</summary>
+    public List<ClusterTask> EndedTasks { get; init; } = [];
 
     /// <summary>When the agent re-registers by itself; null if it does not.</summary>
     public Instant? ReturnsAt => Return is { IsWaiting: true } timer ? timer.Due : null;

@@ -74,11 +74,9 @@ internal sealed class CommandExecutorExits(Simulator simulator)
         {
             var agent = task.Agent;
             var hasStayedDown = agent.IsStoppedByOutage && agent.ReregisteredAt == registeredAt;
-            if (hasStayedDown && task is { Updates: { } updates, LastReport: { } end })
+            if (hasStayedDown)
             {
-                simulator.Note(task.Agent, AgentChange.LostEndOfTask(task.Id.Value));
-                task.LastReport = simulator.Statuses.ExecutorTerminated(task);
-                updates.Replace(end, task.LastReport);
+                simulator.AgentOutages.LoseResult(task);
             }
         }
     }

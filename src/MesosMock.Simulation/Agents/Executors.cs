@@ -211,6 +211,12 @@ internal sealed class Executors(Simulator simulator)
     /// <param name="status">The wait status.</param>
     public void End(Executor executor, int status)
     {
+        // An executor that exits in order has waited until its agent has its results.
+        if (status != 0)
+        {
+            simulator.AgentOutages.LoseResults(executor);
+        }
+
         var tasks = executor.LiveTasks.Where(task => task.Stage != TaskStage.Ended).ToArray();
         executor.LiveTasks.Clear();
         Exit(executor, status);

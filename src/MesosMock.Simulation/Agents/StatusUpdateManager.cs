@@ -25,6 +25,11 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         var status = DrainUpdates.Apply(task, report);
         task.LastReport = TaskTable.WithoutData(status);
         task.Agent.Counters?.Count(status, task);
+        if (status.State.IsTerminal())
+        {
+            simulator.AgentOutages.OnTaskEnded(task);
+        }
+
         ReportAgain(task, status);
     }
 

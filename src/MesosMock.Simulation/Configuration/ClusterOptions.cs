@@ -57,6 +57,10 @@ public sealed record ClusterOptions
     /// ratio failed a real task as it finished, and such a task awaited a replacement.</summary>
     internal bool IsOfRecordUpTo7 { get; init; }
 
+    /// <summary>Whether the cluster replays a record of behaviour version 8 or earlier, in which
+    /// tasks and their results outlasted their hosts and executors.</summary>
+    internal bool IsOfRecordUpTo8 { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
     internal bool HasJobRule =>

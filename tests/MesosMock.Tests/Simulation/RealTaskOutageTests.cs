@@ -51,11 +51,14 @@ public sealed class RealTaskOutageTests
     }
 
     [Theory]
-    [InlineData("agents kill all")]
-    [InlineData("agents reconfigure all --reboot")]
-    public void A_process_gets_no_grace_period_when_its_host_goes_down(string action)
+    [InlineData("agents kill all", false, null)]
+    [InlineData("agents reconfigure all --reboot", false, null)]
+    [InlineData("agents reconfigure all --reboot", true, null)]
+    [InlineData("agents reconfigure all --reboot", true, ExecutorInfoType.Custom)]
+    public void A_process_gets_no_grace_period_when_its_host_goes_down(
+        string action, bool checkpoints, ExecutorInfoType? executor)
     {
-        Run(checkpoints: false);
+        Run(checkpoints, executor);
 
         _cluster.Act(action);
 
