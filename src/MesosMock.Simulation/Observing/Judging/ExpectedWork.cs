@@ -41,8 +41,8 @@ internal sealed class ExpectedWork(
     }
 
     /// <summary>Compares with the same baseline by other statements.</summary>
-    public ExpectedWork Restate(FrameworkDesign stated) =>
-        new(baseline, stated, health, isService, _since);
+    public ExpectedWork Restate(FrameworkDesign stated, StatedHealth? statedHealth) =>
+        new(baseline, stated, statedHealth, isService, _since);
 
     /// <summary>Forgets that work ran twice, so that the next test is not blamed for it.</summary>
     public void ForgetCopies() => _copies = null;

@@ -335,7 +335,7 @@ internal sealed partial class Judge
         _kinds.FollowStatement();
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         workload.Baseline.Recount(_tasks, Design.Replicas);
-        _workload = workload.Restate(Design);
+        _workload = workload.Restate(Design, HasStatedHealth ? _health : null);
         _healthy.ForgetJobs(IsService);
     }
 
