@@ -7,7 +7,7 @@ namespace MesosMock.Configuration.Keys;
 internal static class DesignReader
 {
     private static readonly OptionType<string?> Condition = OptionTypes.OptionalText(
-        "a condition such as \"count(task(state=RUNNING)) >= 3\"",
+        HealthyAllowed,
         text => text.Length == 0 ? null : HealthCondition.FindProblem(text));
 
     private static readonly OptionType<FrameworkKind?> Kinds = Optional(OptionTypes.Choice(
@@ -23,7 +23,7 @@ internal static class DesignReader
         Optional(OptionTypes.Between(TimeoutMin, TimeoutMax));
 
     private static readonly OptionType<TimeSpan> Calm =
-        OptionTypes.Between(TimeSpan.FromMilliseconds(100), TimeSpan.FromMinutes(2));
+        OptionTypes.Between(CalmTimeMin, CalmTimeMax);
 
     /// <param name="section">The table.</param>
     /// <param name="defaults">The values for keys that the table lacks.</param>

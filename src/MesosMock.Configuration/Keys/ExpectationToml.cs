@@ -10,17 +10,21 @@ internal static class ExpectationToml
     public static List<KeyValuePair<string, string>> KeysOf(
         ExpectationChanges changes, TomlDocument document, string runTimePath)
     {
+        var design = changes.ApplyTo(new FrameworkDesign());
+        var values = ConfigurationReport.RowsOf(section => DesignReader.Read(section, design))
+            .ToDictionary(row => row.Key, row => row.Value);
+
+        // The changes of a newer mock may have further keys.
+        var known = changes.Values.Where(pair => ExpectationKey.Find(pair.Key) is not null);
         List<KeyValuePair<string, string>> keys = [];
-        foreach (var (key, text) in changes.Values)
+        foreach (var (key, text) in known)
         {
             var path = key == RunTimes.Key ? runTimePath : $"{FrameworkDesign.Table}.{key}";
             var isUnstated = text == FrameworkDesign.Unstated;
-            var isBare = !isUnstated
-                && key is FrameworkDesign.ReplicasKey or FrameworkDesign.RetriesJobsKey
-                    or FrameworkDesign.RepeatsJobsKey;
             if (!isUnstated || document.Find(path.Split('.')) is not null)
             {
-                keys.Add(KeyValuePair.Create(path, isBare ? text : TomlText.Quote(text)));
+                var value = key == RunTimes.Key ? TomlText.Quote(text) : values[key];
+                keys.Add(KeyValuePair.Create(path, value));
             }
         }
 

@@ -92,6 +92,13 @@ internal sealed class ActionLineParser(
             return ReadSelector(Current.Text);
         }
 
+        // A pair may be written as in a configuration file.
+        if (Info.TakesPairs && _position + 1 < words.Count && words[_position].Text == "=")
+        {
+            _position++;
+            return Set(word, NextWord());
+        }
+
         var equals = IndexOfEquals(word);
         if (equals > 0)
         {

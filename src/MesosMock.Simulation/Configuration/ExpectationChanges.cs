@@ -71,6 +71,10 @@ internal sealed record ExpectationKey(
     Func<string, string> Normalize,
     Func<FrameworkDesign, string, FrameworkDesign> Write)
 {
+    private static readonly TextType<string?> Condition = TextTypes
+        .Text(FrameworkDesign.HealthyAllowed, HealthCondition.FindProblem)
+        .Or(FrameworkDesign.Unstated, text => text);
+
     public static IReadOnlyList<ExpectationKey> All { get; } =
     [
         new(
@@ -83,29 +87,46 @@ internal sealed record ExpectationKey(
             TextTypes.Choice<FrameworkKind>(),
             TextTypes.WordOf,
             (design, value) => design with { Kind = value }),
-        OfDesign(
-            FrameworkDesign.ReplicasKey,
-            TextTypes.Integer(1, FrameworkDesign.CountMax),
-            count => $"{count}",
-            (design, value) => design with { Replicas = value }),
-        OfDesign(
-            FrameworkDesign.RetriesJobsKey,
-            TextTypes.Boolean,
-            isRetried => isRetried ? "true" : "false",
-            (design, value) => design with { RetriesJobs = value }),
-        OfDesign(
-            FrameworkDesign.RepeatsJobsKey,
-            TextTypes.Boolean,
-            isRepeated => isRepeated ? "true" : "false",
-            (design, value) => design with { RepeatsJobs = value }),
+        OfCount(FrameworkDesign.ReplicasKey, (design, value) => design with { Replicas = value }),
+        OfFact(
+            FrameworkDesign.RetriesJobsKey, (design, value) => design with { RetriesJobs = value }),
+        OfFact(
+            FrameworkDesign.RepeatsJobsKey, (design, value) => design with { RepeatsJobs = value }),
         OfDesign(
             FrameworkDesign.TimeoutKey,
             TextTypes.DurationBetween(FrameworkDesign.TimeoutMin, FrameworkDesign.TimeoutMax),
             DurationText.Format,
             (design, value) => design with { Timeout = value }),
+        new(
+            FrameworkDesign.HealthyKey,
+            Condition,
+            text => text,
+            (design, text) => design with { Healthy = Read(Condition, text) }),
+        OfFact(
+            FrameworkDesign.ReplacesHealthyTasksKey,
+            (design, value) => design with { ReplacesHealthyTasks = value }),
+        OfDesign(
+            FrameworkDesign.UnreachableWaitKey,
+            TextTypes.DurationBetween(TimeSpan.Zero, FrameworkDesign.TimeoutMax),
+            DurationText.Format,
+            (design, value) => design with { UnreachableWait = value }),
+        OfCount(FrameworkDesign.GangSizeKey, (design, value) => design with { GangSize = value }),
+        OfDesign(
+            FrameworkDesign.CalmTimeKey,
+            TextTypes.DurationBetween(FrameworkDesign.CalmTimeMin, FrameworkDesign.CalmTimeMax),
+            DurationText.Format,
+            (design, value) => design with { CalmTime = value ?? FrameworkDesign.CalmTimeDefault }),
     ];
 
     public static ExpectationKey? Find(string name) => All.FirstOrDefault(key => key.Name == name);
+
+    private static ExpectationKey OfCount(
+        string name, Func<FrameworkDesign, int?, FrameworkDesign> write) =>
+        OfDesign(name, TextTypes.Integer(1, FrameworkDesign.CountMax), count => $"{count}", write);
+
+    private static ExpectationKey OfFact(
+        string name, Func<FrameworkDesign, bool?, FrameworkDesign> write) =>
+        OfDesign(name, TextTypes.Boolean, isTrue => isTrue ? "true" : "false", write);
 
     private static ExpectationKey OfDesign<T>(
         string name,

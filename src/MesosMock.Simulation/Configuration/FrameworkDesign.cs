@@ -15,12 +15,15 @@ internal sealed record FrameworkDesign
     public const string UnreachableWaitKey = "unreachable_wait";
     public const string CalmTimeKey = "calm_time";
     public const string TimeoutKey = "timeout";
+    public const string HealthyAllowed = "a condition such as \"count(task(state=RUNNING)) >= 3\"";
     public const int CountMax = 1_000_000;
 
     /// <summary>The value of a key that leaves the matter to the mock.</summary>
     public const string Unstated = "auto";
 
     public static readonly TimeSpan CalmTimeDefault = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan CalmTimeMin = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan CalmTimeMax = TimeSpan.FromMinutes(2);
     public static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4);
     public static readonly TimeSpan TimeoutMax = TimeSpan.FromHours(1);
 

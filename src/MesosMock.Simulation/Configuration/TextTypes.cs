@@ -196,11 +196,11 @@ internal static class TextTypes
     public static bool IsWord(string word, string text) =>
         text == word || (DurationText.IsNone(word) && DurationText.IsNone(text));
 
-    /// <summary>Reads <c>true</c>, <c>on</c>, <c>false</c> or <c>off</c> in any case.</summary>
+    /// <summary>Reads true, on or yes, and false, off or no, in any case.</summary>
     private static string? ReadBoolean(string text, out bool value)
     {
-        var isTrue = Is("on") || Is("true");
-        var isFalse = Is("off") || Is("false");
+        var isTrue = Is("on") || Is("true") || Is("yes");
+        var isFalse = Is("off") || Is("false") || Is("no");
         value = isTrue;
         return isTrue || isFalse ? null : $"\"{text}\" is neither true nor false";
 

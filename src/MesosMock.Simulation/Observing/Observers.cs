@@ -30,10 +30,7 @@ internal sealed class Observers
         _related = new RelatedActions(simulator, Stories.Drafts);
         Awaited = _judges.Awaited;
         Timeline = simulator.Journal.IsKept ? new TimelineHistory(simulator, Stories) : null;
-        if (simulator.Options.Design.Healthy is { } condition)
-        {
-            Health = new HealthCondition(condition, simulator);
-        }
+        Health = HealthCondition.Of(simulator, earlier: null);
     }
 
     /// <summary>The linter; null if it is off.</summary>
@@ -53,7 +50,7 @@ internal sealed class Observers
 
     /// <summary>The user's condition for a healthy framework; null unless <c>[framework]</c> has
     /// the setting <c>healthy</c>.</summary>
-    public HealthCondition? Health { get; }
+    public HealthCondition? Health { get; private set; }
 
     public FinishedWork FinishedWork { get; }
 
@@ -256,6 +253,7 @@ internal sealed class Observers
     /// <summary>The user has changed what the mock expects, or how long tasks run.</summary>
     public void OnExpectationChanged()
     {
+        Health = HealthCondition.Of(_simulator, Health);
         Jobs.OnExpectationChanged();
         Stories.OnExpectationChanged();
     }

@@ -60,6 +60,30 @@ public sealed class SavedSettingsTests
     }
 
     [Fact]
+    public void Each_key_of_the_expectation_is_saved_and_can_be_taken_back()
+    {
+        const string Values = "healthy='count(task(\"a b\")) >= 2' replaces_healthy_tasks=yes "
+            + "unreachable_wait=5m gang_size=2 calm_time=1s";
+        var keys = ExpectationKey.All.Where(key => key.Name != RunTimes.Key);
+        using var file = new TemporaryFile("");
+
+        SaveExpectation(file.Path, Values);
+        var stated = ConfigurationLoader.Load(file.Path, []).Settings!.Cluster.Design;
+        SaveExpectation(file.Path, string.Join(' ', keys.Select(key => $"{key.Name}=auto")));
+        var unstated = ConfigurationLoader.Load(file.Path, []).Settings!.Cluster.Design;
+
+        var expected = new FrameworkDesign
+        {
+            Healthy = "count(task(\"a b\")) >= 2",
+            ReplacesHealthyTasks = true,
+            UnreachableWait = TimeSpan.FromMinutes(5),
+            GangSize = 2,
+            CalmTime = TimeSpan.FromSeconds(1),
+        };
+        Assert.Equal((expected, new FrameworkDesign()), (stated, unstated));
+    }
+
+    [Fact]
     public void A_run_time_is_not_saved_if_a_rule_of_the_file_would_override_it()
     {
         const string Text = "[[task_rule]]\nmatch = 'task(*)'\nrun_for = '1s'\n";

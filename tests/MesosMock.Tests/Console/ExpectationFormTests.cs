@@ -45,8 +45,8 @@ public sealed class ExpectationFormTests
         var console = new PlayedConsole().Press("V 5 s Tab x Enter");
 
         Assert.Empty(console.Lines);
-        Assert.Contains("kind: ", console.Screen);
-        Assert.Contains("3/3 services  time limit 2 min", console.Screen);
+        Assert.Contains("kind: \"x\" is unknown", console.Screen);
+        Assert.Contains("3/3 services  time limit 2 min", console.Press("Escape").Screen);
     }
 
     [Fact]

@@ -19,8 +19,11 @@ internal static class ExpectationForm
             return;
         }
 
-        var rows = RowsOf(expectation, view);
-        List<FormField> fields = [.. rows.Select(row => row.Field)];
+        Row[] rows = [.. MainRowsOf(expectation, view), .. FurtherRowsOf(expectation.Stated)];
+
+        // A verdict names the key, so the help does, too.
+        List<FormField> fields =
+            [.. rows.Select(row => row.Field with { Help = $"{row.Key}: {row.Field.Help}" })];
         if (view.Options.HasFile)
         {
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
@@ -35,7 +38,7 @@ internal static class ExpectationForm
         });
     }
 
-    private static Row[] RowsOf(Expectation expectation, ClusterView view)
+    private static Row[] MainRowsOf(Expectation expectation, ClusterView view)
     {
         var stated = expectation.Stated;
         var rules = view.Options.TaskRules;
@@ -63,21 +66,48 @@ internal static class ExpectationForm
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
                 "jobs are retried",
-                "yes: a lost job must run again; no: it need not; empty: a lost job is weak",
+                "yes if a lost job must run again, else no; if empty, a lost job is weak",
                 WordOf(stated.RetriesJobs))),
             new(FrameworkDesign.RepeatsJobsKey, new(
                 "jobs are repeated",
-                "yes: a finished job may run again; no: that fails; empty: the mock guesses",
+                "yes if a finished job may run again, else no; if empty, the mock guesses",
                 WordOf(stated.RepeatsJobs))),
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit",
-                "such as 10s: a longer recovery fails; one above a quarter of it is weak",
+                "such as 10s; a longer recovery fails; one above a quarter of it is weak",
                 Mark(limit, stated.Timeout is not null, Default))),
         ];
-
-        static string Mark(string value, bool isStated, string mark) =>
-            isStated ? value : value + mark;
     }
+
+    private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
+    [
+        new(FrameworkDesign.HealthyKey, new(
+            "healthy when",
+            "such as count(task(state=RUNNING)) >= 3; if empty, the same tasks must run again",
+            stated.Healthy ?? NotStated)),
+        new(FrameworkDesign.ReplacesHealthyTasksKey, new(
+            "replaces healthy tasks",
+            "yes if it kills or copies running tasks by design, as in an upgrade",
+            WordOf(stated.ReplacesHealthyTasks))),
+        new(FrameworkDesign.UnreachableWaitKey, new(
+            "unreachable wait",
+            "how long it waits before it replaces an unreachable task, such as 5m",
+            stated.UnreachableWait is { } wait ? DurationText.Format(wait) : NotStated)),
+        new(FrameworkDesign.GangSizeKey, new(
+            "gang size",
+            "how many tasks it restarts when one fails, including that one",
+            stated.GangSize is { } size ? $"{size}" : NotStated)),
+        new(FrameworkDesign.CalmTimeKey, new(
+            "calm time",
+            "how long it must stay healthy to count as recovered",
+            Mark(
+                DurationText.Format(stated.CalmTime),
+                stated.CalmTime != FrameworkDesign.CalmTimeDefault,
+                Default))),
+    ];
+
+    private static string Mark(string value, bool isStated, string mark) =>
+        isStated ? value : value + mark;
 
     private static string WordOf(bool? statement) => statement switch
     {
@@ -129,16 +159,21 @@ internal static class ExpectationForm
     /// </summary>
     private static string ValueOf(Row row, string text)
     {
-        var value = text.Replace(Guessed, "").Replace(Default, "").ToLowerInvariant();
-        var isYesOrNo = row.Key is FrameworkDesign.RetriesJobsKey or FrameworkDesign.RepeatsJobsKey;
-        return (row.Key, value) switch
+        var typed = ActionLexer.ValueOf(text.Replace(Guessed, "").Replace(Default, ""));
+
+        // The names in a condition are case-sensitive.
+        var value = row.Key == FrameworkDesign.HealthyKey ? typed : typed.ToLowerInvariant();
+        if (value is "" or NotStated)
         {
-            (RunTimes.Key, "") => RunTimes.Format(RunTimes.Endless),
-            (_, "" or NotStated) => FrameworkDesign.Unstated,
-            (_, Yes) when isYesOrNo => "true",
-            (_, No) when isYesOrNo => "false",
-            _ => value,
-        };
+            return row.Key == RunTimes.Key
+                ? RunTimes.Format(RunTimes.Endless)
+                : FrameworkDesign.Unstated;
+        }
+
+        // An older mock knows fewer spellings.
+        return ExpectationKey.Find(row.Key) is { } key && key.Type.Check(value) is null
+            ? key.Normalize(value)
+            : value;
     }
 
     private sealed record Row(string Key, FormField Field);

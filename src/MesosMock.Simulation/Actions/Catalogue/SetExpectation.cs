@@ -49,7 +49,9 @@ internal sealed class SetExpectation : ClusterAction
         var simulator = context.Simulator;
         Read(context.Line, out var values);
         var options = simulator.Options;
-        var changes = options.Changes.With([.. values, .. Implied(values)], options);
+        var given = values.Select(value => value.Key);
+        var implied = Implied(values).ExceptBy(given, value => value.Key).ToList();
+        var changes = options.Changes.With([.. values, .. implied], options);
         simulator.Options = changes.ApplyTo(options);
         if (values.Exists(value => value.Key == RunTimes.Key))
         {
@@ -57,9 +59,15 @@ internal sealed class SetExpectation : ClusterAction
         }
 
         simulator.Observers.OnExpectationChanged();
-        return ActionOutcome.Done(
-            string.Join(", ", values.Select(value => $"{value.Key}={value.Value}")));
+
+        // An answer is part of a record's digest.
+        var namesImplied = implied is not [] && !options.IsOfRecordUpTo8;
+        var consequence = namesImplied ? $", and so {TextOf(implied)}" : "";
+        return ActionOutcome.Done(TextOf(values) + consequence);
     }
+
+    private static string TextOf(List<Value> values) =>
+        string.Join(", ", values.Select(value => $"{value.Key}={value.Value}"));
 
     private static ActionRefusal? Read(ParsedAction line, out List<Value> values)
     {

@@ -79,7 +79,9 @@ internal sealed record Expectation
             return design with { Kind = MayFinish ? FrameworkKind.Batch : FrameworkKind.Queue };
         }
 
-        return Services > 0 && !Seen.MayGrow ? design with { Replicas = Services } : design;
+        // A condition replaces the guessed count, also if it was stated after the failure.
+        var isCountExpected = Services > 0 && !Seen.MayGrow && Stated.Healthy is null;
+        return isCountExpected ? design with { Replicas = Services } : design;
     }
 
     /// <summary>Unless a rule makes some tasks jobs, a statement about jobs can only be about

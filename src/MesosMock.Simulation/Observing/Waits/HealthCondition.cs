@@ -6,6 +6,7 @@ namespace MesosMock.Simulation.Waits;
 /// the framework under test, and its events and calls count from the newest failure.</summary>
 internal sealed class HealthCondition
 {
+    private readonly string _text;
     private readonly WaitExpression _expression;
     private readonly Simulator _simulator;
 
@@ -17,12 +18,13 @@ internal sealed class HealthCondition
 
     /// <param name="text">A valid expression.</param>
     /// <param name="simulator">The cluster.</param>
-    public HealthCondition(string text, Simulator simulator)
+    private HealthCondition(string text, Simulator simulator)
     {
         var isValid = WaitExpression.TryParse(text, out var expression, out _);
         Invariant.Holds(isValid);
         _expression = expression!; // valid, so parsed
         _simulator = simulator;
+        _text = text;
     }
 
     /// <summary>The framework under test; null until one has subscribed. It is the
@@ -37,6 +39,20 @@ internal sealed class HealthCondition
     public long Restarts { get; private set; }
 
     private WaitFacts Facts => new(Count, _simulator) { Subject = Subject?.Id };
+
+    /// <summary>The condition that is stated now; null for none. An unchanged one keeps its counts.
+    /// </summary>
+    public static HealthCondition? Of(Simulator simulator, HealthCondition? earlier)
+    {
+        if (simulator.Options.Design.Healthy is not { } text)
+        {
+            return null;
+        }
+
+        return text == earlier?._text
+            ? earlier
+            : new(text, simulator) { Restarts = earlier?.Restarts ?? 0 };
+    }
 
     /// <returns>Why a text is not a valid health condition; null if it is valid.</returns>
     public static string? FindProblem(string text)

@@ -1,0 +1,85 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>What a verdict advises for <c>[framework]</c> can be typed into a running mock.
+/// </summary>
+public sealed class StatedKeyTests
+{
+    private const string TwoRun = "healthy=\"count(task(state=RUNNING)) >= 2\"";
+    private const string ThreeRun = "healthy=\"count(task(state=RUNNING)) >= 3\"";
+
+    [Fact]
+    public void The_action_and_the_form_take_every_key_of_the_table()
+    {
+        var rows = ConfigurationReport.RowsOf(section => DesignReader.Read(section, new()));
+        var keys = rows.Select(row => row.Key).Append(RunTimes.Key).Order().ToList();
+        using var console = new DrivenConsole().Press("V");
+
+        var form = Assert.IsType<Form>(console.App.Context.Dialog);
+
+        Assert.Equal(keys, ExpectationKey.All.Select(key => key.Name).Order());
+        Assert.Equal(keys, form.Fields.Select(field => field.Help.Split(':')[0]).Order());
+    }
+
+    [Fact]
+    public void Each_line_that_a_verdict_advises_is_taken_as_printed()
+    {
+        foreach (var guess in Enum.GetValues<Guess>().Except([Guess.None]))
+        {
+            var problem = new Problem(ProblemKind.WorkMissing, "f") { Guess = guess, Found = 1 };
+            var line = JudgementText.GuessOf(problem)[^1].Split("[framework] ")[1];
+            var cluster = new TestCluster();
+
+            cluster.Act($"expect set {line}");
+
+            Assert.Contains(line, DesignReader.LinesOf(cluster.Simulator.Options.Design));
+        }
+    }
+
+    [Theory]
+    [InlineData("retries_jobs=on", "retries_jobs=true")]
+    [InlineData("retries_jobs=yes", "retries_jobs=true")]
+    [InlineData("replaces_healthy_tasks=No", "replaces_healthy_tasks=false")]
+    [InlineData("replicas=3", "replicas=3, and so kind=service")]
+    [InlineData("kind=batch", "kind=batch, and so replicas=auto")]
+    [InlineData("kind=auto replicas=3", "kind=auto, replicas=3")]
+    public void The_answer_names_every_key_that_is_written(string values, string expected)
+    {
+        var cluster = new TestCluster();
+        cluster.Act("expect set kind=queue");
+
+        Assert.EndsWith(expected, cluster.Act($"expect set {values}"));
+    }
+
+    [Theory]
+    [InlineData("timeout=30s", TwoRun, "Pass")]
+    [InlineData("timeout=30s", ThreeRun, "Fail")]
+    [InlineData(ThreeRun, TwoRun, "Pass")]
+    [InlineData(TwoRun, "healthy=auto", "Fail")]
+    public async Task A_new_condition_applies_to_the_open_story_and_to_its_export(
+        string before, string value, string expected)
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act($"expect set {before}", 15);
+        run.Act(AgreementTests.Fail, 1);
+
+        var story = run.Act($"expect set {value}", 140);
+        var result = await HandRun.PlayAsync(run.Export(story.Sequence), Bug.IgnoresFailed);
+
+        Assert.Equal((expected, expected), ($"{story.Verdict}", $"{result.Verdict}"));
+    }
+
+    [Theory]
+    [InlineData("count(task(Web,state=RUNNING)) >= 2")]
+    [InlineData("\"count(task(Web,state=RUNNING)) >= 2\"")]
+    public void The_form_keeps_the_spelling_of_a_condition(string text)
+    {
+        using var console = new DrivenConsole().Press("V");
+
+        console.Press([.. Enumerable.Repeat("Tab", 6)]).Type(text).Press("Enter");
+
+        Assert.Equal(text.Trim('"'), console.Cluster.Simulator.Options.Design.Healthy);
+    }
+}
