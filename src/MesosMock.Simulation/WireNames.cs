@@ -47,4 +47,7 @@ internal static class WireNames
     /// <summary>The environment variable in which an executor finds its agent's libprocess
     /// PID.</summary>
     internal const string AgentProcessVariable = "MESOS_SLAVE_PID";
+
+    /// <summary>The start of the reasons about agents in the v0 API, and so in logs.</summary>
+    internal const string AgentReasonPrefix = "REASON_SLAVE_";
 }

@@ -9,7 +9,7 @@ internal sealed class ConsoleCommands(
     private readonly List<string> _history = [];
 
     public void OpenPalette() => context.Open(new Palette(
-        CreatePaletteEntries(), FindTargets, _history, line => Run(Prepare(line))));
+        CreatePaletteEntries(), FindTargets, EntryOf, _history, line => Run(Prepare(line))));
 
     public void Run(string line)
     {
@@ -270,6 +270,16 @@ internal sealed class ConsoleCommands(
             $"agent:{ShortId.Of(task.AgentId.Value)}",
         _ => "all --mode one",
     };
+
+    private PaletteEntry EntryOf(StatusSearch status)
+    {
+        var info = ActionCatalogue.Infos.First(action => action.Name == TaskAction.ForceName);
+        var hasSelection = deck.Focused is { Targets: TargetKind.Task, SelectedSelector: not null };
+        return new PaletteEntry($"{info.Name} {status.Arguments}", info.Help)
+        {
+            Proposal = $"{info.Name} {ProposeTargets(info, hasSelection)} {status.Arguments}",
+        };
+    }
 
     private PaletteEntry EntryOf(FaultDefinition fault)
     {

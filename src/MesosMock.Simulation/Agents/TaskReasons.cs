@@ -25,6 +25,31 @@ internal sealed class TaskReasons(Simulator simulator)
         _ => false,
     };
 
+    /// <summary>The state that a reason usually comes with, for a PARTITION_AWARE framework.
+    /// </summary>
+    public static TaskState UsualStateOf(TaskStatusReason reason) => reason switch
+    {
+        TaskStatusReason.TaskCheckStatusUpdated or TaskStatusReason.TaskHealthCheckStatusUpdated
+            or TaskStatusReason.AgentReregistered or TaskStatusReason.Reconciliation
+            => TaskState.Running,
+        TaskStatusReason.TaskInvalid or TaskStatusReason.TaskGroupInvalid
+            or TaskStatusReason.TaskUnauthorized or TaskStatusReason.TaskGroupUnauthorized
+            or TaskStatusReason.InvalidFrameworkid => TaskState.Error,
+        TaskStatusReason.InvalidOffers or TaskStatusReason.AgentRestarted
+            or TaskStatusReason.GcError or TaskStatusReason.ResourcesUnknown
+            or TaskStatusReason.MasterDisconnected => TaskState.Dropped,
+        TaskStatusReason.ContainerPreempted or TaskStatusReason.ContainerUpdateFailed
+            or TaskStatusReason.ExecutorReregistrationTimeout => TaskState.Gone,
+        TaskStatusReason.AgentDraining or TaskStatusReason.FrameworkRemoved
+            or TaskStatusReason.TaskKilledDuringLaunch or TaskStatusReason.ExecutorUnregistered
+            => TaskState.Killed,
+        TaskStatusReason.AgentDisconnected or TaskStatusReason.AgentUnknown
+            or TaskStatusReason.TaskUnknown => TaskState.Lost,
+        TaskStatusReason.AgentRemoved => TaskState.Unreachable,
+        TaskStatusReason.AgentRemovedByOperator => TaskState.GoneByOperator,
+        _ => TaskState.Failed,
+    };
+
     /// <summary>The status for a task that ends in a randomly drawn state.</summary>
     /// <param name="task">The task.</param>
     /// <param name="drawn">The state.</param>

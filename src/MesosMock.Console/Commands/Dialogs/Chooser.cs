@@ -85,6 +85,7 @@ internal sealed record PaletteEntry(string Name, string Help, string Keys = "") 
 internal sealed class Palette(
     IReadOnlyList<PaletteEntry> entries,
     Func<string, IEnumerable<PaletteEntry>> findTargets,
+    Func<StatusSearch, PaletteEntry> entryOfStatus,
     List<string> history,
     Action<string> run) : Chooser
 {
@@ -93,6 +94,7 @@ internal sealed class Palette(
     private readonly IReadOnlyList<PaletteEntry> _all = entries;
     private IReadOnlyList<PaletteEntry> _found = [.. entries.Where(entry => !entry.IsHidden)];
     private PaletteEntry? _proposed;
+    private PaletteEntry? _ofStatus;
     private int _historyIndex = history.Count;
 
     public override string Title => "command";
@@ -225,6 +227,7 @@ internal sealed class Palette(
         var typed = string.Join(' ', Text.Split(' ').Take(2)).TrimEnd();
         var names = _all
             .Select(entry => (Entry: entry, Score: ScoreOf(typed, entry)))
+            .Concat(FindStatus())
             .Where(match => match.Score > 0)
             .OrderByDescending(match => match.Score)
             .Select(match => match.Entry);
@@ -238,6 +241,21 @@ internal sealed class Palette(
         }
     }
 
+    /// <summary>The entry for a state or a reason in the text, unless that is a command's argument.
+    /// </summary>
+    private (PaletteEntry Entry, int Score)[] FindStatus()
+    {
+        _ofStatus = null;
+        var line = Text.Trim();
+        if (_all.Any(entry => Begins(line, entry.Name)) || StatusSearch.Read(line) is not { } found)
+        {
+            return [];
+        }
+
+        _ofStatus = entryOfStatus(found);
+        return [(_ofStatus, Fuzzy.Score(found))];
+    }
+
     /// <summary>
     /// Whether Enter runs the typed text instead of the selected palette entry. A search such as
     /// "agents down" or "fault add conn" may begin like a command, but a valid line wins over an
@@ -245,7 +263,8 @@ internal sealed class Palette(
     /// </summary>
     private bool RunsAsTyped(string line, PaletteEntry chosen)
     {
-        if (line.Contains('(') || line == chosen.Name || _proposed is not null)
+        var hasSelector = line.Contains('(') && _ofStatus is null;
+        if (hasSelector || line == chosen.Name || _proposed is not null)
         {
             return true;
         }
@@ -268,8 +287,13 @@ internal sealed class Palette(
 
     /// <summary>Whether a palette entry was found by keywords. The start of a listed name does not
     /// count: the user then wants only the name completed.</summary>
-    private static bool IsFoundByWords(string line, PaletteEntry entry)
+    private bool IsFoundByWords(string line, PaletteEntry entry)
     {
+        if (entry == _ofStatus)
+        {
+            return true;
+        }
+
         var isStartOfName = entry.Name.StartsWith(line, StringComparison.OrdinalIgnoreCase);
         return (entry.IsHidden || !isStartOfName)
             && Fuzzy.ScoreWords(line, entry.Name, entry.Keywords) > 0;

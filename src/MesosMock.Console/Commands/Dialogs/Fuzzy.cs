@@ -93,6 +93,11 @@ internal static class Fuzzy
         bool HasAll(string[] words) => wanted.All(one => words.Any(word => IsFormOf(one, word)));
     }
 
+    /// <summary>A state or a reason ranks below a keyword that names it. Without its prefix, as in
+    /// "gone", it ranks below all matches of words.</summary>
+    public static int Score(StatusSearch status) =>
+        (status.IsCertain ? WholeTerm : AcrossTerms) - 1;
+
     private static bool IsFormOf(string typed, string word) =>
         word.StartsWith(typed, StringComparison.Ordinal) || typed == $"{word}s";
 

@@ -20,6 +20,7 @@ internal sealed class AddFault : ClusterAction
         ],
         TakesPairs = true,
         Undo = UndoKind.Healing,
+        Cases = [new("offer.rescind-race race=on-accept --max 1", "REASON_INVALID_OFFERS")],
     };
 
     /// <summary>The rule that a line adds; null for other actions, and for a wrong rule.</summary>

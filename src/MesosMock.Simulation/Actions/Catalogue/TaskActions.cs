@@ -10,6 +10,8 @@ internal sealed class TaskAction(ActionInfo info)
     /// files of earlier releases.</summary>
     public const string StateIsSent = "the state is told";
 
+    public const string ForceName = "tasks force";
+
     private const string Grace = "grace";
     private const string State = "state";
     private const string Reason = "reason";
@@ -22,7 +24,7 @@ internal sealed class TaskAction(ActionInfo info)
     public static readonly TaskAction[] All =
     [
         new(new ActionInfo(
-            "tasks force",
+            ForceName,
             "force task state…",
             "Sends a status update with exactly this state. A terminal state ends the task.")
         {
@@ -54,6 +56,7 @@ internal sealed class TaskAction(ActionInfo info)
             [
                 new("FAILED --reason CONTAINER_LIMITATION_MEMORY", "out of memory, OOM killed"),
                 new("FAILED --reason CONTAINER_LIMITATION_DISK", "disk full, no space, ENOSPC"),
+                new("FINISHED", "exit 0, exit code 0, exited with status 0, success"),
             ],
         })
         {
