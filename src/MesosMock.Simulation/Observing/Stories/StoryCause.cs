@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>The effects that an action has started, and their progress.</summary>
 internal sealed class StoryCause(Simulator simulator)
 {
-    private const int TasksExaminedMax = 100;
+    public const int TasksExaminedMax = 100;
 
     /// <summary>Why the ratios of tasks have not hit a present task.</summary>
     private enum RatioMiss
@@ -26,6 +26,9 @@ internal sealed class StoryCause(Simulator simulator)
 
     /// <summary>The outages that the action has begun.</summary>
     public required IReadOnlyList<(Agent Agent, AgentOutage Outage)> Outages { get; init; }
+
+    /// <summary>Some of the tasks that the action has made unhealthy.</summary>
+    public IReadOnlyList<ClusterTask> MadeUnhealthy { get; init; } = [];
 
     /// <summary>The resource shortage that the action has begun; null for none.</summary>
     public Shortage? Shortage { get; init; }
@@ -322,7 +325,9 @@ internal sealed class StoryCause(Simulator simulator)
     {
         var first = Rules.SelectMany(rule => rule.Held)
             .Take(TasksExaminedMax)
-            .Where(task => task is { FailsHealthChecks: true, Healthy: not false })
+            .Where(task => task.FailsHealthChecks)
+            .Concat(MadeUnhealthy.Where(simulator.TaskChecks.IsMadeUnhealthy))
+            .Where(task => task.Healthy is not false)
             .SelectMany(task => task.CheckTimers.OfType<HealthChecker>())
             .Min(check => check.IsWaiting ? check.Due : (Instant?)null);
         return first is null

@@ -52,6 +52,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             ],
             HasDefaultReturn = info.ReturnsByDefault
                 && !action.Arguments.Given.Contains(AgentAction.ReturnAfter),
+            MadeUnhealthy = FindMadeUnhealthy(),
             Shortage = isOfShortage ? shortage : null,
             EndsAt = rules is [] && !isOfShortage ? simulator.Now + FindLength() : null,
             Scheduled = info.SchedulesOutage ? agents : [],
@@ -91,6 +92,13 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             .OfType<EmulationSetting>();
         var settings = keys.Select(key => new SettingValue(key, key.Read(active)));
         return [.. settings.Where(setting => setting.Value is RatioValue.Share { Value: > 0 })];
+    }
+
+    private ClusterTask[] FindMadeUnhealthy()
+    {
+        var touched = result.Touched.Select(target => target.Id);
+        var tasks = simulator.TaskChecks.MadeUnhealthy.IntersectBy(touched, task => task.Id.Value);
+        return [.. tasks.Take(StoryCause.TasksExaminedMax)];
     }
 
     private List<Agent> FindAgents()

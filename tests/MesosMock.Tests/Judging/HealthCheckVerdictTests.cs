@@ -3,23 +3,29 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>There is no plain pass while a task fails its health check.</summary>
-public sealed class UnhealthyTaskTests
+public sealed class HealthCheckVerdictTests
 {
-    private const string Sicken = "tasks flap-health all period=1h --max 3";
+    private const string Flap = "tasks flap-health all period=1h --max 3";
+    private const string Sicken = "tasks unhealthy all";
+    private const string AllWell = "healthy = 'count(task(healthy=true)) >= 3'";
     private const string Counted = "healthy = 'count(task(state=RUNNING)) == 3'";
 
     [Theory]
-    [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.KeepsUnhealthy, "Weak")]
-    public async Task A_framework_that_keeps_unhealthy_tasks_is_weak_however_it_is_judged(
-        RollingBug bug, string expected)
+    [InlineData(RollingBug.None, Flap, "", "Pass")]
+    [InlineData(RollingBug.None, Sicken, "", "Pass")]
+    [InlineData(RollingBug.None, Sicken, AllWell, "Pass")]
+    [InlineData(RollingBug.KeepsUnhealthy, Flap, "", "Weak")]
+    [InlineData(RollingBug.KeepsUnhealthy, Sicken, "", "Weak")]
+    [InlineData(RollingBug.KeepsUnhealthy, Sicken, AllWell, "Fail")]
+    public async Task A_framework_that_keeps_unhealthy_tasks_does_not_pass_however_it_is_judged(
+        RollingBug bug, string failure, string statement, string expected)
     {
         var design = new RollingDesign(bug);
-        var run = design.Start(20);
+        var run = design.Start(20, statement);
 
-        var story = run.Act(Sicken, 60);
+        var story = run.Act(failure, 140);
         var replay = await HandRun.PlayAsync(run.Export(), design.Traits);
-        var test = design.Start(20).ExpectRecovery(120, Sicken);
+        var test = design.Start(20, statement).ExpectRecovery(120, failure);
 
         Verdict[] verdicts = [story.Verdict, replay.Verdict, test.Verdict];
         Assert.All(verdicts, verdict => Assert.Equal(expected, $"{verdict}"));
@@ -51,10 +57,11 @@ public sealed class UnhealthyTaskTests
     }
 
     [Theory]
-    [InlineData(3, "Pass")]
-    [InlineData(int.MaxValue, "Weak")]
+    [InlineData(Sicken, 3, "Pass")]
+    [InlineData(Sicken, int.MaxValue, "Weak")]
+    [InlineData(Flap, int.MaxValue, "Weak")]
     public void A_verdict_waits_for_a_rare_check_and_for_the_kill_by_the_executor(
-        uint failures, string expected)
+        string failure, uint failures, string expected)
     {
         var design = new RollingDesign(RollingBug.KeepsUnhealthy)
         {
@@ -63,7 +70,7 @@ public sealed class UnhealthyTaskTests
         };
         var run = design.Start(12);
 
-        var test = run.ExpectRecovery(120, Sicken);
+        var test = run.ExpectRecovery(120, failure);
 
         Assert.Equal(expected, $"{test.Verdict}");
         Assert.Contains(run.Stories[0].Steps, step => step.Text.Contains("unhealthy"));
