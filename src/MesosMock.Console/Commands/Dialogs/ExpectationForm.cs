@@ -83,7 +83,7 @@ internal static class ExpectationForm
     [
         new(FrameworkDesign.HealthyKey, new(
             "healthy when",
-            "such as count(task(state=RUNNING)) >= 3; if empty, the same tasks must run again",
+            "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
             stated.Healthy ?? NotStated)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
             "replaces healthy tasks",

@@ -22,7 +22,7 @@ internal static class ExpectationKeys
         && left > LongProblem;
 
     /// <summary>The unstated key that would make the newest story a pass or a failure; null unless
-    /// that story is weak for a lost or repeated job.</summary>
+    /// that story is weak for what may be a design.</summary>
     public static string? FindDecidingKey(ClusterView view)
     {
         if (view.StoriesByLastAction is not [.., { Verdict: Verdict.Weak } story])
@@ -30,13 +30,15 @@ internal static class ExpectationKeys
             return null;
         }
 
-        var stated = view.Options.Design;
-        return story.Judgement?.Weakness?.Guess switch
+        var name = story.Judgement?.Weakness?.DecidingKey;
+        if (name is null || ExpectationKey.Find(name) is not { } key)
         {
-            Guess.RetriesJobs when stated.RetriesJobs is null => FrameworkDesign.RetriesJobsKey,
-            Guess.RunsJobsOnce when stated.RepeatsJobs is null => FrameworkDesign.RepeatsJobsKey,
-            _ => null,
-        };
+            return null;
+        }
+
+        var stated = view.Options.Design;
+        var isUnstated = key.Write(stated, FrameworkDesign.Unstated) == stated;
+        return isUnstated ? name : null;
     }
 
     /// <summary>The hint for a user who would otherwise wait in vain, or get no clear verdict; null
@@ -51,8 +53,14 @@ internal static class ExpectationKeys
         // A batch job may have left by now. The statement then counts for its replay.
         if (context.Checks.Playing is null && FindDecidingKey(view) is { } key)
         {
-            var what = key == FrameworkDesign.RetriesJobsKey ? "retried" : "repeated";
-            return HintWithReplay($"states whether jobs are {what}", context);
+            var what = key switch
+            {
+                FrameworkDesign.RetriesJobsKey => "whether jobs are retried",
+                FrameworkDesign.RepeatsJobsKey => "whether jobs are repeated",
+                FrameworkDesign.HealthyKey => "when it is healthy",
+                _ => key,
+            };
+            return HintWithReplay($"states {what}", context);
         }
 
         if (!CanChange(context))
