@@ -24,7 +24,7 @@ public sealed class HealthCheckVerdictTests
         var run = design.Start(20, statement);
 
         var story = run.Act(failure, 140);
-        var replay = await HandRun.PlayAsync(run.Export(), design.Traits);
+        var replay = await HandRun.PlayAsync(run.Export(story.Sequence), design.Traits);
         var test = design.Start(20, statement).ExpectRecovery(120, failure);
 
         Verdict[] verdicts = [story.Verdict, replay.Verdict, test.Verdict];

@@ -51,7 +51,12 @@ internal static class JudgementText
     {
         return problem?.Guess switch
         {
-            Guess.SameTasks when problem.AtWorst is not null => [],
+            _ when problem?.Kind is ProblemKind.UpgradeUnfinished or ProblemKind.FewerAfterKills =>
+                [],
+            Guess.MayKeepTasks => Advise(
+                "may keep unhealthy tasks",
+                $"{FrameworkDesign.HealthyKey} = \"count(task(healthy=false)) == 0 and "
+                    + $"count(task(state=RUNNING)) >= {problem.Expected}\""),
             Guess.SameTasks when problem.Found == 0 => Advise(
                 "keeps tasks running", $"{FrameworkDesign.KindKey} = \"queue\""),
             Guess.SameTasks => Advise(

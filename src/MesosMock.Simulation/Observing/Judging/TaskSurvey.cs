@@ -94,6 +94,7 @@ internal sealed class TaskSurvey
         {
             Tasks = [.. Unhealthy.Take(NamesMax).Select(task => task.Id.Value)],
             Found = Unhealthy.Count,
+            Expected = Running,
             Guess = Guess.MayKeepTasks,
         };
     }
