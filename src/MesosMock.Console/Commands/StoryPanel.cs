@@ -269,9 +269,12 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             var fits = story.Steps.Count + HeadAndEndLines < room.Height;
             var isWhole = entry.Run is null && !IsFolded(entry, isNewest, view)
                 && (isNewest || fits);
+
+            // The newest pass keeps its reasons, and what it has not verified.
+            var rowsMax = entry.State == CheckState.Pass && !isNewest ? 1 : room.Height;
             lines.AddRange(isWhole
                 ? WriteStory(story, view.Now, room, isNewest)
-                : Summarize(entry, room.Height));
+                : Summarize(entry, rowsMax));
         }
     }
 
@@ -330,8 +333,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private List<ToneText> Summarize(StoryEntry entry, int height)
     {
         var verdict = entry is { Run: null, Story: { } story } ? VerdictOf(story) : entry.Verdict;
-        var rowsMax = entry.State == CheckState.Pass ? 1 : height;
-        var rows = _fitter.Fit(verdict with { Prefix = entry.Number }, rowsMax);
+        var rows = _fitter.Fit(verdict with { Prefix = entry.Number }, height);
         if (entry.Run is null && rows[^1].Text.Length + Separator.Length < _fitter.Width)
         {
             rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + entry.Title).Finish();

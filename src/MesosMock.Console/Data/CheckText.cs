@@ -51,7 +51,8 @@ internal static class CheckText
     public static ToneText LineOf(CheckRun run) =>
         ToneText.Of(ToneOf(run.State), $"  {TextOf(run)}");
 
-    /// <summary>The check's verdict in one line. A pass needs no reason.</summary>
+    /// <summary>The check's verdict in one line. A passed replay has a summary of its own only
+    /// if it must explain the account of jobs.</summary>
     public static VerdictLine VerdictOf(CheckRun run)
     {
         var reason = run.IsOver ? run.Summary : SentenceOf(run);
@@ -61,7 +62,8 @@ internal static class CheckText
             // A replay or a scenario that has verified everything has only its name as a sentence.
             var name = StorySteps.Keep(run.Entry.Description);
             hasMore = run.Sentence != name;
-            reason = run.Entry.Id == CheckEntry.ScenarioId ? name : Survived;
+            var plain = run.Entry.Id == CheckEntry.ScenarioId ? name : Survived;
+            reason = run.Entry.IsReplay && run.Summary != run.Sentence ? run.Summary : plain;
         }
 
         var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";

@@ -79,6 +79,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
                 outcome with { Summary = JudgementText.ReasonOf(doubt) },
             { Verdict: Verdict.Fail, Problem: { } problem } =>
                 outcome with { Summary = JudgementText.Still(problem) },
+            { Verdict: Verdict.Pass } when result.Framework.JobReasons is [_, ..] reasons =>
+                outcome with { Summary = string.Join("; ", reasons) },
             _ => outcome,
         };
     }

@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Judging;
 
 namespace MesosMock.Tests.Console;
 
@@ -99,6 +100,34 @@ public sealed class JobsConsoleTests
         Assert.Contains(Hint, before);
         Assert.Equal(["expect set retries_jobs=false"], console.Lines);
         Assert.DoesNotContain(Hint, console.Screen);
+    }
+
+    [Fact]
+    public void A_folded_pass_says_that_the_framework_has_ended_before_the_return()
+    {
+        var console = Start(new JobDesign { Stages = [18] }.ToTraits());
+        console.Run.AwaitRunningTask();
+        console.Run.Act("agents partition task({task}) --return-after 5m", 0);
+
+        var screen = console.Wait(100).Screen;
+
+        Assert.Contains("pass: recovered; not verified: the return", screen);
+        Assert.Contains("u brings it back sooner", screen);
+    }
+
+    [Theory]
+    [InlineData(JobHabit.GivesUpAtFailure, true)]
+    [InlineData(JobHabit.CrashesAtFailure, false)]
+    public void An_exit_that_is_allowed_asks_for_no_fix(JobHabit habit, bool passes)
+    {
+        var console = Start(new JobDesign(habit).ToTraits());
+        console.Run.Runner.ShowsProcess = true;
+        console.Run.Act("expect set retries_jobs=no", 1);
+
+        var screen = LoseJob(console).Screen;
+
+        Assert.Equal(passes, screen.Contains("✓ pass"));
+        Assert.Equal(!passes, screen.Contains("fix your code"));
     }
 
     [Fact]

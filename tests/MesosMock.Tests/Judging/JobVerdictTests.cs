@@ -198,7 +198,7 @@ public sealed class JobVerdictTests
     [InlineData("dropped", "^map-[0-9]+ did not run again; state retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
     [InlineData("finished behind a partition", "1 job finished twice, since a run seemed lost")]
-    [InlineData("dropped, as stated", "^steady; 1 job is lost, as retries_jobs = false allows")]
+    [InlineData("dropped, as stated", "^as expected; 1 job is lost, as retries_jobs = false")]
     [InlineData("a retry limit", "^map-1 did not run again after 3 tries")]
     public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
         Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);

@@ -180,6 +180,7 @@ internal static class JudgementText
             _ when problem.IsOfStatedHealth => $"still not healthy{time}: {problem.Detail}",
             ProblemKind.WorkMissing =>
                 $"{Counts.Of(problem.Lack, "task")} still missing{time}{which}",
+            ProblemKind.WorkTwice when problem.IsFinal => $"the same work has run twice{which}",
             ProblemKind.WorkTwice => $"the same work still runs twice{time}{which}",
             ProblemKind.TooManyTasks => $"still {Of(problem)}{time}",
             ProblemKind.UpdateUnacknowledged => $"an update still not acknowledged{time}{which}",

@@ -492,7 +492,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (_recovery is not { } recovery)
         {
             var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
-            var outcome = JobReasons is [] ? "no harm" : "steady";
+            var outcome = JobReasons is [] ? "no harm" : "as expected";
             return new($"{outcome}{soFar}{Running}");
         }
 
