@@ -8,15 +8,15 @@ internal static partial class Secrets
     public const string Mask = "***";
 
     public const string Warning =
-        $"Arguments without {Mask} are printed whole; check them for secrets.";
+        $"Paths, and arguments without {Mask}, are printed whole; check for secrets.";
 
     private const string Placeholder =
         @"\{(url|address|port|free_port|state_dir|masters|zk|(ca|cert|key)_file)\}";
 
     private const string Number = @"-?[0-9]{1,5}(\.[0-9]{1,5})?(ms|s|m|h)?";
-    private const string Folders = $@"([/\\]([\w./\\+-]|{Placeholder})*)";
+    private const string Folders = $@"([/\\]([\w./\\-]|{Placeholder})*)";
     private const string FilePath = $@"((\.\.?|~|[A-Za-z]:)?{Folders}|\.|{Placeholder}{Folders}?)";
-    private const string Web = "(http|ws)s?://";
+    private const string Scheme = "[a-z]+://";
     private const string Port = $"(:([0-9]{{1,5}}|{Placeholder}))";
 
     // A host's name needs a scheme before it, since name:12345 may be a user and a password.
@@ -25,9 +25,9 @@ internal static partial class Secrets
 
     private const string Host = $@"(([\w.-]+|\[[0-9a-f:]+\]|{Placeholder}){Port}?)";
 
-    // The path of a named web server may be a credential, as that of a webhook is.
-    private const string Address = $"({Port}|({Web})?{Endpoint}{Folders}?|{Web}{Host}/?"
-        + $"|(?!{Web})[a-z]+://({Host}(,{Host})*)?{Folders}?)";
+    // The path of a named server may be a credential, as that of a webhook is.
+    private const string Address = $"((zk|file|hdfs)://({Host}(,{Host})*)?{Folders}?"
+        + $"|{Port}|({Scheme})?{Endpoint}{Folders}?|{Scheme}{Host}/?)";
 
     /// <summary>A variable's value is printed only if it is a number, a path, a placeholder or an
     /// address without credentials, and the variable is not named like a secret.</summary>
@@ -45,7 +45,7 @@ internal static partial class Secrets
         {
             var isValue = OptionName().IsMatch(previous) && word is not ['-', '-', ..];
             var isSecret = isValue && IsNamedSecret(previous, word);
-            words.Add(isSecret ? Hide(previous, word) : MaskInside(word));
+            words.Add(isSecret ? Hide(previous, word) : MaskInside(MaskUrl(word)));
             previous = word;
         }
 
@@ -58,11 +58,11 @@ internal static partial class Secrets
                 var start = name.Index + name.Length + 1;
                 if (IsNamedSecret(name.Value, word[start..]))
                 {
-                    return MaskUrl(word[..start]) + Hide(name.Value, word[start..]);
+                    return word[..start] + Hide(name.Value, word[start..]);
                 }
             }
 
-            return MaskUrl(word);
+            return word;
         }
 
         string MaskUrl(string text) =>
@@ -76,7 +76,7 @@ internal static partial class Secrets
     }
 
     private static bool IsNamedSecret(string name, string value) =>
-        SecretWord().IsMatch(name) && !FileName().IsMatch(name) && !OfMock().IsMatch(value);
+        SecretWord().IsMatch(name) && !FileName().IsMatch(name) && !NoSecret().IsMatch(value);
 
     // Each address is matched once, so a long list takes linear time.
     [GeneratedRegex(
@@ -84,21 +84,22 @@ internal static partial class Secrets
         RegexOptions.ExplicitCapture)]
     private static partial Regex Setting();
 
-    // Matches nothing, or a value that the mock supplies.
-    [GeneratedRegex($@"^({Placeholder}{Folders}?)?\z")]
-    private static partial Regex OfMock();
+    // Matches nothing, a switch, or a value that the mock supplies.
+    [GeneratedRegex($@"^(true|false|{Placeholder}{Folders}?)?\z")]
+    private static partial Regex NoSecret();
 
     // Matches the end of a word, as in PGPASSWORD, api-key-2 and dbSecretOld, but not in keyspace.
     [GeneratedRegex(
         "(?i:(pass(word|wd|phrase|code)?|pwd?|secret|token|key|cred(ential)?|auth(orization)?"
-        + "|login|salt|cookie|jwt|psk|pin)s?)((?![A-Za-z])|(?<=[a-z])(?=[A-Z]))",
+        + "|login|salt|cookie|jwt|psk|licen[cs]e|(?<![a-z])pin)s?)"
+        + "((?![A-Za-z])|(?<=[a-z])(?=[A-Z]))",
         RegexOptions.CultureInvariant)]
     private static partial Regex SecretWord();
 
     [GeneratedRegex(@"(?i)(file|path|dir)\z", RegexOptions.CultureInvariant)]
     private static partial Regex FileName();
 
-    [GeneratedRegex(@"^-[\w.:-]+\z")]
+    [GeneratedRegex(@"^(?!--no-)-[\w.:-]+\z")]
     private static partial Regex OptionName();
 
     // The text after a space may be a script, in which nothing tells where a value ends.

@@ -44,6 +44,9 @@ public sealed class FrameworkVariableTests
     [InlineData("X", "4111111111111111")]
     [InlineData("X", "wss://feed.example.com/v3/sesame")]
     [InlineData("X", "hunter2")]
+    [InlineData("X", "slack://T0A1/B0B2/x9Yz8")]
+    [InlineData("X", "/k3Jx9+Qw7")]
+    [InlineData("LICENSE", "48213")]
     [InlineData("X", "{swordfish}")]
     [InlineData("X", "c55c8e4d-0a1b-4c2d-9e3f-13a98655ab01")]
     public void A_value_that_may_be_a_secret_is_left_out(string name, string value) =>
@@ -120,6 +123,8 @@ public sealed class FrameworkVariableTests
     [InlineData("-e PGPASSWORD=a", "-e 'PGPASSWORD=***'")]
     [InlineData("--zk=zk://me:a/@b@host/c", "'--zk=zk://me:***@host/c'")]
     [InlineData("db://me:a@host?token=b", "'db://me:***@host?token=***'")]
+    [InlineData("--db=db://me:aB3pw9xQ==@host", "'--db=db://me:***@host'")]
+    [InlineData("--no-auth a --auth=false --spin 5", "--no-auth a --auth=false --spin 5")]
     [InlineData("--key {key_file} --auth {url}/v1", "--key '{key_file}' --auth '{url}/v1'")]
     [InlineData("--secret-file a --keyspace b token c", "--secret-file a --keyspace b token c")]
     public void Only_an_argument_that_is_named_like_a_secret_is_masked(string given, string shown)

@@ -52,7 +52,7 @@ public sealed class PrintedOptionsTests
     [InlineData("--run-tasks --task-env SIZE=3 --task-env KEY=hush", "", "SIZE=3")]
     [InlineData("--run-tasks --task-env DB=hush", "", "# First export DB:")]
     [InlineData("", "", "# Replace *** with the secret of --token.")]
-    [InlineData("", "", "# Arguments without *** are printed whole")]
+    [InlineData("", "", "# Paths, and arguments without ***, are printed whole")]
     [InlineData("--agent-port 0", "", "# A scenario has no --agent-port")]
     [InlineData("", "master.credentials = 'users'", "to [cluster]:\n#   master.credentials\n")]
     [InlineData("", "master.zk_relay_port = 0", "[cluster.master]\nzk_relay_port = 0")]
