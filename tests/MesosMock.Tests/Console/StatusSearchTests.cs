@@ -19,6 +19,7 @@ public sealed class StatusSearchTests
     [Theory]
     [InlineData("executor terminated", "TASK_FAILED REASON_EXECUTOR_TERMINATED")]
     [InlineData("fail health check", "TASK_RUNNING REASON_TASK_HEALTH_CHECK_STATUS_UPDATED")]
+    [InlineData("TASK_RUNNING -> TASK_LOST REASON_GC_ERROR", "TASK_LOST REASON_GC_ERROR")]
     [InlineData("exit 0", "TASK_FINISHED")]
     [InlineData("REASON_SLAVE_RESTARTED", "TASK_DROPPED REASON_AGENT_RESTARTED")]
     [InlineData("Update TASK_LOST (reason: 'REASON_GC_ERROR')", "TASK_LOST REASON_GC_ERROR")]

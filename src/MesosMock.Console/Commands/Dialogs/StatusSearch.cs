@@ -30,7 +30,9 @@ internal sealed partial record StatusSearch(
             .Select(name => name.Replace(WireNames.AgentReasonPrefix, "REASON_AGENT_"))
             .Select(EnumNames<TaskStatusReason>.Find)
             .FirstOrDefault(found => found is not null);
-        var state = names.Select(EnumNames<TaskState>.Find).FirstOrDefault(one => one is not null);
+
+        // A log writes a transition with its new state last.
+        var state = names.Select(EnumNames<TaskState>.Find).LastOrDefault(one => one is not null);
         if (reason is { } named)
         {
             state ??= TaskReasons.UsualStateOf(named);
