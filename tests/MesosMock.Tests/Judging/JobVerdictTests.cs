@@ -146,6 +146,10 @@ public sealed class JobVerdictTests
             new(Relaunching, ShortCut, "Fail", Once) { RunTime = 32 },
         ["a job that has finished behind a partition is launched again"] =
             new(Relaunching, ShortCut, "Weak", Once),
+        ["a job that has finished behind a partition is launched again, without a statement"] =
+            new(Relaunching, ShortCut, "Pass"),
+        ["a returned job is launched again, against both statements"] =
+            new(Relaunching, ShortCut, "Fail", $"{Once}\nretries_jobs = false") { RunTime = 50 },
         ["a returned job has nearly finished"] =
             new(new(JobHabit.KeepsReturned), $"{Cut} --return-after 8s", "Pass") { RunTime = 32 },
     };

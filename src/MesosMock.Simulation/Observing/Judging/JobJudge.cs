@@ -77,7 +77,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public bool HasGivenUp => presence.Framework.HasLeft
         && LostSince.Any(job => _design.RetriesJobs is false || JobRules.MayBeGivenUp(job));
 
-    /// <summary>The guess without which <see cref="HasGivenUp"/> would hold.</summary>
+    /// <summary>The guess that fails a framework which has left after a job's first failure. With
+    /// <c>retries_jobs = false</c>, it would have given up as it may.</summary>
     public Guess GuessAgainstExit =>
         presence.Framework.HasLeft && _design.RetriesJobs is null && LostSince.Any() && !HasGivenUp
             ? Guess.RetriesJobs
@@ -221,9 +222,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _design = design;
         var repeats = RepeatsSince.ToLookup(Rules.OfRepeat);
         var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
-        var recomputed = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost);
+        var doubtful = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost)
+            ?? repeats[Verdict.Fail].FirstOrDefault(repeat => repeat.FollowsReturn);
         Problem = forbidden is null ? null : Describe(forbidden) with { IsFinal = true };
-        Weakness = recomputed is null ? null : DescribeWeakness(recomputed);
+        Weakness = doubtful is null ? null : DescribeWeakness(doubtful);
     }
 
     /// <summary>The worst verdict on a second run or a lost job at this moment, between two polls.
@@ -253,9 +255,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         var rules = Rules;
         var since = failedAt ?? _since;
-        var ofTwice = Account.Twice.Where(job => job.Finished?.EndedAt > since)
-            .CountBy(job => rules.ExplainTwice(job, _watchedUntil))
-            .Select(reason => JobsText.OfTwice(reason.Value, reason.Key));
+        var twice = Account.Twice.Where(job => job.Finished?.EndedAt > since).ToList();
+        var isPartial = twice.Count == JobsView.ListedMax;
+        var ofTwice = twice.CountBy(job => rules.ExplainTwice(job, _watchedUntil))
+            .Select(reason => JobsText.OfTwice(reason.Value, reason.Key, isPartial));
         var lost = _design.RetriesJobs is false
             ? Account.Lost.Count(job => job.Failed?.LostAt >= since)
             : 0;

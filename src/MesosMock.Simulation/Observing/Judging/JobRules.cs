@@ -72,11 +72,11 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return OfReturn(repeat);
         }
 
-        // A retry may cross the news that the lost run has finished, and is then killed.
-        var hasKnownResult = repeat is { FollowsReturn: true, Second.IsKillAsked: false };
-        if (repeat.First.WasLost && !hasKnownResult)
+        if (repeat.First.WasLost)
         {
-            return Verdict.Pass;
+            // The lost run has finished after all, but the retry may have crossed that news.
+            var isNeedless = repeat is { FollowsReturn: true, Second.IsKillAsked: false };
+            return isNeedless && Design.RepeatsJobs is false ? Verdict.Weak : Verdict.Pass;
         }
 
         var verdict = repeat.Kind == RepeatKind.Copy ? OfCopy(repeat) : OfRerun(repeat);
@@ -125,8 +125,9 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             && Account.SubscribedAt <= bothSince;
 
         // The next run of a periodic job looks like a retry.
-        var isPeriodic = Design.RepeatsJobs ?? WasUsual(RepeatKind.Rerun);
-        if (!isIgnored || isPeriodic || Design.RetriesJobs is false)
+        var isPeriodic = Design.RepeatsJobs
+            ?? (WasUsual(RepeatKind.Rerun) || Design.RetriesJobs is false);
+        if (!isIgnored || isPeriodic)
         {
             return Verdict.Pass;
         }

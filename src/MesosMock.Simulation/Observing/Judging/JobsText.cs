@@ -42,7 +42,7 @@ internal static class JobsText
         + NamesOf(jobs, JobFate.Twice, jobs.Twice);
 
     /// <summary>Such as <c>2 jobs finished twice, since a run seemed lost</c>.</summary>
-    public static string OfTwice(int count, TwiceReason reason)
+    public static string OfTwice(int count, TwiceReason reason, bool isPartial)
     {
         var why = reason switch
         {
@@ -56,7 +56,7 @@ internal static class JobsText
             TwiceReason.AfterRecovery => ", long after the recovery",
             _ => "",
         };
-        var jobs = count < JobsView.ListedMax ? Counts.Of(count, "job") : $"{count} or more jobs";
+        var jobs = isPartial ? $"{count} or more jobs" : Counts.Of(count, "job");
         return $"{jobs} finished twice{why}";
     }
 
