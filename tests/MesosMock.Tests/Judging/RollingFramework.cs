@@ -40,6 +40,9 @@ internal sealed record RollingDesign(RollingBug Bug, double UpgradeAt = double.M
     /// <summary>How many tasks it runs beyond its replicas during the upgrade.</summary>
     public int Extra { get; init; } = 1;
 
+    /// <summary>How many more replicas the new version has.</summary>
+    public int Growth { get; init; }
+
     /// <summary>The seconds until a task's first health check.</summary>
     public double CheckDelay { get; init; } = 4;
 
@@ -74,7 +77,8 @@ internal sealed class RollingFramework(
 
     private List<Instance> Live => _tasks.FindAll(task => !task.IsAway && task.KilledAt is null);
 
-    private int Wanted => _replicas + (Old is [] ? 0 : design.Extra);
+    private int Wanted => _replicas + (Old is [] ? 0 : design.Extra)
+        + (Version > 1 ? design.Growth : 0);
 
     private bool IsKilling => _tasks.Exists(task => task.KilledAt is not null);
 

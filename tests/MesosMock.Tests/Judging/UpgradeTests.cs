@@ -46,10 +46,11 @@ public sealed class UpgradeTests
     }
 
     [Theory]
-    [InlineData(1, "", "Pass")]
+    [InlineData(1, "replaces_healthy_tasks = true", "Pass")]
+    [InlineData(1, "", "Fail")]
     [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
     [InlineData(0, "", "Fail")]
-    public void An_upgrade_that_begins_with_a_kill_right_after_a_failover_needs_a_statement(
+    public void An_upgrade_that_begins_right_after_a_failover_needs_a_statement(
         int extra, string statement, string expected)
     {
         var run = new RollingDesign(RollingBug.None, 20) { Extra = extra }.Start(19, statement);
@@ -105,6 +106,28 @@ public sealed class UpgradeTests
         var story = Act(run, FailNew);
 
         Assert.Matches(expected, $"{story.Verdict} {story.End}");
+    }
+
+    [Theory]
+    [InlineData(RollingBug.None, "Pass")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, "Fail")]
+    public void An_upgrade_that_has_added_a_replica_must_keep_it(RollingBug bug, string expected)
+    {
+        var run = new RollingDesign(bug, 20) { Growth = 1 }.Start(44);
+        Assert.Equal(4, run.Cluster.View.Frameworks[0].Tasks.Count);
+
+        Assert.Equal(expected, $"{Act(run, FailNew).Verdict}");
+    }
+
+    [Theory]
+    [InlineData("replicas = 3", "Pass")]
+    [InlineData("replaces_healthy_tasks = false", "Fail")]
+    public void An_upgrade_explains_the_kills_after_a_failover_unless_the_user_denies_it(
+        string statement, string expected)
+    {
+        var run = new RollingDesign(RollingBug.None, 20).Start(23, statement);
+
+        Assert.Equal(expected, $"{Act(run, "master failover --gap 2s").Verdict}");
     }
 
     [Theory]

@@ -29,6 +29,7 @@ internal sealed partial class Judge
 
     // How often an upgrade may still restart the time limit. Endless upgrades must get a verdict.
     private int _upgradeStepsLeft;
+    private Instant _actionAt;
 
     // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
@@ -184,6 +185,7 @@ internal sealed partial class Judge
         _healthy.OnAction();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
+        _actionAt = _simulator.Now;
         _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {

@@ -19,7 +19,7 @@ internal sealed partial class Judge
         }
 
         workload.TakesCensus = TakesCensus;
-        FollowUpgrades(workload.Baseline.Upgrades);
+        FollowUpgrades(workload.Baseline);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         _workProblem = workProblem;
@@ -61,21 +61,21 @@ internal sealed partial class Judge
 
     /// <summary>An upgrade kills healthy tasks on purpose, and takes time for each of them.
     /// </summary>
-    private void FollowUpgrades(Upgrades upgrades)
+    private void FollowUpgrades(WorkComparison baseline)
     {
+        var upgrades = baseline.Upgrades;
         var killsBefore = upgrades.Kills;
-        if (TakesCensus)
-        {
-            upgrades.Update(_tasks);
-        }
-
+        upgrades.Update(_tasks, TakesCensus);
         if (upgrades.Kills > killsBefore && _upgradeStepsLeft > 0)
         {
             _upgradeStepsLeft--;
             _recorder.RestartLimit();
         }
 
-        if (upgrades.ExplainsKills)
+        // What begins after the failure may be a scheduler that has forgotten its tasks, and puts
+        // its new port into their copies.
+        var isUpgrading = baseline.IsUpgrading && upgrades.HadBegunBy(_actionAt);
+        if (isUpgrading && Design.ReplacesHealthyTasks is not false)
         {
             _healthy.AllowReplacing();
         }

@@ -67,7 +67,7 @@ internal sealed record Upgrade(
                 continue;
             }
 
-            // A single task shows no version: the next one may only have another port.
+            // A second task right after the first is another instance, perhaps with another port.
             var upgrade = new Upgrade(hasName, IsOld, old, beganAt);
             if (old.Count > 1 || upgrade.Lead >= pause)
             {

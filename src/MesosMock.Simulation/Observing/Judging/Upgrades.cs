@@ -20,26 +20,34 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
     /// <summary>An upgrade that is half done; null for none.</summary>
     public Problem? Unfinished { get; private set; }
 
+    /// <summary>How many services the framework had at the last update.</summary>
+    public int Services { get; private set; }
+
     /// <summary>How many old tasks the upgrades have killed so far.</summary>
     public int Kills { get; private set; }
-
-    /// <summary>Whether an upgrade is under way that no failure can have provoked. After a failure,
-    /// the new version of a single task may be a mistaken copy with another port.</summary>
-    public bool ExplainsKills => Unfinished is not null
-        && _open.Exists(upgrade => upgrade.BeganAt <= _since || upgrade.Old.Count > 1);
 
     private Framework Framework => presence.Framework;
 
     private TimeSpan Pause => Steadiness.LearningTime * simulator.Clock.Speed;
 
-    public void Update(TaskSurvey tasks)
+    /// <param name="tasks">The framework's present tasks.</param>
+    /// <param name="takesCensus">False if they are too many to be compared.</param>
+    public void Update(TaskSurvey tasks, bool takesCensus = true)
     {
-        if (tasks.Fingerprint == _fingerprint || tasks.Services is [])
+        if (!takesCensus || tasks.Services is [])
+        {
+            Unfinished = null;
+            _fingerprint = null;
+            return;
+        }
+
+        if (tasks.Fingerprint == _fingerprint)
         {
             return;
         }
 
         _fingerprint = tasks.Fingerprint;
+        Services = tasks.Services.Count;
         var killed = _justKilled.Union(Framework.ListedTasks.Where(Upgrade.WasKilledWhileWell));
         _justKilled = [.. killed.Where(task => simulator.Now - task.OverAt <= Pause)];
         if (Framework.Launches != _launches)
@@ -64,6 +72,11 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
 
         Kills = _killsOfCompleted + _open.Sum(upgrade => upgrade.Kills);
     }
+
+    /// <summary>Whether an open upgrade had taken its first step, a launch or a kill, by a moment.
+    /// </summary>
+    public bool HadBegunBy(Instant moment) => _open.Exists(upgrade => upgrade.BeganAt <= moment
+        || upgrade.Old.Where(Upgrade.WasKilledWhileWell).Any(task => task.OverAt <= moment));
 
     /// <summary>A rolling restart shows no version. Its extra task is one that was added to older
     /// services shortly before the baseline, after which the framework has killed some of those.
@@ -106,7 +119,9 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
 
     private IEnumerable<Upgrade> FindInApp(IGrouping<string, ClusterTask> app)
     {
-        if (Upgrade.Find([.. app], name => NamePattern.Of(name) == app.Key, Pause) is { } whole)
+        // Beside a single broker-0, a broker-1 with another command is only the next instance.
+        var whole = Upgrade.Find([.. app], name => NamePattern.Of(name) == app.Key, Pause);
+        if (whole is { Old.Count: > 1 })
         {
             return [whole];
         }

@@ -70,13 +70,13 @@ internal sealed class WorkComparison
     /// <summary>Whether the user has stated <see cref="Replicas"/>.</summary>
     public bool IsStated { get; set; }
 
+    /// <summary>Whether an upgrade is half done. A further task of another version is no sign of
+    /// that if the stated number includes it.</summary>
+    public bool IsUpgrading => Upgrades.Unfinished is { } upgrade
+        && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services <= Replicas);
+
     /// <inheritdoc cref="Judge.Suspicion"/>
-    public Problem? Suspicion => Upgrades.Unfinished switch
-    {
-        // The stated number says that the further task is wanted.
-        { Guess: Guess.SameTasks } when IsStated => null,
-        var unfinished => unfinished ?? _fewerAfterKills,
-    };
+    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _fewerAfterKills;
 
     /// <summary>The tasks that were last counted as services.</summary>
     public List<ClusterTask> Services { get; private set; }
@@ -201,7 +201,11 @@ internal sealed class WorkComparison
     {
         var live = CountByName(tasks).Where(app => upgrade.HasName(app.Key)).ToList();
         var isComplete = tasks.Busy is null && live.Sum(app => app.Value) == upgrade.Old.Count;
-        if (!isComplete || _countsByName is null)
+
+        // An upgrade may also add a replica, whose loss must not look like the upgrade's end.
+        var lacksNewTask = Framework.Succession.Unreplaced
+            .Any(task => task.LaunchedAt >= upgrade.BeganAt && upgrade.HasName(task.Info.Name));
+        if (!isComplete || lacksNewTask || _countsByName is null)
         {
             return;
         }
