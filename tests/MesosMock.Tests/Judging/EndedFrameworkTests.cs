@@ -77,15 +77,17 @@ public sealed class EndedFrameworkTests
         Assert.DoesNotContain("not verified", story.Summary);
     }
 
-    [Fact]
-    public void An_error_exit_before_the_end_of_the_failure_fails_the_story()
+    [Theory]
+    [InlineData("3m", "Fail Fail")]
+    [InlineData("1h", "Pass Pass")]
+    public void A_late_error_exit_fails_only_a_story_that_still_waits(string away, string expected)
     {
         var run = Start(new(JobHabit.FailsAfterTeardown) { Stages = [6] });
-        run.Act(Cut, 0);
+        run.Act(Cut.Replace("3m", away), 0);
 
         var story = AwaitExit(run);
 
-        Assert.Equal((Verdict.Fail, Verdict.Fail), (story.Verdict, run.Wait(240).Verdict));
+        Assert.Equal(expected, $"{story.Verdict} {run.Wait(240).Verdict}");
     }
 
     [Fact]

@@ -33,7 +33,7 @@ internal sealed class FrameworkEnds(KeptStories stories, Judges judges, Simulato
                 IsFinal = true,
             };
             var waiting = stories.All.FindLast(
-                story => story.End.Judgement.HasRecovered && story.Cause.FindRest() is not null);
+                story => story.End.Judgement.HasRecovered && story.Cause.IsRestAwaited());
             waiting?.OnJudgement(Recovery.Failed(exit).Judgement, simulator.Now, running: null, []);
         }
     }

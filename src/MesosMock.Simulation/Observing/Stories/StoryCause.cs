@@ -102,6 +102,10 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>A shortage has no target but the frameworks that need resources.</summary>
     private bool IsIdleShortage => Shortage is not null && AwaitsDemand;
 
+    /// <summary>Whether a pass has to wait for <see cref="FindRest"/>.</summary>
+    public bool IsRestAwaited() => Rules.Any(rule => rule.GoesOn)
+        || FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
+
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>
         ratio.Key.Read(simulator.SettingOverrides.Active) == ratio.Value;

@@ -182,7 +182,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         }
 
         _frameworkEnd = end;
-        _missed = end is null ? null : _missed ?? rest;
+
+        // A story that has its pass keeps it, however the framework ends later.
+        var counts = end is not null && (end.IsAllowed || cause.IsRestAwaited());
+        _missed = counts ? _missed ?? rest : null;
     }
 
     /// <param name="judgement">The judgement of a poll.</param>
