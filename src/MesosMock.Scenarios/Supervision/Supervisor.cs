@@ -168,7 +168,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             StartWatch?.NoteSubscription();
         }
 
-        // The last such turn is the one that first sees the exit.
+        // The watch learns of an exit after this call, so the value from that moment stays.
         if (watch.View?.ExitCode is null)
         {
             StartWatch?.NoteStartingUpdate(watch.MayCrashAtStarting);

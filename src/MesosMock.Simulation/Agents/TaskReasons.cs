@@ -25,7 +25,8 @@ internal sealed class TaskReasons(Simulator simulator)
         _ => false,
     };
 
-    /// <summary>The state that a reason usually comes with, for a PARTITION_AWARE framework.
+    /// <summary>The state that a reason usually comes with, for a PARTITION_AWARE framework
+    /// (docs/task-state-reasons.md). A reason that Mesos never sends gets a plausible state.
     /// </summary>
     public static TaskState UsualStateOf(TaskStatusReason reason) => reason switch
     {

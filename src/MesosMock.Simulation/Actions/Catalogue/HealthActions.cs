@@ -44,11 +44,6 @@ internal static class HealthActions
         },
     ];
 
-    private static string? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
-        context.Simulator.TaskChecks.IsMadeUnhealthy(task)
-            ? $"task {task.Id.Value} is unhealthy already"
-            : RefuseUnlessRunning(task);
-
     /// <summary>Why a task's executor runs no checks now; null if it does.</summary>
     public static string? RefuseUnlessRunning(ClusterTask task) => task switch
     {
@@ -56,4 +51,9 @@ internal static class HealthActions
         { Kill: not null } => $"task {task.Id.Value} is being killed",
         _ => null,
     };
+
+    private static string? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
+        context.Simulator.TaskChecks.IsMadeUnhealthy(task)
+            ? $"task {task.Id.Value} is unhealthy already"
+            : RefuseUnlessRunning(task);
 }

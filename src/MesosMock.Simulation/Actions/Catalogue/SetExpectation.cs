@@ -60,7 +60,7 @@ internal sealed class SetExpectation : ClusterAction
 
         simulator.Observers.OnExpectationChanged();
 
-        // An answer is part of a record's digest.
+        // The replay of a record compares the answers, so an older record gets the older one.
         var namesImplied = implied is not [] && !options.IsOfRecordUpTo8;
         var consequence = namesImplied ? $", and so {TextOf(implied)}" : "";
         return ActionOutcome.Done(TextOf(values) + consequence);
