@@ -15,6 +15,7 @@ public enum RollingBug
     WantsOneLessAtFailure,
     KillsOldestAtFailure,
     KeepsUnhealthy,
+    StopsKillingAtFailure,
 }
 
 /// <param name="Bug">The framework's bug.</param>
@@ -29,6 +30,11 @@ internal sealed record RollingDesign(RollingBug Bug, double UpgradeAt = double.M
             task with { Labels = new() { Items = [new() { Key = "v", Value = $"{version}" }] } },
         ["command and counter"] = (task, version, launch) =>
             task with { Name = $"shop-{launch}", Command = new() { Value = $"v{version}" } },
+        ["command and letter"] = (task, version, launch) => task with
+        {
+            Name = $"shop-{(char)('a' + launch)}",
+            Command = new() { Value = $"v{version}" },
+        },
         ["port"] = (task, _, launch) => task with { Command = new() { Value = $"-p {launch}" } },
         ["nothing"] = (task, _, _) => task,
     };
@@ -69,6 +75,7 @@ internal sealed class RollingFramework(
     private readonly List<WireOffer> _offers = [];
     private int _replicas = design.Replicas;
     private int _launches;
+    private bool _hasStopped;
     private double _launchAt;
 
     private int Version => Now < design.UpgradeAt ? 1 : 2;
@@ -84,7 +91,7 @@ internal sealed class RollingFramework(
 
     protected override void OnTick()
     {
-        var isReady = !IsKilling && Live.TrueForAll(task => task.IsHealthy);
+        var isReady = !_hasStopped && !IsKilling && Live.TrueForAll(task => task.IsHealthy);
         if (isReady && Old is not [] && Live.Count >= Wanted)
         {
             Kill(Old.MaxBy(task => task.IsAway)!);
@@ -194,6 +201,9 @@ internal sealed class RollingFramework(
         {
             case RollingBug.StopsLaunchingAtFailure:
                 _launchAt = Never;
+                break;
+            case RollingBug.StopsKillingAtFailure:
+                _hasStopped = true;
                 break;
             case RollingBug.WantsOneLessAtFailure:
                 _replicas--;

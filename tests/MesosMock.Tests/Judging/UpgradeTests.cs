@@ -131,6 +131,19 @@ public sealed class UpgradeTests
     }
 
     [Theory]
+    [InlineData(RollingBug.None, "Pass")]
+    [InlineData(RollingBug.StopsKillingAtFailure, "Weak .*upgrade is unfinished.*state healthy")]
+    public void An_upgrade_that_stops_with_the_right_number_of_tasks_does_not_pass(
+        RollingBug bug, string expected)
+    {
+        var design = new RollingDesign(bug, 20) { Marking = "command and letter", Extra = 0 };
+
+        var story = Act(design.Start(24), FailNew);
+
+        Assert.Matches(expected, $"{story.Verdict} {story.End}");
+    }
+
+    [Theory]
     [InlineData(1, 0)]
     [InlineData(2, 0)]
     [InlineData(2, 2)]

@@ -73,7 +73,7 @@ internal sealed class WorkComparison
     /// <summary>Whether an upgrade is half done. A further task of another version is no sign of
     /// that if the stated number includes it.</summary>
     public bool IsUpgrading => Upgrades.Unfinished is { } upgrade
-        && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services <= Replicas);
+        && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services == Replicas);
 
     /// <inheritdoc cref="Judge.Suspicion"/>
     public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _fewerAfterKills;
