@@ -45,6 +45,20 @@ public sealed class HealthCheckVerdictTests
     }
 
     [Fact]
+    public async Task An_export_that_undoes_the_failure_passes_once_the_tasks_are_replaced()
+    {
+        var run = new RollingDesign(RollingBug.KeepsUnhealthy).Start(20);
+        run.Act(Sicken, 12);
+        run.Act("undo", 10);
+        var export = run.Export();
+
+        var result = await HandRun.PlayAsync(export, new RollingDesign(RollingBug.None).Traits);
+
+        Assert.Contains("undo {", export);
+        Assert.Equal(Verdict.Pass, result.Verdict);
+    }
+
+    [Fact]
     public void The_board_shows_an_unhealthy_task_also_after_the_verdict()
     {
         var run = new RollingDesign(RollingBug.KeepsUnhealthy).Start(20);

@@ -109,6 +109,20 @@ internal sealed class UndoAction : ClusterAction
         return ActionRefusal.Impossible(message);
     }
 
+    /// <summary>A scenario undoes a failure by its number. It must go on if the framework has
+    /// rightly replaced the task that was unhealthy, unready or paused.</summary>
+    private static bool HasEndedWithTasks(PastAction past, ActionContext context)
+    {
+        var simulator = context.Simulator;
+        var isByNumber = context.Arguments.Has(Number) && !context.Arguments.Flag(IfLast);
+        var targets = past.Result.Touched;
+        return isByNumber && !simulator.Options.IsOfRecordUpTo8 && targets.Count > 0
+            && targets.All(target => target.Kind == TargetKind.Task && !Runs(target.Id));
+
+        bool Runs(string id) => simulator.FrameworkTable.Known.Any(framework =>
+            framework.Tasks.Find(new(id)) is { Stage: TaskStage.Running, Kill: null });
+    }
+
     private static ActionOutcome Undo(PastAction past, ActionContext context)
     {
         if (Refuse(past, context) is { } reason)
@@ -118,6 +132,11 @@ internal sealed class UndoAction : ClusterAction
 
         var line = past.Result.UndoAction!; // not refused, so not null
         var outcome = context.Simulator.Actions.Run(line, context.Sequence);
+        if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
+        {
+            outcome = ActionOutcome.Done("its tasks have ended");
+        }
+
         if (outcome.Refusal is { } impossible)
         {
             return ActionRefusal.Impossible(
@@ -155,7 +174,9 @@ internal sealed class UndoAction : ClusterAction
 
         var refusalsByLine = context.Simulator.Actions.Check(undoLine);
         var reason = refusalsByLine.Single()?.Message;
-        return reason is null ? null : $"{line} cannot be undone now: {reason}";
+        return reason is null || HasEndedWithTasks(past, context)
+            ? null
+            : $"{line} cannot be undone now: {reason}";
     }
 
     private static bool CanUndo(PastAction past, ActionContext context) =>
