@@ -43,12 +43,14 @@ public sealed class StatedKeyTests
     [InlineData("retries_jobs=yes", "retries_jobs=true")]
     [InlineData("replaces_healthy_tasks=No", "replaces_healthy_tasks=false")]
     [InlineData("replicas=3", "replicas=3, and so kind=service")]
-    [InlineData("kind=batch", "kind=batch, and so replicas=auto")]
+    [InlineData("kind=batch", "kind=batch")]
+    [InlineData("kind=batch", "kind=batch, and so replicas=auto", "replicas=3")]
     [InlineData("kind=auto replicas=3", "kind=auto, replicas=3")]
-    public void The_answer_names_every_key_that_is_written(string values, string expected)
+    public void The_answer_names_every_key_that_changes(
+        string values, string expected, string before = "kind=queue")
     {
         var cluster = new TestCluster();
-        cluster.Act("expect set kind=queue");
+        cluster.Act($"expect set {before}");
 
         Assert.EndsWith(expected, cluster.Act($"expect set {values}"));
     }

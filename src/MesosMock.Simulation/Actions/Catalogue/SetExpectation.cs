@@ -51,6 +51,8 @@ internal sealed class SetExpectation : ClusterAction
         var options = simulator.Options;
         var given = values.Select(value => value.Key);
         var implied = Implied(values).ExceptBy(given, value => value.Key).ToList();
+        var hasSideEffect = implied.Exists(value =>
+            ExpectationKey.Find(value.Key)?.Write(options.Design, value.Value) != options.Design);
         var changes = options.Changes.With([.. values, .. implied], options);
         simulator.Options = changes.ApplyTo(options);
         if (values.Exists(value => value.Key == RunTimes.Key))
@@ -61,7 +63,7 @@ internal sealed class SetExpectation : ClusterAction
         simulator.Observers.OnExpectationChanged();
 
         // The replay of a record compares the answers, so an older record gets the older one.
-        var namesImplied = implied is not [] && !options.IsOfRecordUpTo8;
+        var namesImplied = hasSideEffect && !options.IsOfRecordUpTo8;
         var consequence = namesImplied ? $", and so {TextOf(implied)}" : "";
         return ActionOutcome.Done(TextOf(values) + consequence);
     }
