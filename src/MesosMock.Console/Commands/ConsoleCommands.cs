@@ -273,11 +273,11 @@ internal sealed class ConsoleCommands(
 
     private PaletteEntry EntryOf(StatusSearch status)
     {
-        var info = ActionCatalogue.Infos.First(action => action.Name == TaskAction.ForceName);
+        var info = ActionCatalogue.Infos.First(action => action.Name == status.Action);
         var hasSelection = deck.Focused is { Targets: TargetKind.Task, SelectedSelector: not null };
-        return new PaletteEntry($"{info.Name} {status.Arguments}", info.Help)
+        return new PaletteEntry($"{info.Name}{status.Arguments}", info.Help)
         {
-            Proposal = $"{info.Name} {ProposeTargets(info, hasSelection)} {status.Arguments}",
+            Proposal = $"{info.Name} {ProposeTargets(info, hasSelection)}{status.Arguments}",
         };
     }
 

@@ -11,9 +11,18 @@ namespace MesosMock.Console.Commands;
 internal sealed partial record StatusSearch(
     TaskState State, TaskStatusReason? Reason, bool IsCertain)
 {
-    /// <summary>The arguments with which <c>tasks force</c> sends this status.</summary>
-    public string Arguments => EnumNames<TaskState>.ShortName(State)
-        + (Reason is { } why ? $" --reason {EnumNames<TaskStatusReason>.ShortName(why)}" : "");
+    /// <summary>The action that causes this status.</summary>
+    public string Action => IsOfHealthCheck ? HealthActions.Unhealthy : TaskAction.ForceName;
+
+    /// <summary>What follows the action's targets, with a space before it; may be empty.</summary>
+    public string Arguments =>
+        IsOfHealthCheck ? "" : $" {EnumNames<TaskState>.ShortName(State)}{ReasonOption}";
+
+    private bool IsOfHealthCheck =>
+        State == TaskState.Running && Reason == TaskStatusReason.TaskHealthCheckStatusUpdated;
+
+    private string ReasonOption =>
+        Reason is { } why ? $" --reason {EnumNames<TaskStatusReason>.ShortName(why)}" : "";
 
     /// <returns>Null if the text names neither a state nor a reason.</returns>
     public static StatusSearch? Read(string text)

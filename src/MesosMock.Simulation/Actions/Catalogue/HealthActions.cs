@@ -3,12 +3,13 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Actions that make a running task unhealthy, and heal it.</summary>
 internal static class HealthActions
 {
+    public const string Unhealthy = "tasks unhealthy";
     public const string Healthy = "tasks healthy";
 
     public static readonly TaskAction[] All =
     [
         new(new ActionInfo(
-            "tasks unhealthy",
+            Unhealthy,
             "fail task's health check",
             "Fails the task's health checks until it is healed, or killed after "
             + "consecutive_failures. A task without a health check is only reported as unhealthy.")
@@ -18,7 +19,7 @@ internal static class HealthActions
             IsRare = true,
             Key = 'i',
             Undo = UndoKind.Healing,
-            Keywords = "unhealthy, sick, liveness probe, REASON_TASK_HEALTH_CHECK_STATUS_UPDATED",
+            Keywords = "unhealthy, sick, liveness probe",
         })
         {
             Refuse = RefuseUnhealthy,
