@@ -48,7 +48,7 @@ internal sealed partial class ReaderFolder : IDisposable
     /// <summary>Runs one command.</summary>
     public async Task<(int ExitCode, string Output)> TryAsync(string command)
     {
-        string[] words = [.. Word().Matches(command).Select(word => word.Value.Trim('"'))];
+        string[] words = [.. Word().Matches(command).Select(word => word.Value.Trim('"', '\''))];
         switch (words)
         {
             case ["cd", var folder]:
@@ -70,6 +70,6 @@ internal sealed partial class ReaderFolder : IDisposable
 
     public void Dispose() => _root.Dispose();
 
-    [GeneratedRegex("\"[^\"]*\"|\\S+")]
+    [GeneratedRegex("\"[^\"]*\"|'[^']*'|\\S+")]
     private static partial Regex Word();
 }
