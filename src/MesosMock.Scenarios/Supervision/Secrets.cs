@@ -53,7 +53,7 @@ internal static partial class Secrets
 
         string MaskInside(string word)
         {
-            foreach (Match name in AssignedName().Matches(word))
+            foreach (Match name in AssignedName().Matches(BeforeSpace(word)))
             {
                 var start = name.Index + name.Length + 1;
                 if (IsNamedSecret(name.Value, word[start..]))
@@ -65,8 +65,16 @@ internal static partial class Secrets
             return word;
         }
 
-        string MaskUrl(string text) =>
-            UrlPassword().Replace(text, match => Hide(match.Groups["user"].Value, match.Value));
+        string MaskUrl(string word)
+        {
+            var head = BeforeSpace(word);
+            var user = UrlUser().Match(head);
+            var start = user.Index + user.Length + 1;
+            var end = head.LastIndexOf('@');
+            return user.Success && end > start
+                ? word[..start] + Hide(user.Value, word[start..end]) + word[end..]
+                : word;
+        }
 
         string Hide(string name, string value)
         {
@@ -75,8 +83,17 @@ internal static partial class Secrets
         }
     }
 
-    private static bool IsNamedSecret(string name, string value) =>
-        SecretWord().IsMatch(name) && !FileName().IsMatch(name) && !NoSecret().IsMatch(value);
+    /// <summary>The text after a space may be a script, in which nothing tells where a value ends.
+    /// </summary>
+    private static string BeforeSpace(string word) =>
+        string.Concat(word.TakeWhile(character => !char.IsWhiteSpace(character)));
+
+    private static bool IsNamedSecret(string name, string value)
+    {
+        var words = CamelCaseBreak().Replace(name, "_");
+        return SecretWord().IsMatch(words) && !FileName().IsMatch(name)
+            && !NoSecret().IsMatch(value);
+    }
 
     // Each address is matched once, so a long list takes linear time.
     [GeneratedRegex(
@@ -88,26 +105,27 @@ internal static partial class Secrets
     [GeneratedRegex($@"^(true|false|{Placeholder}{Folders}?)?\z")]
     private static partial Regex NoSecret();
 
-    // Matches the end of a word, as in PGPASSWORD, api-key-2 and dbSecretOld, but not in keyspace.
+    [GeneratedRegex("(?<=[a-z])(?=[A-Z])")]
+    private static partial Regex CamelCaseBreak();
+
+    // Matches the end of a word, as in PGPASSWORD and api-key-2, but not in keyspace.
     [GeneratedRegex(
-        "(?i:(pass(word|wd|phrase|code)?|pwd?|secret|token|key|cred(ential)?|auth(orization)?"
-        + "|login|salt|cookie|jwt|psk|licen[cs]e|(?<![a-z])pin)s?)"
-        + "((?![A-Za-z])|(?<=[a-z])(?=[A-Z]))",
-        RegexOptions.CultureInvariant)]
+        "(pass(word|wd|phrase|code)?|pwd?|secret|token|key|cred(ential)?|auth(orization)?"
+        + "|login|salt|cookie|jwt|psk|licen[cs]e|(?<![a-z])pin)s?(?![a-z])",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex SecretWord();
 
-    [GeneratedRegex(@"(?i)(file|path|dir)\z", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"(file|path|dir)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex FileName();
 
     [GeneratedRegex(@"^(?!--no-)-[\w.:-]+\z")]
     private static partial Regex OptionName();
 
-    // The text after a space may be a script, in which nothing tells where a value ends.
-    [GeneratedRegex(@"(?<![\w.-])[\w.-]+(?==)(?<=^\S*)")]
+    [GeneratedRegex(@"(?<![\w.-])[\w.-]+(?==)")]
     private static partial Regex AssignedName();
 
-    [GeneratedRegex(@"(?<=^\S*(?<user>\b\w+://[^\s:/@]*):)\S+(?=@)")]
-    private static partial Regex UrlPassword();
+    [GeneratedRegex(@"\b\w+://[^:/@]*(?=:)")]
+    private static partial Regex UrlUser();
 }
 
 /// <summary>A command that may be printed.</summary>
