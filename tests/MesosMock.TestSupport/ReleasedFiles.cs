@@ -18,6 +18,9 @@ internal static class ReleasedFiles
     /// offered.</summary>
     public const string Cumulative = "all";
 
+    /// <summary>The folder with exports of 0.8.0, and with their results in that release.</summary>
+    public const string Exports = "dbab511/exports";
+
     public const string Checksums = "SHA256SUMS";
 
     /// <summary>Each folder, with the start of the checksum of its list of checksums. A new release
@@ -34,6 +37,10 @@ internal static class ReleasedFiles
         ("dbab511", "db1db1bfc4854049"),
         (Cumulative, "e051a3ead0d977cb"),
     ];
+
+    /// <summary>The same for all folders that have a list of checksums.</summary>
+    public static IReadOnlyList<(string Name, string Checksum)> Guarded { get; } =
+        [.. Folders, (Exports, "69502e618572b745")];
 
     /// <summary>The commits of the releases, oldest first.</summary>
     public static IReadOnlyList<string> All { get; } =

@@ -9,7 +9,7 @@ public sealed class ReleasedFilesTests
         get
         {
             var folders = new TheoryData<string, string>();
-            foreach (var (name, checksum) in ReleasedFiles.Folders)
+            foreach (var (name, checksum) in ReleasedFiles.Guarded)
             {
                 folders.Add(name, checksum);
             }
@@ -36,7 +36,7 @@ public sealed class ReleasedFilesTests
             .Where(path => Path.GetFileName(path) != ReleasedFiles.Checksums);
 
         var needed =
-            from folder in ReleasedFiles.Folders
+            from folder in ReleasedFiles.Guarded
             from name in ReleasedFiles.NamesIn(folder.Name)
             select ReleasedFiles.PathOf(folder.Name, name);
 
@@ -47,7 +47,7 @@ public sealed class ReleasedFilesTests
     public void Rewriting_refuses_the_folder_of_the_releases_and_every_released_file()
     {
         var files =
-            from folder in ReleasedFiles.Folders
+            from folder in ReleasedFiles.Guarded
             from name in ReleasedFiles.NamesIn(folder.Name)
             select ReleasedFiles.PathOf(folder.Name, name);
         var indirect = Path.Combine(Checkout.Root, "docs", "..", "tests", "Released", "new.txt");
