@@ -25,13 +25,12 @@ internal static class CheckStory
             .Select(PreferCaused);
         var all = own.Length > 1 ? actions.Concat(steps) : steps;
 
-        // Each action of a replay may be a failure, and the times count from the first.
-        var isSeries = run.Entry.IsReplay && own.Length > 1;
-        var named = isSeries ? own[0] : failure;
-        var others = isSeries ? $" and {Counts.Of(own.Length - 1, "more action")}" : "";
+        // A replay may reach its story's failure by other actions, as when it repeats the single
+        // failures of a ratio. So it has the heading of that story, and the first action's number.
+        var named = run.Entry.IsReplay ? own[0] : failure;
         return new(named.Sequence, start, named.Line, named.Effect)
         {
-            Title = named.Title + others,
+            Title = run.Entry.IsReplay ? StorySteps.Keep(run.Entry.Description) : named.Title,
             Steps = [.. all.OrderBy(step => step.After)],
         };
     }

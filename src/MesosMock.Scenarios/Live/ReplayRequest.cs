@@ -37,7 +37,8 @@ internal sealed class ReplayRequest : IReplayHost
             var played = view.Scheduler?.Played;
             var isOfPlayed = source.Story is { } number && played?.HasMade(number) is true;
             var earlier = isOfPlayed ? played : null;
-            return Replay(new(scenario.What, scenario.Body)
+            var title = source.Story is null ? FindHeading(view) : null;
+            return Replay(new(title ?? scenario.What, scenario.Body)
             {
                 IsAboutWeakness = scenario.IsAboutWeakness,
                 LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
@@ -60,6 +61,19 @@ internal sealed class ReplayRequest : IReplayHost
         }
 
         return _replay.TrySetResult(played) ? null : "a fresh cluster is starting already";
+    }
+
+    /// <summary>The heading of a replay of all actions: that of the first story, and the number of
+    /// the others. Null without the story of an action.</summary>
+    private static string? FindHeading(ClusterView view)
+    {
+        var stories = view.Stories.Where(story => story.Source != StorySource.Configuration);
+        return stories.ToList() switch
+        {
+            [] => null,
+            [var only] => only.Title,
+            [var first, .. var rest] => $"{first.Title} and {Counts.Of(rest.Count, "more action")}",
+        };
     }
 
     /// <param name="chosen">The story to play again; null for all.</param>
