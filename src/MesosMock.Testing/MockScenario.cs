@@ -17,8 +17,8 @@ public static class MockScenario
 {
     /// <summary>Runs a scenario against a framework that the cluster starts.</summary>
     /// <param name="file">The file, relative to the folder of the test project.</param>
-    /// <param name="startFramework">Starts the framework; a step <c>restart</c> calls it again.
-    /// </param>
+    /// <param name="startFramework">Starts the framework. A step <c>restart</c> calls it again, and
+    /// so does a further attempt, with a fresh cluster.</param>
     /// <param name="options">Variables, seed and work; null for the defaults.</param>
     /// <param name="cancellationToken">Ends the scenario.</param>
     /// <returns>The report, as <c>mesosmock scenario run</c> prints it.</returns>
@@ -33,50 +33,14 @@ public static class MockScenario
         ArgumentNullException.ThrowIfNull(startFramework);
         options ??= new();
         var scenario = Load(file, options);
-        MockCluster cluster = null!; // set before a step needs it
-        RunningFramework? newest = null;
-        var plan = new FrameworkPlan
-        {
-            Start = _ =>
-            {
-                newest = startFramework(cluster);
-                return newest;
-            },
-            Work = options.Work is { } work ? () => RunWorkAsync(work, cluster) : null,
-        };
-        cluster = await StartClusterAsync(scenario, options, plan).ConfigureAwait(false);
-        await using (cluster.ConfigureAwait(false))
-        {
-            var lines = TextReport.Begin(scenario).ToList();
-            var mock = cluster.Mock!; // it was started in this process
-            var run = new RunPlan
-            {
-                OnStep = step => lines.AddRange(TextReport.Progress(step)),
-                WorkAdvice = "set the option Work, and add the step { do = \"work\" }",
-            };
-            var runner = new ScenarioRunner(mock.Server, mock.Supervisor, run, TimeProvider.System);
-
-            // Runs on the thread pool, so that the runner does not depend on the test runner's
-            // threads.
-            var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
-                .ConfigureAwait(false);
-            cancellationToken.ThrowIfCancellationRequested();
-            result = result with { Output = newest?.Process.LastLines ?? [] };
-            var report = string.Join('\n', [.. lines, .. TextReport.End(result, again: null)]);
-            var hasFailed = result.Verdict switch
-            {
-                Verdict.Fail or Verdict.Unclear => true,
-                Verdict.Weak => options.FailOnWeak,
-                _ => false,
-            };
-            if (hasFailed)
-            {
-                throw await cluster.Waits.FailAsync(report, scenario.Server.Cluster.Seed)
-                    .ConfigureAwait(false);
-            }
-
-            return report;
-        }
+        var lines = TextReport.Begin(scenario).ToList();
+        await AttemptLoop.RunAsync(
+            scenario,
+            attempt => PlayAsync(attempt, startFramework, options, lines, cancellationToken),
+            onMiss: result => lines.AddRange(TextReport.Miss(result)),
+            cancellationToken).ConfigureAwait(false);
+        cancellationToken.ThrowIfCancellationRequested();
+        return string.Join('\n', lines);
     }
 
     /// <summary>Runs a scenario against a scheduler in this process.</summary>
@@ -99,6 +63,66 @@ public static class MockScenario
 
         RunningFramework StartScheduler(MockCluster cluster) => cluster.Keep(
             new RunningFramework("scheduler", (_, token) => runScheduler(cluster, token)));
+    }
+
+    /// <summary>Plays one attempt, and adds its lines to the report.</summary>
+    /// <exception cref="ExpectationException">The result is final, and fails the test.</exception>
+    private static async Task<ScenarioResult> PlayAsync(
+        Scenario scenario,
+        Func<MockCluster, RunningFramework> startFramework,
+        MockScenarioOptions options,
+        List<string> lines,
+        CancellationToken cancellationToken)
+    {
+        MockCluster cluster = null!; // set before a step needs it
+        RunningFramework? newest = null;
+        var plan = new FrameworkPlan
+        {
+            Start = _ =>
+            {
+                newest = startFramework(cluster);
+                return newest;
+            },
+            Work = options.Work is { } work ? () => RunWorkAsync(work, cluster) : null,
+        };
+        cluster = await StartClusterAsync(scenario, options, plan).ConfigureAwait(false);
+        await using (cluster.ConfigureAwait(false))
+        {
+            var mock = cluster.Mock!; // it was started in this process
+            var run = new RunPlan
+            {
+                OnStep = step => lines.AddRange(TextReport.Progress(step)),
+                WorkAdvice = "set the option Work, and add the step { do = \"work\" }",
+            };
+            var runner = new ScenarioRunner(mock.Server, mock.Supervisor, run, TimeProvider.System);
+
+            // Runs on the thread pool, so that the runner does not depend on the test runner's
+            // threads.
+            var result = await Task.Run(() => runner.PlayAsync(scenario, cancellationToken))
+                .ConfigureAwait(false);
+            cancellationToken.ThrowIfCancellationRequested();
+            if (result.NextAttempt is not null)
+            {
+                return result;
+            }
+
+            result = result with { Output = newest?.Process.LastLines ?? [] };
+            lines.AddRange(TextReport.End(result, again: null));
+            var hasFailed = result.Verdict switch
+            {
+                Verdict.Fail or Verdict.Unclear => true,
+                Verdict.Weak => options.FailOnWeak,
+                _ => false,
+            };
+            if (hasFailed)
+            {
+                var report = string.Join('\n', lines);
+                throw await cluster.Waits.FailAsync(report, scenario.Server.Cluster.Seed)
+                    .ConfigureAwait(false);
+            }
+
+            return result;
+        }
     }
 
     private static Scenario Load(string file, MockScenarioOptions options)

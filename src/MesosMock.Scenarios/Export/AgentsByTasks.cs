@@ -10,21 +10,19 @@ internal sealed class AgentsByTasks
     // The most tasks that stand for one agent. The framework may spread them next time.
     private const int TasksMax = 8;
 
-    // A framework may still be busy with one failure when another comes so soon.
-    private static readonly TimeSpan OverlapTime = TimeSpan.FromSeconds(5);
-
     private readonly int _agentCount;
     private readonly StartState _start;
     private readonly IReadOnlySet<int> _replicas;
 
-    // The agents that keep their ids: a step needs the same agent while it has no task to name it.
+    // The agents that keep their ids. After "agents kill", no task is left on S0 by which a later
+    // "agents gone" could find it, so both steps say S0.
     private readonly HashSet<string> _fixed = [];
     private readonly Dictionary<long, DoneAction> _repaired = [];
-    private readonly List<DoneAction> _failures;
 
     /// <param name="actions">The exported actions, the oldest first.</param>
     /// <param name="agents">The size of the cluster, in which one agent must be left.</param>
-    /// <param name="replicas">The replicas that the export is about.</param>
+    /// <param name="replicas">The work that the verdicts miss; an earlier step prefers to name
+    /// it, since a framework may count its failures.</param>
     /// <param name="start">Knows the jobs.</param>
     public AgentsByTasks(
         List<DoneAction> actions, int agents, IReadOnlySet<int> replicas, StartState start)
@@ -33,25 +31,19 @@ internal sealed class AgentsByTasks
         _agentCount = agents;
         _start = start;
         var onAgents = actions.Where(action => action.Facts.Agents is not []).ToList();
-        _failures = [.. actions.Where(one => one is { FailsTasks: true, Facts.Tasks: not [] })];
         LinkByAgent(onAgents.Where(action => !action.FailsGroup && !action.Parsed.EndsTasks));
     }
 
     public static bool HasHarm(ActionStory story) =>
         FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak;
 
-    /// <summary>Whether harm has followed a step, which may have needed two tasks on one agent. Of
-    /// the many failures of a fault, the last one counts, and those whose work is not mended.
-    /// </summary>
+    /// <summary>Whether an action's story is failed or weak. Of the many failures of a ratio or a
+    /// fault, the last one counts, and those whose work the verdict misses.</summary>
     public static bool IsBlamed(DoneAction action, [NotNullWhen(true)] ActionStory? story) =>
         story is not null
         && HasHarm(story)
         && (action is { IsRepeated: false } or { Story: not null }
             || action.Facts.Tasks.Any(task => RateBlame(task, story) > 0));
-
-    /// <summary>The task that matters most to a story's verdict.</summary>
-    public static TaskIdentity FindBlamed(IEnumerable<TaskIdentity> tasks, ActionStory? story) =>
-        tasks.OrderByDescending(task => RateBlame(task, story)).First();
 
     /// <summary>The failure that a repair of its agents ends, so that the repair can be written as
     /// its undo; null if the repair can keep its line.</summary>
@@ -87,48 +79,69 @@ internal sealed class AgentsByTasks
         bool IsKept(string agent) => action.FailsGroup || fixedAgents.Contains(agent);
     }
 
-    /// <summary>What a step must fail at once, wherever the tasks run.</summary>
+    /// <summary>What a step must fail at once, wherever the tasks run. A bug may need several
+    /// tasks, but a failure that has passed needs no further ones.</summary>
     /// <param name="action">The step's action.</param>
     /// <param name="story">Its story; null if it is not known.</param>
-    /// <param name="chosen">The result of <see cref="Choose"/>.</param>
-    /// <param name="isPlaced">Whether the step has a placement.</param>
     /// <returns>Null if the step's line is enough.</returns>
-    public Together? FindTogether(
-        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen, bool isPlaced)
+    public Together? FindTogether(DoneAction action, ActionStory? story)
     {
-        var isBlamed = IsBlamed(action, story);
-        if (!action.FailsTasks || (action.FailsAll && !isBlamed))
+        var tasks = action.Facts.Tasks;
+        if (!action.FailsTasks || tasks.Count < 2 || !IsBlamed(action, story))
         {
             return null;
         }
 
-        var overlaps = action.Facts.Tasks is not [] && OverlapsOtherAgent(action, story, isBlamed);
-        if (!action.HitsByAgent)
-        {
-            // The line finds the same tasks, so only the harm can depend on their agents.
-            var ofAgents = action.Facts.Tasks.CountBy(task => task.Agent).Select(one => one.Value);
-            var mayMatter = isPlaced || overlaps
-                || (isBlamed && (action.Facts.Tasks.Count > 1 || IsFirstOfPair(action, story)));
-            return mayMatter ? new([.. ofAgents.OrderDescending()]) : null;
-        }
+        var byAgent = tasks.ToLookup(task => task.Agent);
+        var agents = action.HitsByAgent ? action.Facts.Agents : byAgent.Select(one => one.Key);
+        var countsAll = !action.HitsByAgent || _start.Jobs.IsJob(FindBlamed(tasks, story));
+        return new([.. agents.Select(agent => Count([.. byAgent[agent]])).OrderDescending()]);
 
-        var isOfJob = chosen.Any(_start.Jobs.IsJob);
-        var byAgent = action.Facts.Tasks.ToLookup(task => task.Agent);
-        var counts = action.Facts.Agents.Select(agent => Count([.. byAgent[agent]]));
-        var together = new Together([.. counts.OrderDescending()]);
-        var namesItsTask = together is { Agents: 1, Tasks: 1 } && chosen is [_]
-            && !action.FailsGroup && FindFixed(action) is [] && !overlaps && !isPlaced;
-        return together.Tasks == 0 || namesItsTask ? null : together;
-
-        // Jobs ran side by side by chance, unless harm has followed.
-        int Count(List<TaskIdentity> tasks)
-        {
-            var services = tasks.Count(task => !_start.Jobs.IsJob(task));
-            var withJobs = isOfJob ? tasks.Count : Math.Min(tasks.Count, 2);
-            var least = overlaps ? Math.Min(tasks.Count, 1) : 0;
-            return Math.Max(services, isBlamed ? withJobs : least);
-        }
+        // Jobs ran beside a blamed service by chance, so they count only to make up a pair.
+        int Count(List<TaskIdentity> ofAgent) => countsAll
+            ? ofAgent.Count
+            : Math.Max(ofAgent.Count(task => !_start.Jobs.IsJob(task)), Math.Min(ofAgent.Count, 2));
     }
+
+    /// <summary>The agents on which another run gets two tasks like those that an action has failed
+    /// on one agent: the agents of all services for a service, and those of all jobs for two jobs.
+    /// </summary>
+    /// <param name="action">An action that has failed two tasks of one agent.</param>
+    /// <param name="story">Its story.</param>
+    /// <param name="framework">The framework under test.</param>
+    public Placement FindPlacement(DoneAction action, ActionStory? story, FrameworkView framework)
+    {
+        var jobs = _start.Jobs;
+        var shared = action.Facts.Tasks.GroupBy(task => task.Agent).Where(one => one.Count() > 1);
+        var blamed = FindBlamed(shared.SelectMany(tasks => tasks), story);
+        var beside = action.Facts.Tasks.Where(task => task.Agent == blamed.Agent && task != blamed);
+        TaskIdentity[] pair = [blamed, beside.MaxBy(IsLikeBlamed)!]; // the agent is shared
+        var pairedJobs = Array.FindAll(pair, jobs.IsJob);
+
+        var live = PastRun.FindLive(framework, action.Entry.Time).ToLookup(jobs.IsJob);
+        var stages = pairedJobs.Select(job => NamePattern.Of(job.Name)).ToHashSet();
+        var firstJob = live[true].Where(job => stages.Contains(NamePattern.Of(job.Info.Name)))
+            .Select(job => job.Replica)
+            .Concat(pairedJobs.Select(job => job.Replica))
+            .DefaultIfEmpty(1)
+            .Min();
+        var agents = live[pairedJobs.Length == 2].Select(task => task.AgentId.Value);
+
+        // While real tasks run, only their order tells jobs from services.
+        var canTellApart = live[false].All(
+            task => task.Process is null || pairedJobs is [] || task.Replica < firstJob);
+        var hasBothKinds = live[false].Any() && (pairedJobs is not [] || jobs.HasFinished);
+        return new([.. agents.Prepend(blamed.Agent)], Math.Max(1, firstJob))
+        {
+            Jobs = hasBothKinds && canTellApart ? pairedJobs.Length : null,
+        };
+
+        bool IsLikeBlamed(TaskIdentity task) => jobs.IsJob(task) == jobs.IsJob(blamed);
+    }
+
+    /// <summary>The task that matters most to a story's verdict.</summary>
+    private static TaskIdentity FindBlamed(IEnumerable<TaskIdentity> tasks, ActionStory? story) =>
+        tasks.OrderByDescending(task => RateBlame(task, story)).First();
 
     private static Problem? FindProblem(ActionStory? story) =>
         story?.Judgement?.Problem ?? story?.Judgement?.Weakness;
@@ -179,35 +192,6 @@ internal sealed class AgentsByTasks
                 : null;
     }
 
-    /// <summary>Whether tasks of another agent were failed meanwhile. Next time, it may be the same
-    /// one.</summary>
-    private bool OverlapsOtherAgent(DoneAction action, ActionStory? story, bool isBlamed)
-    {
-        return _failures.Where(MayMatter).Where(Overlaps)
-            .Any(other => AgentsOf(other).Except(AgentsOf(action)).Any());
-
-        static IEnumerable<string> AgentsOf(DoneAction failure) =>
-            failure.Facts.Agents.Concat(failure.Facts.Tasks.Select(task => task.Agent));
-
-        bool MayMatter(DoneAction other) => (action.HitsByAgent && other.HitsByAgent)
-            || (isBlamed && !action.IsRepeated && !other.IsRepeated);
-
-        // The failures of one ratio or fault share a story.
-        bool Overlaps(DoneAction other) => action.IsRepeated || other.IsRepeated
-            ? (action.Entry.Time - other.Entry.Time).Duration() < OverlapTime
-            : story?.Overlaps.Contains(other.Entry.Sequence) is true;
-    }
-
-    /// <summary>Whether the next failure has taken a second task of this one's agent.</summary>
-    private bool IsFirstOfPair(DoneAction action, ActionStory? story) =>
-        action is { IsRepeated: false, Facts.Tasks: [var task] }
-        && _failures.Find(other => other.Entry.Sequence > action.Entry.Sequence)
-            is { IsRepeated: false, Facts.Tasks: [var second] } next
-        && story?.Overlaps.Contains(next.Entry.Sequence) is true
-        && second.Agent == task.Agent
-        && second.Id != task.Id
-        && second.LaunchedAt < action.Entry.Time;
-
     /// <summary>The selector of a group finds its services again, but a blamed job must be awaited.
     /// </summary>
     private TaskIdentity[] ChooseOfGroup(DoneAction action, ActionStory? story)
@@ -222,15 +206,21 @@ internal sealed class AgentsByTasks
     }
 
     /// <summary>The task that the verdict blames comes first. One run cannot show that the other
-    /// services had no part in it, so they follow, unless they are too many.</summary>
+    /// services had no part in the harm, so they follow, unless they are too many. Without harm,
+    /// one task stands for the agent.</summary>
     private List<TaskIdentity> ChooseOfAgent(
         List<TaskIdentity> tasks, DoneAction action, ActionStory? story)
     {
         var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
         var blamed = tasks.Where(task => RateBlame(task, story) > 0)
             .MaxBy(task => RateBlame(task, story))
-            ?? tasks.Find(task => _replicas.Count == 1 && _replicas.Contains(task.Replica));
+            ?? tasks.Where(task => _replicas.Contains(task.Replica))
+                .MaxBy(task => task.IsReplacement);
         var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];
+        if (action.HitsByAgent && !IsBlamed(action, story))
+        {
+            return [main];
+        }
 
         // Any job of the agent may have made the framework exit.
         var isExit = FindProblem(story) is { Damage: Damage.Dead };

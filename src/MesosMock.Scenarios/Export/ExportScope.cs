@@ -32,6 +32,18 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
             (told.Framework, told.Replica);
     }
 
+    /// <summary>The replicas that the export is about; without a chosen story, those that any
+    /// exported story misses.</summary>
+    public IReadOnlySet<int> FindBlamedReplicas(ClusterView view)
+    {
+        var missing = from story in view.Stories
+                      where Includes(story.Sequence)
+                      from told in story.Told
+                      where story.OpenTasks.Contains(told.Task)
+                      select told.Replica;
+        return Stories is [] ? missing.ToHashSet() : Replicas;
+    }
+
     /// <summary>Whether the scenario may repeat a story's failures one by one. An export of all
     /// actions leaves them to the seed, unless placement has decided which tasks they hit.
     /// </summary>

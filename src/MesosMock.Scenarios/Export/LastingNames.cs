@@ -19,12 +19,11 @@ internal sealed class LastingNames
     private readonly FrameworkView[] _frameworks;
     private readonly Instant _firstActionAt;
     private readonly long? _subscriptionSequence;
+    private readonly PastNames _names;
 
-    // Null without a framework.
-    private readonly FailedPairs? _pairs;
-
-    // Whether a step so far may hit tasks that it does not name.
-    private bool _followsJointFailure;
+    // Whether a step so far has failed tasks, and whether one has failed agents.
+    private bool _followsFailure;
+    private bool _followsAgentFailure;
 
     /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
@@ -52,7 +51,7 @@ internal sealed class LastingNames
             .ToList();
         var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
         Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
-        _pairs = Tested is null ? null : new(exported, Tested);
+        _names = new(oldestFirst.SelectMany(PastRun.AllTasksOf));
         _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
@@ -69,14 +68,16 @@ internal sealed class LastingNames
         var action = WithoutOtherFrameworks(step.Action);
         var hasOwnAgents = action is { HitsByAgent: true, Facts.Tasks: not [] };
         var tasks = _agents.Choose(hasOwnAgents ? action : step.Action, story);
-        step.Placement = FindPlacement(action, story, tasks);
-        step.Together = _agents.FindTogether(action, story, tasks, step.Placement is not null);
+        step.Together = _agents.FindTogether(action, story);
+        step.Placement =
+            step.Together is { IsAnyShared: true } ? FindPlacement(action, story) : null;
         var hasOneSelector = action.Parsed.Action is FaultShortcut or AddFault;
         step.Targets = hasOneSelector ? FitIntoOneSelector(tasks, step) : tasks;
 
-        var found = new Targets(step);
+        var found = new Targets(step) { NeedsNoFallback = NeedsNoFallback(step, hasOneSelector) };
         var pinned = step.Targets.Select(task => SelectTask(task, found)).ToList();
-        _followsJointFailure |= step.Together is not null;
+        _followsFailure |= action.FailsTasks;
+        _followsAgentFailure |= action.Parsed.FailsAgents();
 
         // The seed may draw other agents, or these may be empty next time.
         var parsed = action is { HitsByAgent: true, Parsed.Action: AddFault, IsRepeated: false }
@@ -152,17 +153,43 @@ internal sealed class LastingNames
         return new(TargetKind.Task, [.. names], [.. fields]);
     }
 
-    private Placement? FindPlacement(
-        DoneAction action, ActionStory? story, IReadOnlyList<TaskIdentity> chosen)
+    private Placement? FindPlacement(DoneAction action, ActionStory? story)
     {
-        if (!action.FailsTasks || Tested is null || !AgentsByTasks.IsBlamed(action, story)
-            || _pairs?.Find(action, story) is not { } pair)
+        if (Tested is null)
         {
             return null;
         }
 
-        var blamed = AgentsByTasks.FindBlamed(chosen.Concat(action.Facts.Tasks), story);
-        return new PastPlacement(pair, blamed, Tested, _start.Jobs).Find(AgentOf);
+        var placement = _agents.FindPlacement(action, story, Tested);
+        var agents = placement.Agents.Select(AgentOf).Distinct().Order(StringComparer.Ordinal);
+        return new([.. agents], placement.FromJob) { Jobs = placement.Jobs };
+    }
+
+    /// <summary>Whether the names of a step's tasks find them again. A job may be over, unless it
+    /// is the first and only one that the scenario waits for.</summary>
+    private bool NeedsNoFallback(WrittenStep step, bool hasOneSelector)
+    {
+        var isFirstAndOnly = !_followsFailure && step is { Together: null, Targets: [_] };
+        var needsOrder = (step.Targets.Any(_start.Jobs.IsJob) && !isFirstAndOnly)
+            || (hasOneSelector && _followsAgentFailure && step.Targets.Count > 1);
+        return !needsOrder && step.Targets.All(IsFoundByName);
+
+        bool IsFoundByName(TaskIdentity task) =>
+            Selector.Of(task.Selector) is { Names: [var name] } selector
+            && name.Text == task.Name
+            && selector.Find(TargetField.Replica) is null
+            && _names.Lasts(task);
+    }
+
+    /// <summary>Selects a task by its name. After a failure of agents, an unreachable task may have
+    /// the same name as its replacement, and <c>replica=1</c> then means the newer one.</summary>
+    private Selector SelectByName(TaskIdentity task)
+    {
+        var own = Selector.Of(task.Selector);
+        var owner = own.Fields.Where(field => field.Field == TargetField.Framework);
+        FieldCondition[] newest =
+            _followsAgentFailure ? [FieldCondition.Of(TargetField.Replica, "1")] : [];
+        return new(TargetKind.Task, own.Names, [.. newest, .. owner]);
     }
 
     /// <summary>The tasks of other frameworks shared the agents by chance.</summary>
@@ -266,21 +293,19 @@ internal sealed class LastingNames
             return SelectJob(task, found);
         }
 
-        var own = Selector.Of(task.Selector);
+        var own = found.NeedsNoFallback ? SelectByName(task) : Selector.Of(task.Selector);
         var fields = own.Fields.Select(field => RenameField(field, TargetKind.Task, found));
         var selector = new Selector(TargetKind.Task, own.Names, [.. fields]);
 
         // A task that was launched during the story may start later when the scenario runs.
         var wasLaunchedLater = task.LaunchedAt >= _firstActionAt;
-        var mayBeTaken = _followsJointFailure && action.Parsed.EndsTasks;
         if (action.HitsStart)
         {
             AwaitStart(With(selector, Starting), found);
         }
-        else if (wasLaunchedLater || mayBeTaken || !_start.AwaitsSteady || action.IsRepeated)
+        else if (wasLaunchedLater || !_start.AwaitsSteady || action.IsRepeated)
         {
-            var running = With(selector, Running);
-            found.Await(TextOf(task.HasRun ? running : selector));
+            found.Await(TextOf(task.HasRun ? With(selector, Running) : selector));
         }
 
         return selector;
@@ -290,7 +315,7 @@ internal sealed class LastingNames
     {
         found.Await(TextOf(starting));
         var replicas = found.Step.Action.Hit?.Replicas;
-        if (starting.Names is not [] && replicas > 1)
+        if (!found.NeedsNoFallback && starting.Names is not [] && replicas > 1)
         {
             // Until all tasks are launched, the one with the name may yet come.
             var named = TextOf(new(TargetKind.Task, starting.Names, []));
@@ -300,7 +325,7 @@ internal sealed class LastingNames
 
     private Selector SelectJob(TaskIdentity task, Targets found)
     {
-        var own = _start.Jobs.Select(task);
+        var own = found.NeedsNoFallback ? SelectByName(task) : _start.Jobs.Select(task);
         var fields = own.Fields.Select(field => RenameField(field, TargetKind.Task, found));
         var selector = new Selector(TargetKind.Task, own.Names, [.. fields]);
         var action = found.Step.Action;
@@ -313,14 +338,21 @@ internal sealed class LastingNames
             return selector;
         }
 
-        selector = AwaitJob(With(selector, action.HitsStart ? Starting : Running), found);
+        // A later step keeps its distance to the first, and may come too late for the job's start.
+        var hitsStart = action.HitsStart || (!task.HasRun && !_followsFailure);
+        var awaited = AwaitJob(With(selector, hitsStart ? Starting : Running), found);
+        if (found.NeedsNoFallback)
+        {
+            return selector;
+        }
+
         if (own.Names is [{ IsOpen: false }] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
         {
             // No job stands in for this one while the run has names of the story.
             found.Conditions.Add($"({CountOf(task.Name)} > 0 or {CountOf(others)} == 0)");
         }
 
-        return selector;
+        return awaited;
 
         static string CountOf(params IEnumerable<string> names)
         {
@@ -468,6 +500,9 @@ internal sealed class LastingNames
     private sealed class Targets(WrittenStep step)
     {
         public WrittenStep Step => step;
+
+        /// <summary>Whether the step selects its tasks by their names alone.</summary>
+        public bool NeedsNoFallback { get; init; }
 
         /// <summary>How many targets the action line names individually.</summary>
         public int Count { get; set; }

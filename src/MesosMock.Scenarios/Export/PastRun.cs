@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
 
@@ -57,6 +58,12 @@ internal sealed class PastRun
 
     public static IEnumerable<TaskView> AllTasksOf(FrameworkView framework) =>
         framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
+
+    /// <summary>The tasks that were launched before a time, and were not over by then.</summary>
+    public static IEnumerable<TaskView> FindLive(FrameworkView framework, Instant time) =>
+        AllTasksOf(framework).Where(task => task.LaunchedAt < time && !task.History
+            .Where(update => update.Time < time)
+            .Any(update => update.Status.State.IsTerminal() || update.Status.State.IsFailure()));
 
     /// <summary>Whether the framework's process has exited with 0 after tasks have finished.
     /// </summary>

@@ -57,6 +57,16 @@ internal sealed class ScenarioSteps(
 
     private WrittenStep? First => steps.Steps.FirstOrDefault(step => step.Line is not null);
 
+    /// <summary>The first action of the story, after those that only prepare the cluster.</summary>
+    private WrittenStep? FirstOfStory =>
+        steps.Steps.FirstOrDefault(step => step is { Line: not null, IsPreparation: false });
+
+    /// <summary>Whether the framework had all its services before the first action. Of stated work
+    /// the story has no count, so its moment tells.</summary>
+    private bool WasSteady => start.AwaitsSteady
+        && (start.Work is not null || First?.Moment is not { } moment
+            || !(moment.HasStartingTasks || moment.Running < start.Expectation.Services));
+
     /// <summary>The scenario step that submits work as the exported run did; none without
     /// <c>--work</c>.</summary>
     public static string[] WorkStepOf(ClusterView view) =>
@@ -100,7 +110,7 @@ internal sealed class ScenarioSteps(
                 ? "count(task(state=FINISHED))"
                 : "event(UPDATE, state=FINISHED)";
             yield return Table(("wait", $"{finished} >= {start.JobsBefore}"), ("within", JobLimit));
-            if (start.Work is not { Running: 0 })
+            if (start.Work is not { Running: 0 } && First?.Moment is null)
             {
                 yield return Table(("wait", Running), ("within", JobLimit));
             }
@@ -126,10 +136,11 @@ internal sealed class ScenarioSteps(
     {
         var first = First?.Action;
         var isAmidStart = first?.Hit is { } hit && (first.HitsStart || hit.Running < hit.Replicas);
-        var isSteady = start.AwaitsSteady;
+        var isSteady = WasSteady;
         var isTimedByTask = first is { IsRepeated: true } || IsTimedByJob || start.Work is null;
         var hasOwnWait = First?.When is not null && (isSteady ? isAmidStart : isTimedByTask);
-        if (repeated.OnlyAwaitsFault || hasOwnWait)
+        var awaitsMoment = !isSteady && First is { } step && FindCounts(step) is not [];
+        if (repeated.OnlyAwaitsFault || hasOwnWait || awaitsMoment)
         {
             return null;
         }
@@ -137,6 +148,7 @@ internal sealed class ScenarioSteps(
         return start.Work switch
         {
             _ when isSteady => Healthy,
+            _ when First?.Moment is not null => Connected,
             null => first is null ? Healthy : Running,
             { Running: 0 } => Connected,
 
@@ -144,6 +156,29 @@ internal sealed class ScenarioSteps(
             _ when start.JobsBefore > 0 && First?.Targets is [] => null,
             var work => $"count(task(state=RUNNING)) >= {work.Running}",
         };
+    }
+
+    /// <summary>The story's tasks in their states, as conditions. Later actions keep their distance
+    /// to the first one, and a step on a job waits for that job instead.</summary>
+    private List<string> FindCounts(WrittenStep step)
+    {
+        if ((step != First && step != FirstOfStory) || step.AwaitsJob || step.Moment is not { } had)
+        {
+            return [];
+        }
+
+        // "steady" has waited for the services. Jobs beside them matter only to a failure that can
+        // hit any task, such as a failover.
+        var hasOnlyServices = !had.HasStartingTasks && had.Running <= start.Expectation.Services;
+        if (WasSteady && (hasOnlyServices || step.Targets is not []))
+        {
+            return [];
+        }
+
+        (string State, int Count)[] counts =
+            [("STAGING", had.Staging), ("STARTING", had.Starting), ("RUNNING", had.Running)];
+        var present = counts.Where(one => one.Count > 0);
+        return [.. present.Select(one => $"count(task(state={one.State})) >= {one.Count}")];
     }
 
     private IEnumerable<string> WriteActions()
@@ -301,33 +336,24 @@ internal sealed class ScenarioSteps(
             yield break;
         }
 
-        var within = step switch
-        {
-            { Placement: not null } when step.Action.Facts.Tasks.Any(start.Jobs.IsJob) => JobLimit,
+        var awaitedTasks = Join([.. FindCounts(step), step.When]);
+        var within = FindWaitLimit(step, awaitedTasks);
 
-            // The step may have to wait for the task of an earlier failure, or for a moved one.
-            { When: null, Together: { } together }
-                when step != First || together.AgentsWithTasks > 1 || step.Action.Parsed.EndsTasks
-                => RelaunchWithin,
-            { When: null } => null,
-            { AwaitsJob: true } => JobLimit,
-            _ when step == First && SlowStartLimit is not null => SlowStartLimit,
-            _ => RelaunchWithin,
-        };
-
+        var acknowledged = AwaitsAcknowledgements(step, awaitedTasks is not null)
+            ? AcknowledgedCondition.Word
+            : null;
         var age = FindAge(step);
-        var awaitsAge = step.When is not null && PauseOf(age) is not null;
+        var awaitsAge = awaitedTasks is not null && PauseOf(age) is not null;
         if (awaitsAge)
         {
-            yield return Table(("wait", step.When), ("within", within));
+            yield return Table(("wait", awaitedTasks), ("within", within));
         }
 
         // A repeated failure may find its task gone. [told] then says whether that matters.
-        var isOptional = (step is { Action.IsRepeated: true, When: not null } && step != First)
-            || MayFindAgentDown(step);
+        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
         yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
-            ("when", awaitsAge ? null : step.When),
+            ("when", awaitsAge ? acknowledged : Join([awaitedTasks, acknowledged])),
             ("within", awaitsAge && step.Together is null ? null : within),
             ("do", line),
             (StepReader.TogetherKey, step.Together?.ToToml()),
@@ -349,11 +375,33 @@ internal sealed class ScenarioSteps(
         }
     }
 
-    /// <summary>An agent that was empty may have the tasks of an earlier step next time.</summary>
-    private bool MayFindAgentDown(WrittenStep step) =>
-        step is { Id: null, Action: { HitsByAgent: true, Facts: { Agents: not [], Tasks: [] } } }
-        && steps.Steps.TakeWhile(earlier => earlier != step)
-            .Any(earlier => earlier is { Action.HitsByAgent: true, Targets: not [] });
+    /// <summary>A wait for tasks ends with an update, which the framework has yet to acknowledge.
+    /// The first step follows such a wait, too.</summary>
+    private bool AwaitsAcknowledgements(WrittenStep step, bool awaitsTasks)
+    {
+        var wasAcknowledged = step.Moment is { } moment
+            ? moment is { IsAcknowledged: true } and not { Running: 0, HasStartingTasks: false }
+            : step.Action is { Hit.IsAcknowledged: true, HitsStart: false };
+        return wasAcknowledged && (awaitsTasks || step == First);
+    }
+
+    /// <summary>How long a step may wait for its tasks; null for the default.</summary>
+    private string? FindWaitLimit(WrittenStep step, string? awaitedTasks)
+    {
+        var hitsJobs = step.Together is not null && step.Action.Facts.Tasks.Any(start.Jobs.IsJob);
+        var countsJobs = start.Jobs.HasFinished && FindCounts(step) is not [];
+        if (step.AwaitsJob || hitsJobs || countsJobs)
+        {
+            return JobLimit;
+        }
+
+        if (step == First)
+        {
+            return awaitedTasks is null ? null : SlowStartLimit ?? RelaunchWithin;
+        }
+
+        return awaitedTasks is null && step.Together is null ? null : RelaunchWithin;
+    }
 
     /// <summary>Later failures keep their distance, so the first one must meet its job at the same
     /// age.</summary>
@@ -364,10 +412,15 @@ internal sealed class ScenarioSteps(
             return TimeSpan.Zero;
         }
 
-        return step is { Placement: null, Together: null or { AgentsWithTasks: 1 } }
+        return step.Together is null
             ? start.Jobs.FindAge(step.Targets[0], step.Action.Entry.Time, isPlanned: false)
             : start.Jobs.FindSharedAge(step.Targets[0], step.Action);
     }
+
+    private static string? Join(string?[] conditions) =>
+        conditions.Any(one => one is not null)
+            ? string.Join(" and ", conditions.OfType<string>())
+            : null;
 
     private static string TextOf(Placement placement)
     {

@@ -72,7 +72,7 @@ internal sealed class StepList
             .ToList();
         var exported = actions.FindAll(IsExported);
         var agents = view.Options.Agents.Sum(group => group.Count);
-        _agents = new AgentsByTasks(exported, agents, scope.Replicas, start);
+        _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start);
         _names = new LastingNames(run, view, start, exported, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
@@ -158,7 +158,9 @@ internal sealed class StepList
 
         var sequence = action.Entry.Sequence;
         _written[sequence] = step;
-        if (!_scope.IsPreparation(sequence))
+        step.Moment = _stories.GetValueOrDefault(sequence)?.Moment;
+        step.IsPreparation = _scope.IsPreparation(sequence);
+        if (!step.IsPreparation)
         {
             step.Story = _stories.GetValueOrDefault(sequence);
         }
@@ -447,6 +449,12 @@ internal sealed class WrittenStep(DoneAction action)
 
     /// <summary>The step's ID; null unless a later step undoes this step.</summary>
     public string? Id { get; set; }
+
+    /// <inheritdoc cref="ActionStory.Moment"/>
+    public StoryMoment? Moment { get; set; }
+
+    /// <inheritdoc cref="ExportScope.IsPreparation"/>
+    public bool IsPreparation { get; set; }
 
     /// <summary>Comments that precede the step.</summary>
     public List<string> Notes { get; } = [];

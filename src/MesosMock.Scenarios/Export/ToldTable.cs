@@ -7,7 +7,6 @@ namespace MesosMock.Scenarios.Export;
 internal static class ToldTable
 {
     // A fix often changes higher counts, and few bugs need them.
-    private const int OfOneWorkMax = 3;
     private const int AgentsMax = 2;
 
     /// <summary>Writes <c>failed</c>, if harm has followed more than one failure.</summary>
@@ -20,11 +19,7 @@ internal static class ToldTable
                    where scope.IsPartOfCause(story.Sequence, failure.Replica)
                    select failure;
         var all = FailureCounts.Of(told);
-        var counts = all with
-        {
-            OfOneWork = Math.Min(all.OfOneWork, OfOneWorkMax),
-            Agents = Math.Min(all.Agents, AgentsMax),
-        };
+        var counts = all with { Agents = Math.Min(all.Agents, AgentsMax) };
         return counts.ToTomlLine() is { } line
             ? ["", "# The story had at least these failures. A pass with fewer says so.", line]
             : [];
@@ -49,7 +44,7 @@ internal static class ToldTable
         }
 
         yield return "";
-        yield return "# The scenario is broken if the framework is told fewer or other failures.";
+        yield return "# A pass counts only if the framework is told these failures.";
         yield return $"[{ScenarioReader.ToldKey}]";
         HashSet<string> keys = [];
         foreach (var work in works)
@@ -98,7 +93,7 @@ internal static class ToldTable
             var isSureService = told.IsService && !byChance.Contains(told.Task);
             var isBroughtAbout = own?.Contains(told.Task)
                 ?? (isSureService || step.Targets.Any(task => task.Id == told.Task));
-            var mayBeElsewhere = step.Together is not null && byChance.Contains(told.Task);
+            var mayBeElsewhere = action.FailsTasks && byChance.Contains(told.Task);
             return isHit && (isBroughtAbout || (givenUp.Contains(told.Replica) && !mayBeElsewhere));
         }
     }
@@ -109,8 +104,9 @@ internal static class ToldTable
             ? step.Action.Facts.Tasks.Select(task => task.Id).Except(own)
             : [];
 
-    /// <summary>The tasks whose failure a step brings about wherever they run. Of jobs
-    /// that is one, since others may be over next time.</summary>
+    /// <summary>The tasks that a step fails wherever they run: for <c>agents kill task(web-1)</c>
+    /// that is web-1, and not its neighbours. Of jobs it is one, since others may be over.
+    /// </summary>
     /// <returns>Null if the step has no such control, so that it demands all services.</returns>
     private static List<string>? FindBroughtAbout(WrittenStep step)
     {
@@ -124,7 +120,11 @@ internal static class ToldTable
 
         if (targets is [])
         {
-            return null;
+            // The agents of a rack, or with certain ids, may have fewer tasks next time.
+            var isByChance =
+                step is { Together: null, Action: { HitsByAgent: true, FailsAll: false } };
+            var one = facts.Tasks.Where(task => task.IsService).Take(1).Select(task => task.Id);
+            return isByChance ? [.. one] : null;
         }
 
         if (step is { AwaitsJob: true, Action.HitsByAgent: true })
@@ -132,7 +132,7 @@ internal static class ToldTable
             return [targets[0]];
         }
 
-        var hasControl = step.Together is not null || step.AwaitsJob || targets.Count > 1;
+        var hasControl = step.Action.HitsByAgent || step.AwaitsJob || targets.Count > 1;
         return facts.Agents is not [] && hasControl ? targets : null;
     }
 }

@@ -15,6 +15,9 @@ internal readonly record struct FailureCounts(int OnOneAgent, int OfOneWork, int
     public const string OfOneWorkKey = "of_one_work";
     public const string AgentsKey = "agents";
 
+    // A fix often changes a higher count, and few bugs need it.
+    private const int OfOneWorkMax = 3;
+
     public static FailureCounts Of(IEnumerable<ToldFailure> told)
     {
         var failures = told.Where(one => one.Agent is not null && one.State.IsFailure()).ToList();
@@ -44,7 +47,7 @@ internal readonly record struct FailureCounts(int OnOneAgent, int OfOneWork, int
         (int InStory, int InRun, string Noun)[] counts =
         [
             (OnOneAgent, run.OnOneAgent, "failed tasks of one agent"),
-            (OfOneWork, run.OfOneWork, "failures of the same work"),
+            (Math.Min(OfOneWork, OfOneWorkMax), run.OfOneWork, "failures of the same work"),
             (Agents, run.Agents, "agents with failed tasks"),
         ];
         return counts.Where(one => one.InRun < one.InStory)

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Files;
 
@@ -33,23 +32,20 @@ internal sealed record Scenario
     /// <summary>The table <c>failed</c>: what that story had at least.</summary>
     public FailureCounts Failed { get; init; }
 
+    public Attempts Attempts { get; init; } = Attempts.Default;
+
     /// <summary>Whether a step needs the command of <c>--work</c>.</summary>
     public bool NeedsWork => AllSteps.Any(step => step.Lines.Contains(Step.Work));
 
     public bool NeedsProcess =>
         AllSteps.Any(step => step.NeedsProcess) || Assumptions.Job?.ExitCode is not null;
 
-    /// <summary>The most tasks that one piece of work has lost in the story; null without
-    /// <c>[told]</c>.</summary>
-    public int? LossesMax => Told.Values.Max(states => (int?)CountLosses(states));
+    /// <summary>Whether the file says something of a story, with which a run can be compared.
+    /// </summary>
+    public bool HasStory => Told.Count > 0 || AllSteps.Any(step => step.Together is not null);
 
     /// <summary>All steps in file order, including nested steps.</summary>
     public IEnumerable<Step> AllSteps => Flatten(Steps);
-
-    // An unreachable task that returns, or is marked gone, is still one loss.
-    private static int CountLosses(TaskState[] states) => states.Count(state => state.IsFailure())
-        - states.Zip(states.Skip(1))
-            .Count(pair => pair is (TaskState.Unreachable, TaskState.GoneByOperator));
 
     private static IEnumerable<Step> Flatten(IEnumerable<Step> steps) =>
         steps.SelectMany(step => Flatten(step.Steps).Prepend(step));
@@ -140,7 +136,7 @@ internal sealed record Step(Verb Verb)
     /// <summary>How long the process stays down or paused.</summary>
     public TimeSpan Down { get; init; }
 
-    /// <summary>What a failure of agents must hit at once; null for whatever it selects.</summary>
+    /// <summary>What the failure must hit at once; null for whatever its line selects.</summary>
     public Together? Together { get; init; }
 
     /// <summary>How two of those tasks come to share an agent; null if they need not.</summary>

@@ -16,11 +16,14 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
     [
         "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
-        FrameworkDesign.Table, ToldKey, FailureCounts.Key, "step",
+        FrameworkDesign.Table, ToldKey, FailureCounts.Key, Attempts.Key, "step",
     ];
 
     private static readonly OptionType<int> FailureCount =
         OptionTypes.Integer(1, ToldFailures.CountMax);
+
+    private static readonly OptionType<int> AttemptCount =
+        OptionTypes.Integer(1, Attempts.MaxLimit);
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");
@@ -101,6 +104,7 @@ internal static class ScenarioReader
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
         var told = ReadTold(file, root.Table(ToldKey));
         var failed = ReadFailed(file, root.Table(FailureCounts.Key));
+        var attempts = ReadAttempts(root, overrides);
         var stepReader = new StepReader(
             file,
             hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
@@ -122,6 +126,7 @@ internal static class ScenarioReader
                 Steps = steps,
                 Told = told,
                 Failed = failed,
+                Attempts = attempts,
                 Assumptions = job is null
                     ? assumptions
                     : assumptions with { Kind = FrameworkKind.Batch, Job = job },
@@ -251,6 +256,13 @@ internal static class ScenarioReader
         int ReadCount(string key) => table.TryRead(key, FailureCount, out var count) ? count : 0;
     }
 
+    private static Attempts ReadAttempts(ScenarioTable root, ScenarioOverrides overrides)
+    {
+        var isGiven = root.TryRead(Attempts.Key, AttemptCount, out var given);
+        var max = overrides.Attempts ?? (isGiven ? given : Attempts.Default.Max);
+        return new(max, Misses: []);
+    }
+
     private static JobOutcome ReadJob(ScenarioTable table)
     {
         table.RefuseOthersThan(["finishes", "exit_code"]);
@@ -330,6 +342,9 @@ internal static class ScenarioReader
 internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Variables, long? Seed)
 {
     public static ScenarioOverrides None { get; } = new(new Dictionary<string, string>(), null);
+
+    /// <summary>The value of <c>--attempts</c>; null without it.</summary>
+    public int? Attempts { get; init; }
 
     /// <summary>Whether the framework's healthy state has already been learned.</summary>
     public bool IsLearned { get; init; }

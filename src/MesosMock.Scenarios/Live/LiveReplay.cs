@@ -15,6 +15,9 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
     private const string WithoutMessageChange = "; the edit or drop of a message was left out";
 
+    /// <summary>Receives why the run does not count, before the next attempt begins.</summary>
+    public Action<string> OnMiss { get; init; } = _ => { };
+
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
@@ -28,7 +31,12 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             IsSupervised = isSupervised,
             Design = scenario.Server.Cluster.Design,
         };
-        return scenario with { Name = played.Title, Assumptions = assumptions };
+        return scenario with
+        {
+            Name = played.Title,
+            Assumptions = assumptions,
+            Attempts = scenario.Attempts with { Misses = played.Misses },
+        };
     }
 
     /// <param name="process">The framework.</param>
@@ -60,6 +68,11 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         }
 
         var ofUser = await watched.FindUserActionsAsync();
+        if (ofUser is [] && await TryAgainAsync(result, cancellationToken) is { } missed)
+        {
+            return missed;
+        }
+
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
         var caveat = played.LacksMessageChange ? WithoutMessageChange : "";
         return outcome with
@@ -69,6 +82,47 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     }
 
     public static PlayOutcome Conclude(ScenarioResult result)
+    {
+        var outcome = ConcludeAttempt(result);
+        if (result.AttemptText is not { } attempts)
+        {
+            return outcome;
+        }
+
+        if (result.Miss is not null)
+        {
+            return outcome with { Sentence = attempts + result.Match.Advice, Summary = attempts };
+        }
+
+        return outcome with
+        {
+            Sentence = $"{outcome.Sentence}; {attempts}",
+            Summary = $"{outcome.Summary} ({result.Scenario.Attempts.Title})",
+        };
+    }
+
+    /// <summary>Asks for a fresh cluster if the run does not count, and waits until that ends this
+    /// one. So nobody takes this attempt for the replay's verdict.</summary>
+    /// <returns>Null if the result is final.</returns>
+    private async Task<PlayOutcome?> TryAgainAsync(
+        ScenarioResult result, CancellationToken cancellationToken)
+    {
+        if (result is not { NextAttempt: { } next, Miss: { } miss } || live.Replays is not { } host)
+        {
+            return null;
+        }
+
+        var sentence = result.Scenario.Attempts.DescribeMiss(miss);
+        OnMiss(sentence);
+
+        // The request is refused only if the user has just asked for a fresh cluster, too.
+        host.Replay(played with { Misses = next.Attempts.Misses });
+        await Task.Delay(Timeout.InfiniteTimeSpan, live.Time, cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return PlayOutcome.Refuse(sentence);
+    }
+
+    private static PlayOutcome ConcludeAttempt(ScenarioResult result)
     {
         var outcome = new PlayOutcome(result.Scenario.Name, result.Judgement, Explain(result));
         return result.Steps.FirstOrDefault(step => step.Verdict == result.Verdict) switch
@@ -100,7 +154,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
                 + JudgementText.NotVerified(result.Unverified);
         }
 
-        if (result.Steps.FirstOrDefault(step => step.Verdict == verdict) is not { } step)
+        var step = result.Steps.FirstOrDefault(one => one.Verdict == verdict);
+        if (step is null || result.Miss is not null)
         {
             return result.AbortReason ?? "";
         }

@@ -33,6 +33,7 @@ internal sealed class ScenarioReports(
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);
         json.WriteStrings("unverified", result.Unverified);
+        WriteAttempts(json, result);
         json.Write(result.Evidence);
         json.WriteStartObject("framework");
         json.WriteString("name", result.Framework.Name);
@@ -57,6 +58,18 @@ internal sealed class ScenarioReports(
         json.Write(result.Framework.Jobs);
         json.Write(result.Findings);
         json.Write(result.Timeline);
+    }
+
+    private static void WriteAttempts(Utf8JsonWriter json, ScenarioResult result)
+    {
+        var earlier = result.Scenario.Attempts.Misses.Select(miss => miss.Difference);
+        string?[] misses = [.. earlier, result.Miss];
+        json.WriteObjects("attempts", misses.Index(), attempt =>
+        {
+            json.WriteNumber("attempt", attempt.Index + 1);
+            json.WriteBoolean("counted", attempt.Item is null);
+            json.WriteString("difference", attempt.Item);
+        });
     }
 
     private JUnitSuite SuiteOf(ScenarioResult result) => new(
@@ -140,6 +153,9 @@ internal sealed class ScenarioReports(
     private static string[] CauseOf(ScenarioResult result) =>
         result.LikelyCause is { } cause ? [$"likely cause: {cause}"] : [];
 
+    private static string[] AttemptsOf(ScenarioResult result) =>
+        result.AttemptText is { } text ? [text] : [];
+
     private static string Why(StepResult step)
     {
         var details = string.Join("; ", step.Details);
@@ -167,7 +183,7 @@ internal sealed class ScenarioReports(
             Description =
                 $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}{expects}",
             Duration = result.Duration,
-            Notes = [.. result.Steps.Select(NoteOf), .. CauseOf(result)],
+            Notes = [.. AttemptsOf(result), .. result.Steps.Select(NoteOf), .. CauseOf(result)],
             Jobs = result.Framework.Jobs,
             Timeline = result.Timeline,
             Evidence = worst?.Evidence ?? result.Evidence,

@@ -13,6 +13,10 @@ internal static class TextReport
         $"  {ScenarioResult.WordOf(step.Verdict),-6} {Watch.Text(step.Duration),8}  ",
         $"{step.Step.Number}. {step.Text}");
 
+    /// <summary>The line between a run that does not count and the next attempt.</summary>
+    public static IEnumerable<string> Miss(ScenarioResult result) =>
+        Wrap("", result.Scenario.Attempts.DescribeMiss(result.Miss ?? ""));
+
     /// <summary>The summary at the end of a scenario.</summary>
     /// <param name="result">The scenario's result.</param>
     /// <param name="again">The command that repeats the scenario; null for none.</param>
@@ -97,8 +101,14 @@ internal static class TextReport
         return lines;
     }
 
+    /// <summary>The last line: the verdict, and which attempt has counted.</summary>
+    public static string Summarize(ScenarioResult result) =>
+        (result.AttemptText ?? result.Miss) is { } attempts
+            ? $"{DescribeVerdict(result)}; {attempts}"
+            : DescribeVerdict(result);
+
     /// <summary>The verdict, with its cause or what was learned of the framework.</summary>
-    public static string Summarize(ScenarioResult result)
+    private static string DescribeVerdict(ScenarioResult result)
     {
         var word = ScenarioResult.WordOf(result.Verdict);
         var text = $"{result.Scenario.Name}: {word} after {Watch.Text(result.Duration)}";

@@ -9,6 +9,10 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
+    // Whether the current step's target may be gone by chance: an earlier action has taken it, or
+    // a job has ended while "together" waited. The run then goes on, and has too little.
+    private bool _mayMiss;
+
     // A counter that gives each step with "every" its own random numbers.
     private ulong _periodicStepCount;
 
@@ -17,13 +21,13 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     public IEnumerable<bool> Do(Step step)
     {
         // The wait for "when", the wait for variables and the action lines are lazy sequences, so
-        // each begins when the previous one has ended. A wait for lost tasks would pull apart two
-        // failures that were close.
-        var condition = step.Expression is null || run.HasLostTasks(step) ? [] : waits.Await(step);
+        // each begins when the previous one has ended.
+        _mayMiss = step.Together is not null || (run.FirstDo is not null && run.Scenario.HasStory);
+        var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
-        var lines = step.Together is { } together
-            ? new JointFailure(run, this, step, together).Play()
-            : RunLines(step, step.Lines);
+        var lines = step.Together is null
+            ? RunLines(step, step.Lines)
+            : new TogetherStep(run, this, step).Play();
         foreach (var turn in condition.Concat(variables).Concat(lines))
         {
             yield return turn;
@@ -35,12 +39,6 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         }
 
         run.NewestDo = sequence;
-        if (ActionLines.Parse(run.Variables.Fill(step.Lines[^1])) is { EndsTasks: true })
-        {
-            var ended = run.Notes.Facts[^1].Tasks;
-            run.AgentsOfEndedTasks = ended.Select(task => task.Agent).ToHashSet();
-        }
-
         if (step.Id is { } id)
         {
             run.Mark(id, sequence);
@@ -150,10 +148,16 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
             if (outcome.Result.Refusal is { } refusal)
             {
-                if (!step.IsOptional)
+                var hasMissed = _mayMiss && step.Verb == Verb.Do && line != Step.Work;
+                if (!step.IsOptional && !hasMissed)
                 {
                     run.Conclude(step, Verdicts.Broken, [$"refused: {refusal}"], before);
                     yield break;
+                }
+
+                if (!step.IsOptional)
+                {
+                    run.Hits.Add(StepHit.Nothing(step));
                 }
 
                 run.Notes.AddFailure($"refused: {refusal}");

@@ -5,16 +5,18 @@ using MesosMock.Simulation.Selectors;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>The agents that steps with <c>together</c> have hit beside those that they select by
-/// id. They ran tasks of those agents in the story, so later actions go to them, too, until they
-/// are back.</summary>
+/// id. If <c>agents partition agent(S0)</c> has also cut off S2, then <c>agents heal agent(S0)</c>
+/// heals S2, too.</summary>
 internal sealed class FurtherAgents
 {
     private readonly Dictionary<Agent, IReadOnlyList<Agent>> _byNamed = [];
 
-    public void Add(HitAgents hit)
+    /// <param name="named">The agents that a step selects by id.</param>
+    /// <param name="hit">All agents that it fails.</param>
+    public void Add(IEnumerable<Agent> named, IEnumerable<Agent> hit)
     {
-        var further = hit.Agents.Except(hit.Named).ToList();
-        foreach (var agent in hit.Named)
+        var further = hit.Except(named).ToList();
+        foreach (var agent in named)
         {
             _byNamed[agent] = further;
         }

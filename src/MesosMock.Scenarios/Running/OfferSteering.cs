@@ -4,8 +4,8 @@ using MesosMock.Simulation.Master;
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>Until a step with a <see cref="Placement"/>, the framework gets offers of only as many
-/// agents as its tasks had in the story. Two tasks then share an agent, whichever offers it takes.
-/// </summary>
+/// agents as its tasks had in the story. If three tasks get two agents, two of them share one,
+/// whichever offers the framework takes.</summary>
 internal sealed class OfferSteering
 {
     // Steering begins so many jobs early, since one OFFERS event may start several.
@@ -50,13 +50,13 @@ internal sealed class OfferSteering
     /// </summary>
     public static Command? FindOpening(Scenario scenario, Simulator simulator)
     {
-        if (FindPlaced(scenario.Steps).FirstOrDefault()?.Placement
-            is not { FromJob: <= Lead } placement)
+        if (FindPlaced(scenario.Steps).FirstOrDefault() is not { Placement.FromJob: <= Lead } step)
         {
             return null;
         }
 
-        return new Command.SteerOffers([.. Choose(placement, simulator, rank: _ => default)]);
+        var chosen = Rank(step.Placement, simulator, rank: _ => default);
+        return new Command.SteerOffers([.. chosen.Take(CountOffered(step, scenario))]);
     }
 
     public void Advance()
@@ -74,7 +74,7 @@ internal sealed class OfferSteering
         else if (_offered is not null || _isDemanded
             || _run.Subject.BegunWork + Lead >= placement.FromJob)
         {
-            Steer(placement);
+            Steer(placement, CountOffered(_step, _run.Scenario));
         }
     }
 
@@ -94,19 +94,6 @@ internal sealed class OfferSteering
     {
         _isReleased = false;
         _isDemanded = true;
-    }
-
-    /// <summary>Offers all agents but some, until <see cref="Release"/>. A later call rescinds the
-    /// offers of those that the framework has kept.</summary>
-    public void Withhold(IEnumerable<Agent> agents)
-    {
-        _isReleased = true;
-        HashSet<int> others =
-            [.. Simulator.AgentTable.All.Except(agents).Select(other => other.Index)];
-        if (!IsChanging && (_offered?.SetEquals(others) is not true || HasOffersToRescind))
-        {
-            Change(others);
-        }
     }
 
     public void OnDone(Step step)
@@ -136,16 +123,23 @@ internal sealed class OfferSteering
             _ => [],
         });
 
-    /// <summary>The indexes of the agents to offer. One that has failed makes way for another.
-    /// </summary>
-    private static IEnumerable<int> Choose(
+    /// <summary>After each attempt without a pair, one agent less is offered. The same offers might
+    /// give the same placement again, and on fewer agents more tasks meet.</summary>
+    private static int CountOffered(Step step, Scenario scenario)
+    {
+        var listed = step.Placement?.Agents.Count ?? 0;
+        var needed = Math.Min(listed, step.Together?.AgentsWithTasks ?? 1);
+        return Math.Max(needed, listed - scenario.Attempts.Misses.Count(miss => miss.LacksPair));
+    }
+
+    /// <summary>The indexes of the agents that can be offered, the preferred ones first.</summary>
+    private static IEnumerable<int> Rank(
         Placement placement, Simulator simulator, Func<Agent, (bool HasTask, bool IsOffered)> rank)
     {
         return simulator.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsOfferable: true })
             .OrderByDescending(rank)
             .ThenByDescending(placement.Names)
-            .Take(placement.Agents.Count)
             .Select(agent => agent.Index);
     }
 
@@ -155,11 +149,10 @@ internal sealed class OfferSteering
         _isDemanded = false;
     }
 
-    private void Steer(Placement placement)
+    private void Steer(Placement placement, int count)
     {
-        var chosen = Choose(placement, Simulator, RankOf).ToHashSet();
-        var isKnown = _offered?.IsSupersetOf(chosen) is true
-            && _offered.Count <= placement.Agents.Count;
+        var chosen = Rank(placement, Simulator, RankOf).Take(count).ToHashSet();
+        var isKnown = _offered?.IsSupersetOf(chosen) is true && _offered.Count <= count;
         if (!isKnown || HasOffersToRescind)
         {
             Change(chosen);

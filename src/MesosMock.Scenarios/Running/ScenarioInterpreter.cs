@@ -118,33 +118,8 @@ internal sealed class ScenarioInterpreter
             }
         }
 
-        _run.End(_run.Shortfall ?? CompareWithStory() ?? FindExtraTry());
+        _run.End();
     }
-
-    /// <summary>A step with <c>together</c> may cost a job one more try. The bug of the story would
-    /// then look like a retry limit, which is only weak.</summary>
-    /// <returns>Why the run is unclear instead; null if it is not.</returns>
-    private string? FindExtraTry()
-    {
-        var scenario = _run.Scenario;
-        if (scenario.LossesMax is not { } triesMax
-            || scenario.AllSteps.All(step => step.Together is null))
-        {
-            return null;
-        }
-
-        var givenUp = scenario.AllSteps.Select(step => _run.Results.Find(step)?.Judgement.Weakness)
-            .FirstOrDefault(one => one is { Kind: ProblemKind.JobGivenUp } && one.Found > triesMax);
-        return givenUp is null
-            ? null
-            : $"{givenUp.Text}, but it has failed more often than in the story";
-    }
-
-    /// <returns>Why a pass would not be about the scenario's story; null if it would.</returns>
-    private string? CompareWithStory() =>
-        ToldFailures.FindDifference(_run.Scenario.Told, _run.Told) is { } difference
-            ? $"the framework has not met the same failures: {difference}"
-            : null;
 
     private IEnumerable<bool> Play(IEnumerable<Step> steps)
     {

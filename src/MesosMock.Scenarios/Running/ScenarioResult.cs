@@ -49,11 +49,33 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>The file with the framework's whole output; null for none.</summary>
     public string? LogFile { get; init; }
 
-    public FailureCounts Failed { get; init; }
+    /// <summary>How the run compares with the story that the scenario repeats.</summary>
+    public StoryMatch Match { get; private init; } = StoryMatch.Same;
+
+    /// <summary>Why the run does not count, and so is unclear; null if it counts.</summary>
+    public string? Miss { get; private init; }
+
+    /// <summary>The scenario to play on a fresh cluster; null if this result is final.</summary>
+    public Scenario? NextAttempt
+    {
+        get
+        {
+            var attempts = Scenario.Attempts;
+            if (Miss is null || attempts.Number == attempts.Max)
+            {
+                return null;
+            }
+
+            MissedAttempt[] misses = [.. attempts.Misses, new(Miss, Match.LacksPair)];
+            return Scenario with { Attempts = attempts with { Misses = misses } };
+        }
+    }
+
+    /// <inheritdoc cref="Attempts.DescribeEnd"/>
+    public string? AttemptText => Scenario.Attempts.DescribeEnd(Miss);
 
     public Judgement Judgement => StepVerdict.WithUnverified(
-        StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null),
-        Scenario.Failed.FindUnverified(Failed));
+        StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null), Match.Unverified);
 
     public Verdict Verdict => Judgement.Verdict;
 
@@ -66,6 +88,33 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     public bool MayNeedWork => Framework.LacksWork
         && Verdict is Verdict.Fail or Verdict.Unclear or Verdict.NotApplicable
         && !Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
+
+    /// <summary>The result after the comparison with its story. A run that does not count is
+    /// unclear, and so are its failed steps.</summary>
+    public ScenarioResult With(StoryMatch match)
+    {
+        // A run that has hit nothing at all is unclear, and is the plainest case of too little.
+        var hasHitNothing = Steps.Any(step => step.Doubt is { Kind: DoubtKind.NotInjected });
+        var isGreen = Verdict is Verdict.Pass or Verdict.Weak || (hasHitNothing && !HasFailure);
+        if (match.LetsCount(isGreen))
+        {
+            return this with { Match = match };
+        }
+
+        return this with
+        {
+            Match = match,
+            Miss = match.Difference,
+            AbortReason = match.Difference + match.Advice,
+            Steps = [.. Steps.Select(step => step.Verdict == Verdict.Fail ? Excuse(step) : step)],
+        };
+
+        StepResult Excuse(StepResult step) => step with
+        {
+            Judgement = Verdicts.Broken,
+            Details = [$"unclear: {match.Difference}", .. step.Details],
+        };
+    }
 
     /// <summary>The exit code of the program after these scenarios.</summary>
     public static int ExitCodeOf(
@@ -245,6 +294,10 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
 
     /// <summary>What each of the step's action lines has hit, in their order.</summary>
     public IReadOnlyList<ActionFacts> Facts { get; init; } = [];
+
+    /// <summary>Of the work that the step has found missing, the piece that has failed most often;
+    /// null for none.</summary>
+    public MissingWork? Missing { get; init; }
 
     /// <summary>What happened or was missing, a sentence each.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];

@@ -34,20 +34,8 @@ internal sealed class ScenarioRun(
 
     public OfferSteering Steering => field ??= new(this);
 
-    /// <summary>Why the run cannot pass, although it may still fail; null if it can.</summary>
-    public string? Shortfall { get; set; }
-
-    /// <summary>The step whose tasks the step before it has failed by chance; null for none.
-    /// </summary>
-    public Step? StepWithLostTasks { get; set; }
-
-    /// <summary>That step, if two tasks of one agent were failed just as it would fail them; else
-    /// null.</summary>
-    public Step? StepWithLostPair { get; set; }
-
-    /// <summary>The short ids of the agents on which the latest action on tasks has ended some.
-    /// </summary>
-    public IReadOnlySet<string> AgentsOfEndedTasks { get; set; } = new HashSet<string>();
+    /// <summary>What the steps with <c>together</c>, and the refused steps, have hit.</summary>
+    public List<StepHit> Hits { get; } = [];
 
     /// <summary>The failures that the framework was told of in this scenario.</summary>
     public IEnumerable<ToldFailure> Told => Cluster.Simulator.Observers.Stories.Told
@@ -178,6 +166,7 @@ internal sealed class ScenarioRun(
         Results.Record(ResultOf(step, judgement, StepBegan) with
         {
             Facts = [.. Notes.Facts],
+            Missing = FindMostFailed(judgement.Problem ?? judgement.Weakness),
             Watched = watch?.Watched ?? TimeSpan.Zero,
             EntryCount = watch?.EntryCount,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
@@ -218,8 +207,6 @@ internal sealed class ScenarioRun(
         Result = Result! with { HasNoFramework = true }; // just ended
     }
 
-    public bool HasLostTasks(Step step) => ReferenceEquals(step, StepWithLostTasks);
-
     public void End(string? abortReason = null)
     {
         _ = Process.ContinueAsync(); // the host awaits it
@@ -232,15 +219,26 @@ internal sealed class ScenarioRun(
         var result = Results.Close(
             Scenario, _firstEntry, skip: step => ResultOf(step, Verdicts.Skipped, Now));
         var findings = Cluster.Simulator.Observers.Linter?.View.Findings ?? [];
-        Result = result with
+        result = result with
         {
             AbortReason = abortReason,
-            Failed = FailureCounts.Of(Told),
             Duration = Now,
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
             Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator, result),
         };
+        Result = abortReason is null
+            ? result.With(StoryComparison.Compare(Scenario, [.. Told], Hits, result.Steps))
+            : result;
+    }
+
+    private MissingWork? FindMostFailed(Problem? problem)
+    {
+        var told = Cluster.Simulator.Observers.Stories.Told;
+        var works = from task in Subject.FindMissing(problem)
+                    let failures = told.CountFailedLaunches(task, StartEntry)
+                    select new MissingWork(TaskTraits.NameOf(task), failures);
+        return works.MaxBy(work => work.Failures);
     }
 
     /// <summary>Whether an optional step achieved nothing: it has a problem, or each of its action

@@ -319,6 +319,22 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         return Truth.True;
     }
 
+    /// <summary>The failed tasks without a replacement that may explain a problem: those that it
+    /// names, or else all. A framework may also exit at its retry limit.</summary>
+    public IReadOnlyList<ClusterTask> FindMissing(Problem? problem)
+    {
+        if (_judge is null || problem is not { Damage: Damage.Lost or Damage.Dead })
+        {
+            return [];
+        }
+
+        var names = problem.Tasks.ToHashSet();
+        var open = _judge.Framework.Succession.Open.ToList();
+        var named =
+            open.FindAll(task => names.Contains(task.Id.Value) || names.Contains(task.Info.Name));
+        return named is [] ? open : named;
+    }
+
     /// <summary>Whether failures were injected after the given journal entry, but none of them had
     /// any effect.</summary>
     public bool IsUntested(long entry) =>

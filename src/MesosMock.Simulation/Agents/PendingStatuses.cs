@@ -7,6 +7,8 @@ internal sealed class PendingStatuses
     private readonly PagedList<PendingStatus, FrameworkWait> _order =
         new(static status => status.View);
 
+    public int Count => _order.Count;
+
     public ViewList<FrameworkWait> Views => _order.Views;
 
     /// <summary>Records that a status update was sent to its framework, for the first time or

@@ -43,5 +43,10 @@ internal static class SchedulerCopies
             IsAboutWeakness = codec.Flag(source?.IsAboutWeakness),
             Repeats = codec.List(source?.Repeats, StoryCopies.CopyId),
             LacksMessageChange = codec.Flag(source?.LacksMessageChange),
+            Misses = codec.List(source?.Misses, CopyMiss),
         };
+
+    private static MissedAttempt CopyMiss(ViewCodec codec, MissedAttempt? source) => new(
+        codec.Text(source?.Difference),
+        codec.Flag(source?.LacksPair));
 }

@@ -41,6 +41,7 @@ internal static class StoryCopies
         Awaits = codec.PartOrNull(source?.Awaits, CopyWait),
         Missed = codec.PartOrNull(source?.Missed, CopyWait),
         HasAllowedExit = codec.Flag(source?.HasAllowedExit),
+        Moment = codec.PartOrNull(source?.Moment, CopyMoment),
     };
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(
@@ -62,6 +63,12 @@ internal static class StoryCopies
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),
     };
+
+    private static StoryMoment CopyMoment(ViewCodec codec, StoryMoment? source) => new(
+        codec.Number(source?.Staging),
+        codec.Number(source?.Starting),
+        codec.Number(source?.Running),
+        codec.Flag(source?.IsAcknowledged));
 
     private static StoryWait CopyWait(ViewCodec codec, StoryWait? source) => new(
         codec.NumberOrNull(source?.Change),
@@ -90,6 +97,7 @@ internal static class StoryCopies
         Replicas = codec.Number(source?.Replicas),
         Running = codec.Number(source?.Running),
         MendedAfter = codec.Number(source?.MendedAfter),
+        IsAcknowledged = codec.Flag(source?.IsAcknowledged),
     };
 
     private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(

@@ -81,6 +81,9 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// </summary>
     public TimeSpan? TimeLeft { get; init; }
 
+    /// <summary>Whether this attempt of a replay does not count, and another one follows.</summary>
+    public bool IsMiss { get; init; }
+
     public bool IsOver => State is not (CheckState.Learning or CheckState.Playing);
 
     /// <summary>Whether the <c>grade</c> check, rather than a user, ran the action with this

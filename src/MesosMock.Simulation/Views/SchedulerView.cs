@@ -132,5 +132,13 @@ internal sealed record PlayedScenario(string Title, string Body)
     /// <inheritdoc cref="ScenarioText.LacksMessageChange"/>
     public bool LacksMessageChange { get; init; }
 
+    /// <summary>The earlier attempts of this replay.</summary>
+    public IReadOnlyList<MissedAttempt> Misses { get; init; } = [];
+
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }
+
+/// <summary>A run of a scenario that did not count, since it differed from its story.</summary>
+/// <param name="Difference">What differed, as a sentence.</param>
+/// <param name="LacksPair">Whether no agent had the two tasks that a placement demands.</param>
+internal sealed record MissedAttempt(string Difference, bool LacksPair);

@@ -16,7 +16,7 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
     private static readonly (string Title, string[] Names)[] Groups =
     [
         ("What to test", ["--profile", "--only", "--skip", "--list", "--show", "--for", "--set",
-            "--jobs"]),
+            "--attempts", "--jobs"]),
         ("The framework", ["--kind", "--replicas", "--timeout", "--framework", "--wait", "--work",
             "--reset", "--probe", "--supervise", "--cwd", "--env"]),
         ("The cluster", ["--like-mesos", "--run-for", "--agents", "--config", "--seed", "--speed",

@@ -49,7 +49,7 @@ internal static class PrintedOptions
         (OptionUse.Address, ["--ip", "--hostname", "--port"]),
         (OptionUse.Unsupported, ["--with-tasks", "--agent-port", "--framework"]),
         (OptionUse.Unrelated, ["--help", "--version", "--list", "--show"]),
-        (OptionUse.Unrelated, ["--wait", "--jobs", "--for", "--exit-with"]),
+        (OptionUse.Unrelated, ["--wait", "--jobs", "--for", "--exit-with", "--attempts"]),
         (OptionUse.Unrelated, ["--fail-on", "--baseline", "--write-baseline"]),
         (OptionUse.Unrelated, ["--json", "--json-file", "--junit", "--html", "--github"]),
         (OptionUse.Unrelated, ["--output", "--port-file", "--record", "--log-level"]),

@@ -24,6 +24,11 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private readonly Option<string?> _seed = TextOptions.Create(
         "--seed", "N", "Seed of all IDs and random draws, in place of the file's.");
 
+    private readonly Option<string?> _attempts = TextOptions.Create(
+        "--attempts",
+        "N",
+        "The most runs of an export that misses its story, in place of the file's; default 5.");
+
     private readonly FailOnOption _failOn = new("scenario");
     private readonly ClusterFlags _cluster = new();
     private readonly FrameworkOptions _frameworkOptions = new();
@@ -40,7 +45,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var run = new Command(
             "run", "Run scenario files against a framework, whose command follows --.")
         {
-            handler._files, handler._set, handler._seed,
+            handler._files, handler._set, handler._seed, handler._attempts,
         };
         run.Add(handler._failOn.Option);
         handler._console.AddTo(run);
@@ -64,7 +69,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private int Check(ParseResult line)
     {
         var problems = new List<string>();
-        var scenarios = Load(line, seed: null, problems, context.Error);
+        var scenarios = Load(line, ScenarioOverrides.None, problems, context.Error);
         Print(context.Error, problems.Select(SafeText.Of));
         Print(context.Output, scenarios.Select(scenario => SafeText.Of($"{scenario.File}: ok")));
         return problems.Count > 0 ? ExitCodes.Usage : ExitCodes.Good;
@@ -73,12 +78,17 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
         var problems = new List<string>();
-        var seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems);
+        var given = ScenarioOverrides.None with
+        {
+            Seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems),
+            Attempts = TextOptions.Read(
+                line, _attempts, TextTypes.Integer(1, Attempts.MaxLimit), problems),
+        };
         var failOn = _failOn.Read(line, problems);
 
         // Loads the scenarios on another thread, so that Ctrl-C works even if a pipe blocks.
         var loading =
-            Task.Run(() => Load(line, seed, problems, context.Error), CancellationToken.None);
+            Task.Run(() => Load(line, given, problems, context.Error), CancellationToken.None);
         var scenarios = await loading.WaitAsync(cancellationToken);
         problems.AddRange(_console.FindProblems(line, scenarios.Count, "name only one"));
         problems.AddRange(_frameworkOptions.FindProblems(line, framework));
@@ -93,7 +103,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         Print(context.Error, scenarios.SelectMany(scenario => WarningsOf(line, scenario)));
         if (_console.IsGiven(line))
         {
-            return await PlayInConsoleAsync(line, scenarios[0], seed, cancellationToken);
+            return await PlayInConsoleAsync(line, scenarios[0], given, cancellationToken);
         }
 
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
@@ -158,17 +168,28 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         }
     }
 
-    private async Task<ScenarioResult> PlayAsync(
+    private Task<ScenarioResult> PlayAsync(
         ParseResult line, Scenario scenario, RunPlan plan, CancellationToken cancellationToken)
     {
-        var prepared = Prepare(line, scenario);
-        await using var runner = await ScenarioRunner.StartAsync(
-            prepared.Server, plan, TimeProvider.System, cancellationToken);
-        return await runner.PlayAsync(prepared, cancellationToken);
+        return AttemptLoop.RunAsync(
+            Prepare(line, scenario),
+            PlayOnceAsync,
+            onMiss: result => Print(context.Output, TextReport.Miss(result)),
+            cancellationToken);
+
+        async Task<ScenarioResult> PlayOnceAsync(Scenario attempt)
+        {
+            await using var runner = await ScenarioRunner.StartAsync(
+                attempt.Server, plan, TimeProvider.System, cancellationToken);
+            return await runner.PlayAsync(attempt, cancellationToken);
+        }
     }
 
     private async Task<int> PlayInConsoleAsync(
-        ParseResult line, Scenario first, long? seed, CancellationToken cancellationToken)
+        ParseResult line,
+        Scenario first,
+        ScenarioOverrides given,
+        CancellationToken cancellationToken)
     {
         Print(context.Error, _console.WarnOfIgnored(line, [.. _reports.Options, _failOn.Option]));
         using var folder = new PrivateFolder();
@@ -182,7 +203,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         LoadedScenario Reload()
         {
             List<string> problems = [];
-            var scenarios = Load(line, seed, problems, TextWriter.Null);
+            var scenarios = Load(line, given, problems, TextWriter.Null);
             problems.AddRange(FindRunProblems(line, scenarios));
             return new(problems.Count == 0 ? Prepare(line, scenarios[0]) : null, problems);
         }
@@ -194,11 +215,12 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         Server = _frameworkOptions.Apply(line, framework, scenario.Server),
         Assumptions =
             scenario.Assumptions with { IsSupervised = _frameworkOptions.IsSupervised(line) },
+        Attempts = framework is null ? Attempts.One : scenario.Attempts,
     };
 
     /// <returns>The files without a mistake.</returns>
     private List<Scenario> Load(
-        ParseResult line, long? seed, List<string> problems, TextWriter warnings)
+        ParseResult line, ScenarioOverrides given, List<string> problems, TextWriter warnings)
     {
         var values = new Dictionary<string, string>();
         foreach (var pair in line.GetValue(_set) ?? [])
@@ -213,8 +235,9 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             }
         }
 
-        var overrides = new ScenarioOverrides(values, seed)
+        var overrides = given with
         {
+            Variables = values,
             ConfigFile = line.GetValue(_cluster.Config),
             ReadInput = context.ReadInput,
             Flags = [.. _cluster.Read(line)],
@@ -298,7 +321,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var file = _saved.Keep(scenario.File, Folder);
         List<string> words = [.. OwnProgram.Printed, Name, "run", file];
         words.AddRange([_seed.Name, $"{scenario.Server.Cluster.Seed}"]);
-        words.AddRange(FrameworkOptions.WordsOf(line, [_failOn.Option]));
+        words.AddRange(FrameworkOptions.WordsOf(line, [_failOn.Option, _attempts]));
         words.AddRange(_cluster.RerunArguments(line, _saved, Folder));
         foreach (var pair in line.GetValue(_set) ?? [])
         {

@@ -43,6 +43,12 @@ internal sealed partial class FrameworkLog(ILogger logger)
 
     public void Write(CheckRun replay)
     {
+        if (replay.IsMiss)
+        {
+            ReplayMissed(replay.Sentence);
+            return;
+        }
+
         var verdict = CheckText.WordOf(replay.State);
         ReplayEnded(verdict, replay.Sentence);
     }
@@ -67,4 +73,7 @@ internal sealed partial class FrameworkLog(ILogger logger)
 
     [LoggerMessage(Level = LogLevel.Information, Message = "replay, {Verdict:l}: {Sentence:l}")]
     private partial void ReplayEnded(string verdict, string sentence);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "replay: {Sentence:l}")]
+    private partial void ReplayMissed(string sentence);
 }

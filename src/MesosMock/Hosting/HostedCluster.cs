@@ -202,7 +202,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         supervisor.OnLines = lines => log?.Write(lines);
         if (replay is not null && supervisor.Process is { } process)
         {
-            var player = new LiveReplay(replay, _live, Watched);
+            var player = new LiveReplay(replay, _live, Watched) { OnMiss = ShowMiss };
             Checks.BeginReplay(
                 replay.Title,
                 token => player.PlayAsync(process, ShowReplay, token),
@@ -258,16 +258,23 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private void ShowFailure(long story) => Checks.ChangeFirst(run =>
         run.IsOver ? run : run with { State = CheckState.Playing, Story = story, Note = null });
 
+    private void ShowMiss(string sentence) =>
+        Checks.ChangeFirst(run => run with { IsMiss = true, Note = sentence });
+
     private void ShowReplay(ScenarioProgress progress)
     {
         var advice = Advise(progress);
-        var start = advice ?? progress.Wait ?? "the failure comes next";
+        var attempts = progress.Scenario.Attempts;
+        var start = advice ?? attempts.DescribeRepetition() ?? progress.Wait;
+        var wait = attempts.Misses is [] || progress.Wait is null
+            ? progress.Wait
+            : $"{progress.Wait} ({attempts.Title})";
         Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });
 
         string? NoteOf(CheckRun run) => run.State switch
         {
-            CheckState.Learning => start,
-            CheckState.Playing => progress.Wait,
+            CheckState.Learning => start ?? "the failure comes next",
+            CheckState.Playing => wait,
             _ => null,
         };
     }

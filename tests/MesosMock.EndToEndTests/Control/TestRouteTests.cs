@@ -180,6 +180,32 @@ public sealed class TestRouteTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Races)]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task A_scenario_that_misses_its_story_is_played_again_on_a_cluster_of_its_own()
+    {
+        using var file = new TemporaryFile(Stated + """
+            cluster.like_mesos = true
+            cluster.mesos.agent_count = 4
+            step = [
+              { wait = "steady", within = "2m" },
+              { do = "tasks force task(web-1) FAILED" },
+              { do = "agents gone agent(S3)" },
+              { expect = "steady", within = "2m" },
+            ]
+            told.web-1 = ["FAILED"]
+            """);
+        await using var mock =
+            await DrivenMock.StartAsync("", ["--scenario", file.Path, .. DrivenMock.Demo]);
+        await mock.Control.ActAsync("agents gone agent(S3)");
+
+        var result = await mock.AskAsync("scenario", []);
+
+        Assert.True($"{result["verdict"]}" == "pass", $"{result}");
+        Assert.Contains("attempt 2 of 5 counted", $"{result["explanation"]}");
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_scenario_file_is_read_only_once_so_it_can_come_from_standard_input()
     {
         await using var mock = await DrivenMock.StartAsync(

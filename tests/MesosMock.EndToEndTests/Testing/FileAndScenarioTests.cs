@@ -127,6 +127,39 @@ public sealed class FileAndScenarioTests : IDisposable
     }
 
     [Fact]
+    public async Task MockScenario_starts_afresh_if_a_run_has_missed_its_story()
+    {
+        List<MockCluster> clusters = [];
+        var file = Write("""
+            cluster.like_mesos = true
+            step = [
+              { wait = "count(task(a,state=RUNNING)) == 1", within = "5m" },
+              { do = "tasks force task(a) FAILED" },
+              { wait = "event(UPDATE, state=FAILED)", within = "5m" },
+              { do = "tasks force task(b) FAILED" },
+            ]
+            told.a = ["FAILED"]
+            """);
+
+        var report = await MockScenario.RunAsync(file, RunAsync, Options);
+
+        Assert.Equal(2, clusters.Distinct().Count());
+        Assert.Contains("attempt 1 of 5 does not count: step 4 found nothing to hit", report);
+        Assert.Contains(": pass after ", report);
+
+        Task RunAsync(MockCluster cluster, CancellationToken token)
+        {
+            clusters.Add(cluster);
+            return new DemoFramework(new()
+            {
+                Master = cluster.Url,
+                Services = clusters.Count == 1 ? ["a"] : ["b", "a"],
+                BatchSlots = 0,
+            }).RunAsync(token);
+        }
+    }
+
+    [Fact]
     public async Task A_failed_scenario_step_fails_the_test_with_its_line_number_and_the_journal()
     {
         var file = Write("step = [\n{ expect = 'count(agent(*)) == 9', within = '0s' }]");

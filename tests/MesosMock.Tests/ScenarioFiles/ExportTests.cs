@@ -18,7 +18,7 @@ public sealed class ExportTests
 
         Export();
 
-        Assert.Contains("tasks force task(web,else_replica=1) FAILED", _text);
+        Assert.Contains("tasks force task(web) FAILED", _text);
     }
 
     [Fact]
@@ -37,14 +37,13 @@ public sealed class ExportTests
 
         Export();
 
-        const string Running =
-            "when = \"count(task(web-1,else_replica=1,state=RUNNING)) > 0\", within = \"2m\"";
+        const string Moment = "count(task(state=RUNNING)) >= 1 "
+            + "and count(task(web-1,state=RUNNING)) > 0 and acknowledged";
         Assert.Equal(
             $$"""
             step = [
               { never = "lint(error)" },
-              { wait = "count(task(state=RUNNING)) >= 1", within = "60s" },
-              { {{Running}}, do = "tasks force task(web-1,else_replica=1) FAILED" },
+              { when = "{{Moment}}", within = "2m", do = "tasks force task(web-1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8
@@ -93,7 +92,10 @@ public sealed class ExportTests
     }
 
     [Theory]
-    [InlineData("web-1.7", "web-1", "web-2.7", "web-2", "task(web-1,else_replica=1)")]
+    [InlineData("web-1.7", "web-1", "web-2.7", "web-2", "task(web-1)")]
+    [InlineData("a.7", "shop-web-1", "b.7", "shop-web-2", "task(shop-web-1)")]
+    [InlineData("a.7", "web-xkqz", "b.7", "web-plmn", "task(web-xkqz,else_replica=1)")]
+    [InlineData("a.7", "web-4711", "b.7", "web-4712", "task(web-4711,else_replica=1)")]
     [InlineData("web-1", "web-1", "web-2", "web-2", "task(web-1,else_replica=1)")]
     [InlineData("web-1.7", "web", "web-2.7", "web", "task(web-1.*,else_replica=1)")]
     [InlineData("db.0a1b2c3d", "db.0a1b2c3d", "web", "web", "task(db.0a1b2c3d,else_replica=1)")]
@@ -129,12 +131,12 @@ public sealed class ExportTests
 
         Assert.Equal(
             [
-                "tasks force task(web-1,else_replica=1) FAILED",
-                "fault add update.duplicate --target task:web-1,else_replica=1",
-                "tasks force task(web-1,else_replica=1) LOST", "master failover --gap 1s",
+                "tasks force task(web-1) FAILED",
+                "fault add update.duplicate --target task:web-1",
+                "tasks force task(web-1) LOST", "master failover --gap 1s",
             ],
             steps.SelectMany(step => step.Lines));
-        Assert.Equal("count(task(web-1,else_replica=1,state=RUNNING)) > 0", steps[2].Expression);
+        Assert.Equal("count(task(web-1,state=RUNNING)) > 0 and acknowledged", steps[1].Expression);
     }
 
     [Fact]
@@ -146,7 +148,7 @@ public sealed class ExportTests
         _world.Act("undo");
         _world.Act("tasks kill task(web-1.2)");
 
-        Assert.StartsWith("tasks kill task(web-1,else_replica=1)", LinesOf(Export()).Last());
+        Assert.StartsWith("tasks kill task(web-1,replica=1)", LinesOf(Export()).Last());
     }
 
     [Fact]

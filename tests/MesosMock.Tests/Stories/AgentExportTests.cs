@@ -62,47 +62,7 @@ public sealed class AgentExportTests
     }
 
     [Fact]
-    public async Task A_step_for_three_agents_hits_a_task_on_each()
-    {
-        const string Text = """
-            step = [
-              { do = "offers withhold agent(S1,S2,S3)" },
-              { wait = "steady" },
-              { do = "offers release agent(S1,S2,S3)" },
-              { do = "agents gone task(web-0)", together = [1, 1, 1] },
-            ]
-            framework.replicas = 3
-            cluster.mesos.agent_count = 4
-            """;
-        var design = new PlacingDesign(Placing.AllAtOnce, Services: 3, Stages: []);
-
-        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
-
-        Assert.Equal(3, result.Steps[3].Facts[^1].Tasks.DistinctBy(task => task.Agent).Count());
-    }
-
-    [Fact]
-    public async Task A_step_whose_task_the_step_before_has_taken_keeps_its_distance()
-    {
-        const string Text = """
-            step = [
-              { wait = "steady" },
-              { do = "agents gone task(web-0)", together = 2, placement.agents = ["S0"] },
-              { when = "count(task(state=RUNNING)) == 3", do = "{second}", together = 1 },
-            ]
-            variables.second = "agents gone task(web-1,web-2,state=RUNNING)"
-            cluster.mesos.agent_count = 4
-            """;
-        var design = new PlacingDesign(Placing.AllAtOnce, Services: 3, Stages: []);
-
-        var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
-
-        Assert.NotEmpty(result.Steps[2].Facts[^1].Tasks);
-        Assert.InRange(result.Steps[2].Duration.TotalSeconds, 0, 1);
-    }
-
-    [Fact]
-    public async Task The_failure_of_an_empty_agent_may_find_that_an_earlier_step_has_taken_it()
+    public async Task A_run_does_not_count_if_an_earlier_step_has_taken_the_agent_of_a_later_one()
     {
         var design = new PlacingDesign(Placing.OneAtATime, Services: 1, Stages: []);
         var run = new HandRun(design.ToTraits(PlacingFlaw.None, 1), agents: 3);
@@ -114,7 +74,8 @@ public sealed class AgentExportTests
             seed => HandRun.PlayAsync(run.Export(), design.ToTraits(PlacingFlaw.None, seed))));
 
         Assert.All(results, result => Assert.Equal(Verdict.Pass, result.Verdict));
-        Assert.Contains(results, result => result.Steps.Any(step => step.IsLeftOut));
+        var misses = results.SelectMany(result => result.Scenario.Attempts.Misses);
+        Assert.Contains(misses, miss => miss.Difference == "step 4 found nothing to hit");
     }
 
     [Fact]

@@ -88,7 +88,7 @@ public sealed class AnyNamingTests
     }
 
     [Theory]
-    [InlineData(null, "task(work-0,else_replica=1)")]
+    [InlineData(null, "task(work-0)")]
     [InlineData("web", "task(work-0.*,else_replica=1)")]
     public async Task A_name_that_lasts_is_shown_and_found_in_another_order(
         string? name, string selector)
@@ -115,7 +115,7 @@ public sealed class AnyNamingTests
         var text = run.ExportFailed();
         var result = await HandRun.PlayAsync(text, traits with { StartsBackwards = true });
 
-        Assert.Contains("agents kill task(work-0,else_replica=1) --detect 1s", text);
+        Assert.Contains("agents kill task(work-0) --detect 1s", text);
         Assert.Equal(Verdict.Fail, result.Verdict);
     }
 
@@ -164,7 +164,7 @@ public sealed class AnyNamingTests
         var story = run.Act("tasks force task:* FAILED --mode one", 20);
 
         Assert.Matches(
-            """do = "tasks force task\(work-\d,else_replica=\d\) FAILED" """,
+            """do = "tasks force task\(work-\d\) FAILED" """,
             run.Export(story.Sequence));
     }
 
@@ -176,7 +176,7 @@ public sealed class AnyNamingTests
 
         var text = run.Export();
 
-        Assert.Contains("agent.restart --target task:work-0,else_replica=1 --mode all\"", text);
+        Assert.Contains("agent.restart --target task:work-0 --mode all\"", text);
     }
 
     [Fact]

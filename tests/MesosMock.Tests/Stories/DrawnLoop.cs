@@ -124,20 +124,22 @@ internal sealed class DrawnLoop
 
     /// <summary>Plays a file as <c>scenario run</c> does.</summary>
     public Task<ScenarioResult> PlayExportAsync(string text, bool isMended) =>
-        HandRun.PlayAsync(text, NextRun(isMended));
+        HandRun.PlayAsync(text, () => NextRun(isMended));
 
     /// <summary>Plays a file as the console does: on a fresh cluster with its own configuration.
     /// </summary>
     public Task<ScenarioResult> ReplayAsync(string text, bool isMended) =>
-        ReplayAsync(text, NextRun(isMended));
+        ReplayAsync(text, () => NextRun(isMended));
 
-    public Task<ScenarioResult> ReplayAsync(string text, FrameworkTraits traits)
+    public Task<ScenarioResult> ReplayAsync(string text, Func<FrameworkTraits> nextRun)
     {
         var played = new PlayedScenario("story", text);
         var options = Configure();
         var live = new ReplayCluster(played).Adapt(LiveOptions.Of(options));
-        var runner = new SimulatedRunner(new() { Cluster = options.With(live) }, traits);
-        return runner.PlayAsync(LiveReplay.Prepare(played, isSupervised: false), default);
+        var server = new MasterServerOptions { Cluster = options.With(live) };
+        return AttemptLoop.RunAsync(
+            LiveReplay.Prepare(played, isSupervised: false),
+            attempt => new SimulatedRunner(server, nextRun()).PlayAsync(attempt, default));
     }
 
     public override string ToString() =>

@@ -80,11 +80,12 @@ public sealed class ExportedBugTests
             var run = new HandRun(bug);
             if (TryAll(run) is { } trial)
             {
-                await AssertTellsApartAsync(await FitToMendedAsync(run.Export()), bug);
+                var all = await FitToMendedAsync(run.Export());
+                var ofAll = await DescribeAllActionsAsync(all, bug);
                 var text = await FitToMendedAsync(run.ExportFailed());
                 var note = await FailsAloneAsync(text, bug) ? "" : ", not alone";
                 note += text == run.ExportFailed() ? "" : ", mended code is told other failures";
-                found.Add($"{bug}: {trial}{note}\n");
+                found.Add($"{bug}: {trial}{note}{ofAll}\n");
             }
         }
 
@@ -139,6 +140,18 @@ public sealed class ExportedBugTests
         (await HandRun.PlayAsync(text, Bug.None)).Verdict == Verdict.Unclear
             ? WithoutTold(text)
             : text;
+
+    /// <summary>A long export may fail the missing work more often than its story did.</summary>
+    /// <returns>A note if that makes it unclear with the bug; empty if it fails.</returns>
+    private static async Task<string> DescribeAllActionsAsync(string text, Bug bug)
+    {
+        var flawed = await HandRun.PlayAsync(text, bug);
+        var hasTooMuch = flawed.Match.Likeness == Likeness.TooMuch;
+
+        Assert.True(hasTooMuch || FailsByItsCommand(text, flawed), $"{bug}:\n{text}");
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
+        return hasTooMuch ? ", all actions are unclear" : "";
+    }
 
     /// <summary>Whether the scenario exported from a single story fails. Some bugs show only after
     /// earlier actions, and the file then warns of that.</summary>

@@ -42,14 +42,14 @@ public sealed class FailureSourceTests
     // The keys are the names of the ratios, or of other sources.
     private static readonly Dictionary<string, (string File, string Line)> Sources = new()
     {
-        ["task_failed"] = (OfTasks("failed"), "tasks force task(work-1,else_replica=2) FAILED"),
+        ["task_failed"] = (OfTasks("failed"), "tasks force task(work-1) FAILED"),
         ["task_lost"] = (OfTasks("lost"), ") LOST"),
         ["task_gone"] = (OfTasks("gone"), ") GONE"),
         ["task_gone_by_operator"] = (OfTasks("gone_by_operator"), ") GONE_BY_OPERATOR"),
         ["task_unreachable"] = (OfTasks("unreachable"), ") UNREACHABLE"),
         ["task_dropped"] = ("[emulation.task_state]\nratio_task_dropped = 0.5", ") DROPPED"),
         ["task_error"] = ("[emulation.task_state]\nratio_task_error = 0.5", ") ERROR"),
-        ["agent_killed"] = (Quick + "ratio_agent_killed = 0.3", "agents kill task(work-1,"),
+        ["agent_killed"] = (Quick + "ratio_agent_killed = 0.3", "agents kill task(work-1"),
         ["agent_partitioned"] = (Quick + "ratio_agent_partitioned = 0.3", "agents partition task("),
         ["agent_new_id"] = (Quick + "ratio_agent_new_id = 0.3", "agents new-id task("),
         ["agent_gone"] = (Quick + "ratio_agent_gone = 0.3", "agents gone task("),
@@ -251,7 +251,7 @@ public sealed class FailureSourceTests
         var name = EnumNames<OperatorCallType>.Name(type);
         Assert.StartsWith($"operator API: {name} of S", story.Title);
         Assert.Equal(StoryOutcome.Failed, story.Outcome);
-        Assert.Contains($"{action} task(work-1,else_replica=2)", text);
+        Assert.Matches($@"{action} task\(work-1(,replica=1)?\)", text);
         await AssertTwoSidesAsync(text);
     }
 

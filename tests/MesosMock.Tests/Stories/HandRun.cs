@@ -132,12 +132,18 @@ internal sealed class HandRun
     public static Task<ScenarioResult> PlayAsync(string text, Bug bug) =>
         PlayAsync(text, new FrameworkTraits(bug));
 
-    public static async Task<ScenarioResult> PlayAsync(string text, FrameworkTraits traits)
+    public static Task<ScenarioResult> PlayAsync(string text, FrameworkTraits traits) =>
+        PlayAsync(text, () => traits);
+
+    /// <param name="text">The file.</param>
+    /// <param name="nextRun">Gives the framework of each attempt.</param>
+    public static Task<ScenarioResult> PlayAsync(string text, Func<FrameworkTraits> nextRun)
     {
         var loaded = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None);
         Assert.Empty(loaded.Problems.Concat(loaded.Warnings));
-        var scenario = loaded.Scenario!; // no problem, so there
-        return await new SimulatedRunner(scenario.Server, traits).PlayAsync(scenario, default);
+        return AttemptLoop.RunAsync(
+            loaded.Scenario!, // no problem, so there
+            attempt => new SimulatedRunner(attempt.Server, nextRun()).PlayAsync(attempt, default));
     }
 
     private static MasterServerOptions OptionsOf(int agents)

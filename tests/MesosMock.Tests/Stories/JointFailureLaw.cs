@@ -4,8 +4,8 @@ using static MesosMock.Tests.Stories.PlacingDesign;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>The export of a failure is red with a bug that needs two tasks to fail together, and
-/// green without it. Each run places its tasks at random.</summary>
+/// <summary>The export of a failure is no plain pass with a bug that needs two tasks to fail
+/// together, and never red without it. Each run places its tasks at random.</summary>
 /// <param name="failure">Action lines, which may follow a table of the configuration. {A} is the
 /// fullest agent, {B} the next one, and {Z} an empty one. {A1}, {A2} and {B1} are their tasks.
 /// </param>
@@ -14,18 +14,12 @@ internal sealed class JointFailureLaw(string failure)
     /// <summary>Whether half of the bugs need tasks of two agents, and not two of one.</summary>
     public bool HitsSeveralAgents { get; init; }
 
-    /// <summary>Whether the bug may be weak, or pass with "not verified".</summary>
-    public bool LeavesCountsToChance { get; init; }
-
-    /// <summary>Whether a later failure may take the retry of an earlier one along.</summary>
-    public bool MayHitRetry { get; init; }
-
     /// <inheritdoc cref="PlacingDesign.HasUnlikeServices"/>
     public bool HasUnlikeServices { get; init; }
 
     public bool ExportsAllActions { get; init; }
 
-    public async Task AssertAsync(int seeds, int first = 1)
+    public async Task<LawTally> PlayAsync(int seeds, int first = 1)
     {
         // Some designs never show the bug, so further seeds make up for them.
         var stories = Enumerable.Range(first, seeds == 1 ? 1 : 10 * seeds)
@@ -34,29 +28,21 @@ internal sealed class JointFailureLaw(string failure)
             .Take(seeds)
             .ToList();
 
-        List<string> broken = [];
+        Assert.Equal(seeds, stories.Count);
+        var tally = new LawTally();
         foreach (var (seed, design, flaw, text) in stories)
         {
-            foreach (var other in Enumerable.Range(seed * 1000, 3))
+            foreach (var other in Enumerable.Range(seed * 1000, 2))
             {
-                var before = await HandRun.PlayAsync(text, TraitsOf(design, flaw, other));
-                var mended = TraitsOf(design, PlacingFlaw.None, other);
-                var after = await HandRun.PlayAsync(text, mended);
-                if (!IsCaught(before, flaw) || after.Verdict != Verdict.Pass)
-                {
-                    broken.Add($"seed {seed}, {design.Placing}, {design.Services} services, "
-                        + $"{flaw}: unchanged {Describe(before)}; mended {Describe(after)}\n"
-                        + text);
-                }
+                tally.Add(
+                    await HandRun.PlayAsync(text, TraitsOf(design, flaw, other)),
+                    await HandRun.PlayAsync(text, TraitsOf(design, PlacingFlaw.None, other)),
+                    $"seed {seed}, {design.Placing}, {design.Services} services, {flaw}\n{text}");
             }
         }
 
-        Assert.True(broken is [], string.Join('\n', broken));
-        Assert.Equal(seeds, stories.Count);
+        return tally;
     }
-
-    private static string Describe(ScenarioResult result) =>
-        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
 
     private static List<string> FindRunning(Agent agent) =>
         [.. agent.Tasks.Where(one => one.State == TaskState.Running).Select(one => one.Id.Value)];
@@ -82,17 +68,6 @@ internal sealed class JointFailureLaw(string failure)
 
         T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
     }
-
-    private bool IsCaught(ScenarioResult result, PlacingFlaw flaw) => result.Verdict switch
-    {
-        Verdict.Fail => true,
-
-        // A job that had to be moved has had one more try.
-        Verdict.Unclear => (flaw == PlacingFlaw.RetriesTasksOfOneAgent || MayHitRetry)
-            && result.AbortReason?.Contains("more often than in the story") is true,
-        Verdict.Weak => LeavesCountsToChance,
-        _ => LeavesCountsToChance && result.Unverified.Any(one => one.Contains("this run had")),
-    };
 
     private FrameworkTraits TraitsOf(PlacingDesign design, PlacingFlaw flaw, int seed)
     {

@@ -32,9 +32,9 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
             Verdict?[] verdicts =
             [
                 run.Stories[^1].Verdict,
-                (await loop.ReplayAsync(text, loop.NextSlowRun(isMended: false))).Verdict,
+                (await loop.ReplayAsync(text, () => loop.NextSlowRun(isMended: false))).Verdict,
                 (await HandRun.PlayAsync(text, loop.NextSlowRun(isMended: false))).Verdict,
-                (await loop.ReplayAsync(text, loop.NextSlowRun(isMended: true))).Verdict,
+                (await loop.ReplayAsync(text, () => loop.NextSlowRun(isMended: true))).Verdict,
                 (await HandRun.PlayAsync(text, loop.NextSlowRun(isMended: true))).Verdict,
             ];
             var found = string.Join(' ', verdicts);
@@ -49,9 +49,17 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 
     private async Task AssertLawsAsync(int first, int count)
     {
+        var tally = await PlayAsync(first, count);
+
+        output.WriteLine($"{tally}");
+        tally.AssertLaw(rightMin: 0.95);
+        Assert.InRange(tally.Count, count / 2, 4 * count);
+    }
+
+    internal static async Task<LawTally> PlayAsync(int first, int count)
+    {
         List<string> broken = [];
-        List<Verdict> unchanged = [];
-        List<Verdict> mended = [];
+        var tally = new LawTally();
         foreach (var seed in Enumerable.Range(first, count))
         {
             var loop = new DrawnLoop(seed);
@@ -78,33 +86,15 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
                 [loop.ReplayAsync, loop.PlayExportAsync];
             foreach (var play in ways)
             {
-                var before = await play(text, false);
-                var after = await play(text, true);
-                unchanged.Add(before.Verdict);
-                mended.Add(after.Verdict);
-                var isBroken = before.Verdict is Verdict.Pass or Verdict.Weak || after.HasFailure;
-                if (isBroken || before.Verdict != Verdict.Fail || after.Verdict != Verdict.Pass)
-                {
-                    var report = $"{loop}\n  {play.Method.Name}: unchanged {Describe(before)}; "
-                        + $"mended {Describe(after)}";
-                    output.WriteLine(report);
-                    broken.AddRange(isBroken ? [report] : []);
-                }
+                var about = $"{loop}, {play.Method.Name}\n{text}";
+                tally.Add(await play(text, false), await play(text, true), about);
             }
         }
 
-        var red = unchanged.Count(verdict => verdict == Verdict.Fail);
-        var green = mended.Count(verdict => verdict is Verdict.Pass or Verdict.Weak);
-        output.WriteLine($"{unchanged.Count} plays: unchanged {red} red, mended {green} green");
         Assert.True(broken is [], string.Join('\n', broken));
-        Assert.InRange(unchanged.Count, count / 4, 2 * count);
-        Assert.True(20 * red >= 19 * unchanged.Count, $"{red} of {unchanged.Count} are red");
-        Assert.InRange(green, mended.Count * 9 / 10, mended.Count);
+        return tally;
     }
 
     private static string EndsOf(HandRun run) =>
         string.Join(" | ", run.Stories.Select(story => story.End));
-
-    private static string Describe(ScenarioResult result) =>
-        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
 }

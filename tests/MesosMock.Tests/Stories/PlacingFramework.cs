@@ -44,12 +44,18 @@ internal sealed record PlacingDesign(Placing Placing, int Services, int[] Stages
     /// <summary>Whether each service has a name of its own, and not a number.</summary>
     public bool HasUnlikeServices { get; init; }
 
+    /// <summary>The failure of a piece of work at which the framework gives it up.</summary>
+    public int TriesMax { get; init; } = int.MaxValue;
+
+    /// <summary>The seconds that the framework takes to acknowledge an update.</summary>
+    public double AcknowledgesAfter { get; init; }
+
     public IEnumerable<string> ServiceNames => HasUnlikeServices
         ? UnlikeNames.Take(Services)
         : Enumerable.Range(0, Services).Select(number => $"web-{number}");
 
     /// <summary>A cluster with room to spread all tasks.</summary>
-    public static MasterServerOptions OptionsOf(string runTime, string tables = "")
+    public static MasterServerOptions OptionsOf(string runTime, string tables = "", int agents = 7)
     {
         var file = $$"""
             seed = 1
@@ -57,7 +63,7 @@ internal sealed record PlacingDesign(Placing Placing, int Services, int[] Stages
             framework = { timeout = "60s", retries_jobs = true }
             [cluster]
             like_mesos = true
-            mesos.agent_count = 7
+            mesos.agent_count = {{agents}}
             [[cluster.task_rule]]
             match = "task(job-*)"
             run_for = "{{runTime}}"
@@ -68,11 +74,16 @@ internal sealed record PlacingDesign(Placing Placing, int Services, int[] Stages
         return loaded.Scenario!.Server;
     }
 
-    public FrameworkTraits ToTraits(PlacingFlaw flaw, int seed) => new()
+    /// <summary>Each start of the framework draws on, so a further attempt places anew.</summary>
+    public FrameworkTraits ToTraits(PlacingFlaw flaw, int seed)
     {
-        Create = (master, traits, store) =>
-            new PlacingFramework(master, traits, store, (this, flaw), new Random(seed)),
-    };
+        var random = new Random(seed);
+        return new()
+        {
+            Create = (master, traits, store) =>
+                new PlacingFramework(master, traits, store, (this, flaw), random),
+        };
+    }
 }
 
 /// <summary>A framework of services and jobs that places them differently in each run. It refuses
@@ -99,6 +110,8 @@ internal sealed class PlacingFramework(
     private readonly List<TaskInfo> _live = [];
     private readonly List<WireOffer> _offers = [];
     private readonly HashSet<(AgentId Agent, bool IsJob)> _losses = [];
+    private readonly List<string> _failed = [];
+    private readonly Queue<(TaskStatusInfo Status, double Due)> _unacknowledged = [];
     private int _stage;
     private int _jobsOfStage;
     private int _launches;
@@ -110,6 +123,7 @@ internal sealed class PlacingFramework(
 
     protected override void OnTick()
     {
+        Acknowledge();
         AddJobs();
         UseOffers();
         if (_waiting is not [] && Now >= _reviveAt)
@@ -217,12 +231,21 @@ internal sealed class PlacingFramework(
             Send(CallType.Kill, call => call with { Kill = new() { TaskId = status.TaskId } });
         }
 
-        if (status is { Uuid: { } uuid, AgentId: { } agent })
+        _unacknowledged.Enqueue((status, Now + kind.Design.AcknowledgesAfter));
+        Acknowledge();
+    }
+
+    private void Acknowledge()
+    {
+        while (_unacknowledged.TryPeek(out var next) && next.Due <= Now)
         {
-            Send(CallType.Acknowledge, call => call with
+            if (_unacknowledged.Dequeue().Status is { Uuid: { } uuid, AgentId: { } agent } status)
             {
-                Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
-            });
+                Send(CallType.Acknowledge, call => call with
+                {
+                    Acknowledge = new() { AgentId = agent, TaskId = status.TaskId, Uuid = uuid },
+                });
+            }
         }
     }
 
@@ -234,7 +257,8 @@ internal sealed class PlacingFramework(
         var isDropped = kind.Flaw == PlacingFlaw.RetriesTasksOfOneAgent
             ? isLost && _losses.Any(loss => loss.Agent != task.AgentId)
             : isSecond && (countsKinds || kind.Flaw == PlacingFlaw.RetriesOneTaskOfAnAgent);
-        if (!isDropped)
+        _failed.Add(task.Name);
+        if (!isDropped && _failed.Count(task.Name.Equals) < kind.Design.TriesMax)
         {
             _waiting.Add(task.Name);
         }

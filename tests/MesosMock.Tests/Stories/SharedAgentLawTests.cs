@@ -10,13 +10,13 @@ namespace MesosMock.Tests.Stories;
 public sealed class SharedAgentLawTests
 {
     [Fact]
-    public Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
-        AssertLawAsync(first: 1, count: 6);
+    public async Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
+        (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public Task An_export_is_red_only_with_the_bug_for_many_frameworks() =>
-        AssertLawAsync(first: 7, count: 90);
+    public async Task An_export_is_red_only_with_the_bug_for_many_frameworks() =>
+        (await PlayAsync(first: 7, count: 90)).AssertLaw(rightMin: 0.95);
 
     [Fact]
     public async Task An_export_cannot_pass_if_the_framework_lets_no_tasks_share_an_agent()
@@ -88,13 +88,12 @@ public sealed class SharedAgentLawTests
     }
 
     [Fact]
-    public async Task A_step_for_two_agents_moves_a_task_if_one_has_all_and_says_so()
+    public async Task A_step_for_two_agents_moves_no_task_and_cannot_pass_if_one_has_all()
     {
         const string Text = """
             step = [
               { wait = "steady" },
               { do = "agents gone task(web-0)", together = [2, 1], placement.agents = ["S0"] },
-              { expect = "event(FAILURE) == 2" },
               { expect = "steady", within = "60s" },
             ]
             cluster.mesos.agent_count = 3
@@ -103,8 +102,8 @@ public sealed class SharedAgentLawTests
 
         var result = await HandRun.PlayAsync(Text, design.ToTraits(PlacingFlaw.None, 1));
 
-        Assert.Equal(Verdict.Pass, result.Verdict);
-        Assert.Contains("TASK_LOST to move web-1", Assert.Single(result.Steps[1].Details));
+        Assert.Equal("no two agents ran tasks at step 2", result.Miss);
+        Assert.Single(result.Steps[1].Facts);
     }
 
     [Fact]
@@ -160,9 +159,9 @@ public sealed class SharedAgentLawTests
         Assert.Contains("\"count(task(state=FINISHED)) >= 6\"", run.Export(story.Sequence));
     }
 
-    private static async Task AssertLawAsync(int first, int count)
+    internal static async Task<LawTally> PlayAsync(int first, int count)
     {
-        List<string> broken = [];
+        var tally = new LawTally();
         var played = 0;
         foreach (var seed in Enumerable.Range(first, count))
         {
@@ -191,20 +190,17 @@ public sealed class SharedAgentLawTests
             played++;
             foreach (var other in Enumerable.Range(seed * 1000, 2))
             {
-                var before = await HandRun.PlayAsync(text, design.ToTraits(flaw, other));
-                var after = await HandRun.PlayAsync(text, design.ToTraits(PlacingFlaw.None, other));
-                if ((before.Verdict, after.Verdict) != (Verdict.Fail, Verdict.Pass))
-                {
-                    broken.Add($"seed {seed}, {placing}, {design.Services} services, {flaw}: "
-                        + $"unchanged {Describe(before)}; mended {Describe(after)}\n{text}");
-                }
+                tally.Add(
+                    await HandRun.PlayAsync(text, design.ToTraits(flaw, other)),
+                    await HandRun.PlayAsync(text, design.ToTraits(PlacingFlaw.None, other)),
+                    $"seed {seed}, {placing}, {design.Services} services, {flaw}\n{text}");
             }
 
             T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
         }
 
-        Assert.True(broken is [], string.Join('\n', broken));
         Assert.InRange(played, count * 2 / 3, count);
+        return tally;
     }
 
     private static string Describe(ScenarioResult result) =>

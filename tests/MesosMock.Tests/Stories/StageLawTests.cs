@@ -19,13 +19,13 @@ public sealed class StageLawTests
     ];
 
     [Fact]
-    public Task An_export_strikes_in_the_stage_of_its_story_for_a_few_jobs() =>
-        AssertLawsAsync(first: 1, count: 6);
+    public async Task An_export_strikes_in_the_stage_of_its_story_for_a_few_jobs() =>
+        (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public Task An_export_strikes_in_the_stage_of_its_story_for_many_jobs() =>
-        AssertLawsAsync(first: 7, count: 100);
+    public async Task An_export_strikes_in_the_stage_of_its_story_for_many_jobs() =>
+        (await PlayAsync(first: 7, count: 100)).AssertLaw(rightMin: 0.95);
 
     [Fact]
     public async Task An_export_waits_for_its_job_although_another_one_takes_its_place()
@@ -106,9 +106,9 @@ public sealed class StageLawTests
         Assert.Equal(expected, result.Verdict);
     }
 
-    private static async Task AssertLawsAsync(int first, int count)
+    internal static async Task<LawTally> PlayAsync(int first, int count)
     {
-        List<string> broken = [];
+        var tally = new LawTally();
         var played = 0;
         foreach (var seed in Enumerable.Range(first, count))
         {
@@ -142,23 +142,17 @@ public sealed class StageLawTests
             played++;
             var text = run.ExportFailed();
             var mended = design with { Habit = JobHabit.None };
-            var before = await HandRun.PlayAsync(text, TraitsOf(design, placement));
-            var after = await HandRun.PlayAsync(text, TraitsOf(mended, placement));
-            if ((before.Verdict, after.Verdict) != (Verdict.Fail, Verdict.Pass))
-            {
-                broken.Add($"seed {seed}, {naming}, {design.Habit}, {failure}: "
-                    + $"unchanged {Describe(before)}; mended {Describe(after)}\n{text}");
-            }
+            tally.Add(
+                await HandRun.PlayAsync(text, TraitsOf(design, placement)),
+                await HandRun.PlayAsync(text, TraitsOf(mended, placement)),
+                $"seed {seed}, {naming}, {design.Habit}, {failure}\n{text}");
 
             T Draw<T>(params T[] choices) => choices[random.Next(choices.Length)];
         }
 
-        Assert.True(broken is [], string.Join('\n', broken));
         Assert.InRange(played, count * 2 / 3, count);
+        return tally;
     }
-
-    private static string Describe(ScenarioResult result) =>
-        $"{result.Verdict} ({LiveReplay.Conclude(result).Sentence})";
 
     private static FrameworkTraits TraitsOf(JobDesign design, Random? placement) =>
         design.ToTraits() with { Placement = placement };

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
@@ -39,6 +40,47 @@ public sealed class StoryComparisonTests
         Assert.Equal(Verdict.Unclear, result.Verdict);
         Assert.EndsWith(difference, result.AbortReason);
         Assert.EndsWith(difference, LiveReplay.Conclude(result).Sentence);
+    }
+
+    [Theory]
+    [InlineData("LOST", "UNREACHABLE", true)]
+    [InlineData("LOST", "DROPPED", true)]
+    [InlineData("LOST", "GONE", true)]
+    [InlineData("LOST", "GONE_BY_OPERATOR", true)]
+    [InlineData("LOST", "UNKNOWN", true)]
+    [InlineData("LOST RUNNING", "UNREACHABLE RUNNING", true)]
+    [InlineData("LOST", "UNREACHABLE GONE_BY_OPERATOR", true)]
+    [InlineData("LOST", "FAILED", false)]
+    [InlineData("DROPPED", "UNREACHABLE", false)]
+    public void TASK_LOST_is_the_same_failure_as_a_state_that_replaces_it(
+        string unaware, string aware, bool isSame)
+    {
+        var expected = isSame ? Likeness.Same : Likeness.TooLittle;
+
+        Assert.Equal((expected, expected), (Compare(unaware, aware), Compare(aware, unaware)));
+
+        static Likeness Compare(string inStory, string inRun)
+        {
+            var states = string.Join("', '", inStory.Split(' '));
+            var story = ScenarioReader.Read(
+                "a.toml", $"{Steps}web = ['{states}']", ScenarioOverrides.None).Scenario!;
+            var told = inRun.Replace("_", "").Split(' ')
+                .Select(state => Enum.Parse<TaskState>(state, ignoreCase: true))
+                .Select(state => new ToldFailure("shop", 1, "web.1", state, IsService: true));
+            return StoryComparison.Compare(story, [.. told], hits: [], steps: []).Likeness;
+        }
+    }
+
+    [Fact]
+    public async Task An_export_passes_after_the_framework_has_gained_PARTITION_AWARE()
+    {
+        var run = new HandRun(new FrameworkTraits { IsPartitionAware = false });
+        run.Act("agents partition agent:{agent} --detect 1s --return-after 20s", 90);
+
+        var result = await HandRun.PlayAsync(run.Export(), Bug.None);
+
+        Assert.Contains("\"LOST\"", run.Export());
+        Assert.Equal((Verdict.Pass, 1), (result.Verdict, result.Scenario.Attempts.Number));
     }
 
     [Fact]

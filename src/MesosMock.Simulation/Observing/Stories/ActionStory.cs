@@ -147,6 +147,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Whether the framework's process has exited, and a correct one may do so.</summary>
     public bool HasAllowedExit { get; init; }
 
+    /// <summary>Null without a framework, for a story without an action, and from an older mock.
+    /// </summary>
+    public StoryMoment? Moment { get; init; }
+
     public StoryId Id => new(Sequence, Time);
 
     /// <summary>The real time that the framework still has to end its problem; null without a

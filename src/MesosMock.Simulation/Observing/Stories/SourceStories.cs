@@ -49,7 +49,8 @@ internal sealed class SourceStories(Simulator simulator)
             [.. hit.Agents.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))];
         var line = ActionFormatter.Of(action!); // not refused, so parsed
         var result = new ActionResult(entry, line, type, touched, UndoKind.None, UndoAction: null);
-        var story = new StoryStart(action!, result, simulator).Begin(rules: []); // as above
+        var start = new StoryStart(action!, result, simulator); // as above
+        var story = start.Begin(rules: [], moment: null);
         story.Cause.HasReachedTask = hit.Tasks.Count > 0;
         var targets = hit.Agents is [] ? "" : $" of {AgentAction.Names(hit.Agents)}";
         var head = story.Head with

@@ -28,6 +28,9 @@ internal sealed record StoryHit(long Sequence, Instant Time, string? Line, Actio
 
     /// <summary>How long the framework took to launch the replacements that have come.</summary>
     public TimeSpan MendedAfter { get; init; }
+
+    /// <inheritdoc cref="StoryMoment.IsAcknowledged"/>
+    public bool IsAcknowledged { get; init; }
 }
 
 /// <summary>Keeps the newest failures of one story, and those that its framework has not mended.
@@ -75,7 +78,10 @@ internal sealed class StoryHits(Simulator simulator)
     {
         var framework = failure.Tasks is [var task, ..] ? task.Framework : null;
         var running = framework?.TaskCounts.Tracked(Protocol.V1.TaskState.Running) ?? 0;
-        var hit = new Hit(failure, simulator.Journal.Last + 1, simulator.Now, running);
+        var hit = new Hit(failure, simulator.Journal.Last + 1, simulator.Now, running)
+        {
+            IsAcknowledged = simulator.PendingStatuses.Count == 0,
+        };
         if (First == 0)
         {
             First = hit.Sequence;
@@ -175,6 +181,7 @@ internal sealed class StoryHits(Simulator simulator)
                 Replicas = _replicas,
                 Running = Math.Min(hit.Running, _replicas),
                 MendedAfter = own.Max(task => task.ReplacedAt) - hit.Time ?? TimeSpan.Zero,
+                IsAcknowledged = hit.IsAcknowledged,
             };
         });
     }
@@ -182,5 +189,7 @@ internal sealed class StoryHits(Simulator simulator)
     private sealed record Hit(FailureHit Failure, long Sequence, Instant Time, int Running)
     {
         public long Firings { get; } = Failure.Fault?.Fired + 1 ?? 0;
+
+        public bool IsAcknowledged { get; init; }
     }
 }

@@ -21,6 +21,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
     private int _lastOldRule;
+    private StoryMoment? _moment;
 
     // What the operator's call that runs now is about to hit; null for other commands.
     private FailureHit? _operatorHit;
@@ -110,6 +111,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         TakeBaselines(isForAction: true);
         _entriesOfRunningAction = [];
         _firedByAction = null;
+        _moment = judges.Tested is { } tested ? StoryMoment.Of(tested, simulator) : null;
         _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
@@ -437,7 +439,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private void Begin(ParsedAction action, ActionResult result)
     {
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
-        var story = new StoryStart(action, result, simulator).Begin(rules);
+        var story = new StoryStart(action, result, simulator).Begin(rules, _moment);
         if (_firedByAction is { } hit)
         {
             story.Hits.Add(hit);

@@ -19,7 +19,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
 
     /// <param name="rules">The fault rules that the action has added.</param>
-    public StoryDraft Begin(IReadOnlyList<FaultRule> rules)
+    /// <param name="moment">Where the framework stood before the action; null without one.</param>
+    public StoryDraft Begin(IReadOnlyList<FaultRule> rules, StoryMoment? moment)
     {
         var ratios = FindRatios();
         var agents = FindAgents();
@@ -30,6 +31,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             StorySteps.Clip(result.Effect))
         {
             Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
+            Moment = moment,
             IsHeal = action.Action is HealAllAction,
             NeedsMessageChange = Role == ActionRole.HeldMessage,
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),

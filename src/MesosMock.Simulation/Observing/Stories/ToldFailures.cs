@@ -25,33 +25,6 @@ internal sealed class ToldFailures(Simulator simulator)
     // A resent update is no further failure, but a task that has the id of an older one may be.
     private readonly LinkedDictionary<(ToldFailure, Instant LaunchedAt), Item> _items = new();
 
-    /// <summary>Compares the failures of a story with those of a test. The names of tasks may
-    /// differ in each run, so any piece of work may stand for one of the story.</summary>
-    /// <param name="expected">The states of each piece of work in the story.</param>
-    /// <param name="told">The failures of the test; it may have more.</param>
-    /// <returns>What the test lacks; null for nothing.</returns>
-    public static string? FindDifference(
-        IReadOnlyDictionary<string, TaskState[]> expected, IEnumerable<ToldFailure> told)
-    {
-        var works = told.GroupBy(failure => failure.Replica, failure => failure.State)
-            .Select(states => states.ToArray())
-            .OrderBy(states => states.Length)
-            .ToList();
-        foreach (var (name, states) in expected.OrderByDescending(work => work.Value.Length))
-        {
-            var nearest = works.OrderBy(other => other.Except(states).Count())
-                .MaxBy(other => CountShared(states, other)) ?? [];
-            works.Remove(nearest);
-            if (CountShared(states, nearest) < states.Length)
-            {
-                return $"in the story it was told {Describe(states)} for {name}, "
-                    + $"and now {Describe(nearest)}";
-            }
-        }
-
-        return null;
-    }
-
     /// <summary>The failures that a story has caused, the oldest first.</summary>
     public IEnumerable<ToldFailure> Of(long story) =>
         _items.Where(item => item.Story == story).Select(item => item.Failure);
@@ -59,6 +32,15 @@ internal sealed class ToldFailures(Simulator simulator)
     /// <summary>The failures after a journal entry, whatever has caused them.</summary>
     public IEnumerable<ToldFailure> After(long entry) =>
         _items.Where(item => item.Entry > entry).Select(item => item.Failure);
+
+    /// <summary>How many launches of a task's work have failed after a journal entry. One launch
+    /// may be told in several states, such as TASK_UNREACHABLE and then TASK_GONE.</summary>
+    public int CountFailedLaunches(ClusterTask task, long entry) => _items
+        .Where(item => item.Entry > entry && item.Failure.State.IsFailure())
+        .Where(item => item.Failure.Replica == task.Replica)
+        .Where(item => item.Failure.Framework == task.Framework.Info.Name)
+        .DistinctBy(item => (item.Failure.Task, item.LaunchedAt))
+        .Count();
 
     /// <param name="entry">A new entry of the journal.</param>
     /// <param name="cause">The story of the entry's cause; null for none.</param>
@@ -101,14 +83,6 @@ internal sealed class ToldFailures(Simulator simulator)
         && state.IsFailure()
             ? FindTask(entry.Framework, new(id), state)
             : null;
-
-    private static int CountShared(TaskState[] states, TaskState[] others) =>
-        states.CountBy(state => state).Sum(one => Math.Min(one.Value, others.Count(one.Key)));
-
-    private static string Describe(TaskState[] states) => states is []
-        ? "nothing"
-        : string.Join(", ", states.CountBy(state => state)
-            .Select(one => $"{one.Value} {EnumNames<TaskState>.ShortName(one.Key)}"));
 
     private ClusterTask? FindTask(string? name, TaskId id, TaskState state)
     {

@@ -27,6 +27,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     [
         "count", "event", "call", "refusal", "lint", "fault", WorkCondition.Copies,
         WorkCondition.Missing, SteadyCondition.Word, ProcessCondition.Word,
+        AcknowledgedCondition.Word,
     ];
 
     private static readonly IReadOnlyList<string> Reasons = EnumNames<TaskStatusReason>.Spellings;
@@ -140,6 +141,13 @@ internal sealed class WaitParser(string text, bool isOfScenario)
         {
             Steady ??= new SteadyCondition();
             return Steady;
+        }
+
+        if (name == AcknowledgedCondition.Word)
+        {
+            return isOfScenario
+                ? new AcknowledgedCondition()
+                : Fail($"{name} needs a scenario; see mesosmock help scenarios");
         }
 
         if (ReadArguments() is not { } arguments)

@@ -76,6 +76,12 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             return PlayOutcome.Refuse("the mock has no scenario; name the file when you start it");
         }
 
+        if (live.Supervisor?.Process is null || (scenario.NeedsWork && plan.Flags.Work is null))
+        {
+            // Only the test could start the framework again, or give it its work.
+            scenario = scenario with { Attempts = Attempts.One };
+        }
+
         if (plan.Flags.Work is null && !StartsFramework)
         {
             // Skips the scenario's opening steps except "never": the user's test has already given
@@ -99,10 +105,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
                 return new(title, Verdicts.OfAbsentFramework, FailureText.OfExit(code));
             }
 
-            var advice = StartsFramework ? RunPlan.WorkAdviceForFile : "let the test give it first";
-            await using var runner = new ScenarioRunner(
-                live.Server, live.Supervisor, new RunPlan { WorkAdvice = advice }, live.Time);
-            return await PlayAsync(runner, scenario, title, token);
+            var assumptions = scenario.Assumptions with { IsSupervised = live.IsSupervised };
+            return await PlayAsync(scenario with { Assumptions = assumptions }, title, token);
         }
     }
 
@@ -234,20 +238,40 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         return await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
     }
 
+    /// <summary>Plays the first attempt on the test's cluster, and each further one on a cluster of
+    /// its own.</summary>
     private async Task<PlayOutcome> PlayAsync(
-        ScenarioRunner runner, Scenario scenario, string title, CancellationToken cancellationToken)
+        Scenario scenario, string title, CancellationToken cancellationToken)
     {
-        var assumptions = scenario.Assumptions with { IsSupervised = live.IsSupervised };
-        var result =
-            await runner.PlayAsync(scenario with { Assumptions = assumptions }, cancellationToken);
+        var advice = StartsFramework ? RunPlan.WorkAdviceForFile : "let the test give it first";
+        await using var first = new ScenarioRunner(
+            live.Server, live.Supervisor, new RunPlan { WorkAdvice = advice }, live.Time);
+        OtherCluster? otherCluster = null;
+        var result = await AttemptLoop.RunAsync(scenario, PlayOnceAsync, null, cancellationToken);
         var outcome = LiveReplay.Conclude(result);
         var failed = result.Steps.Where(step => step.Verdict > Verdict.Pass);
         return outcome with
         {
             Title = title,
-            Sentence = ShortId.Words(outcome.Sentence) + runner.FindWorkAdvice(result),
+            Sentence = ShortId.Words(outcome.Sentence) + first.FindWorkAdvice(result),
             Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
-            CoversExit = result.Framework.ExitCode is { } code && ExpectsExit(scenario, code),
+            CoversExit = otherCluster is not null
+                || (result.Framework.ExitCode is { } code && ExpectsExit(scenario, code)),
+            OtherCluster = otherCluster,
         };
+
+        async Task<ScenarioResult> PlayOnceAsync(Scenario attempt)
+        {
+            if (attempt.Attempts.Number == 1)
+            {
+                return await first.PlayAsync(attempt, cancellationToken);
+            }
+
+            await using var runner = await StartOtherClusterAsync(live.Options, cancellationToken);
+            var played = await runner.PlayAsync(attempt, cancellationToken);
+            var server = runner.OwnMock!.Server; // the runner has started it
+            otherCluster = new(await server.TakeViewAsync(), server.Journal);
+            return played;
+        }
     }
 }

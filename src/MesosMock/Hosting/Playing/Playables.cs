@@ -45,9 +45,14 @@ internal sealed class PlayableScenario(Scenario first, Func<LoadedScenario> load
 
     public async Task<PlayOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
     {
-        await using var runner = await player.StartAsync(_scenario.Server, cancellationToken);
-        Played = await runner.PlayAsync(_scenario, cancellationToken);
+        Played = await AttemptLoop.RunAsync(_scenario, PlayOnceAsync, null, cancellationToken);
         return LiveReplay.Conclude(Played);
+
+        async Task<ScenarioResult> PlayOnceAsync(Scenario attempt)
+        {
+            await using var runner = await player.StartAsync(attempt.Server, cancellationToken);
+            return await runner.PlayAsync(attempt, cancellationToken);
+        }
     }
 }
 

@@ -203,7 +203,8 @@ internal sealed class TestPlayer(
     private void Show(ScenarioProgress progress, HostedCluster cluster)
     {
         _shown = progress.Scenario;
-        var note = cluster.Advise(progress) ?? Note;
+        var repetition = progress.Scenario.Attempts.DescribeRepetition();
+        var note = cluster.Advise(progress) ?? Note ?? repetition;
         cluster.Checks.ChangeFirst(run => run with
         {
             Framework = progress.Framework ?? run.Framework,

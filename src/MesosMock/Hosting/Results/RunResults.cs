@@ -193,7 +193,8 @@ internal sealed class RunResults
             .Where(story => !cluster.Checks.Any(run => run.Owns(story.Sequence)))
             .Where(story => !story.IsHeal && (story.HasFailure || Clusters == 1))
             .Select(one => KeyValuePair.Create((false, one.Sequence), ResultOf(one, cluster)));
-        var checks = cluster.Checks.Where(run => run.State != CheckState.NotApplicable)
+        var checks = cluster.Checks
+            .Where(run => run.State != CheckState.NotApplicable && !run.IsMiss)
             .Select(run => KeyValuePair.Create((true, run.Number), ResultOf(run, cluster)));
         return stories.Concat(checks).OrderBy(one => one.Value.Exported);
     }

@@ -1,0 +1,233 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>
+/// Compares what a scenario file says of its story with the failures of one run, as a pure
+/// function. The mock does not control the framework, so a run may miss the story's situation.
+/// Names may differ in each run, so any piece of work may stand for one of the story.
+/// </summary>
+internal static class StoryComparison
+{
+    /// <param name="story">The file.</param>
+    /// <param name="told">The failures that the framework was told of.</param>
+    /// <param name="hits">What the steps with <c>together</c>, and the refused steps, have hit.
+    /// </param>
+    /// <param name="steps">The results of all steps.</param>
+    public static StoryMatch Compare(
+        Scenario story,
+        IReadOnlyList<ToldFailure> told,
+        IReadOnlyList<StepHit> hits,
+        IReadOnlyList<StepResult> steps)
+    {
+        if (FindExcess(story, steps) is { } excess)
+        {
+            return new(Likeness.TooMuch, excess);
+        }
+
+        var counts = FailureCounts.Of(told);
+        var lack = hits.Select(hit => FindLack(hit, counts)).FirstOrDefault(one => one is not null)
+            ?? FindLackOfAgents(story, hits, counts)
+            ?? FindLackOfStates(story, told);
+        if (lack is not null)
+        {
+            return lack;
+        }
+
+        var clauses = hits.SelectMany(FindUnverified).Concat(story.Failed.FindUnverified(counts));
+        return StoryMatch.Same with { Unverified = [.. clauses.Distinct()] };
+    }
+
+    /// <summary>A framework with a limit of three tries rightly gives up a task at its third
+    /// failure. That says nothing about a story in which no task failed more than twice.</summary>
+    private static string? FindExcess(Scenario story, IReadOnlyList<StepResult> steps)
+    {
+        var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
+        if (story.Told.Count == 0 || worst is not (Verdict.Fail or Verdict.Weak))
+        {
+            return null;
+        }
+
+        // A step that has failed for another reason makes the run final.
+        var inStory = Math.Max(story.Told.Values.Max(CountLosses), story.Failed.OfOneWork);
+        var deciding = steps.Where(step => step.Verdict == worst);
+        var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
+        return work is not null && work.Failures > inStory
+            ? $"{work.Name} is missing, but it has failed more often than in the story: "
+                + $"{work.Failures} times, not {inStory}"
+            : null;
+    }
+
+    private static StoryMatch? FindLack(StepHit hit, FailureCounts counts)
+    {
+        var step = hit.Step;
+        // A step for a single task may complete a pair whose first task has failed earlier.
+        var hasPair = step.Together is { IsAnyShared: true } ? hit.HasPair : counts.OnOneAgent > 1;
+        if (step.Placement is { } placement && !hasPair)
+        {
+            var lack = TooLittle($"no agent ran {placement.PairText} at step {step.Number}");
+            return lack with { LacksPair = true };
+        }
+
+        if (hit.Tasks == 0)
+        {
+            return TooLittle($"step {step.Number} found nothing to hit");
+        }
+
+        if (hit.LacksSecondTask)
+        {
+            return TooLittle($"no two tasks ran at step {step.Number}, so none failed together");
+        }
+
+        return hit.LacksSecondAgent
+            ? TooLittle($"no two agents ran tasks at step {step.Number}")
+            : null;
+    }
+
+    /// <summary>Two steps with <c>together</c> may each get their task, but on the same agent.
+    /// </summary>
+    private static StoryMatch? FindLackOfAgents(
+        Scenario story, IReadOnlyList<StepHit> hits, FailureCounts counts) =>
+        hits.Count > 1 && story.Failed.Agents > 1 && counts.Agents < 2
+            ? TooLittle("in the story tasks failed on two agents, and now on one")
+            : null;
+
+    private static StoryMatch? FindLackOfStates(Scenario story, IReadOnlyList<ToldFailure> told)
+    {
+        var works = told.GroupBy(failure => failure.Replica, failure => failure.State)
+            .Select(states => states.ToArray())
+            .OrderBy(states => states.Length)
+            .ToList();
+        foreach (var (name, states) in story.Told.OrderByDescending(work => work.Value.Length))
+        {
+            var nearest = works.OrderBy(other => other.Except(states).Count())
+                .MinBy(other => CountLacking(states, other)) ?? [];
+            works.Remove(nearest);
+            if (CountLacking(states, nearest) > 0)
+            {
+                return TooLittle("the framework has not met the same failures: in the story it was "
+                    + $"told {Describe(states)} for {name}, and now {Describe(nearest)}");
+            }
+        }
+
+        return null;
+    }
+
+    private static IEnumerable<string> FindUnverified(StepHit hit)
+    {
+        var wanted = hit.Step.Together!; // without it, the run has too little
+        if (hit.Tasks < wanted.Tasks)
+        {
+            yield return $"that it survives {wanted.Tasks} lost tasks (only {hit.Tasks} ran)";
+        }
+        else if (hit.AgentsWithTasks < wanted.AgentsWithTasks)
+        {
+            yield return $"that it survives lost tasks on {wanted.AgentsWithTasks} agents "
+                + $"(only {hit.AgentsWithTasks} had any)";
+        }
+        else if (wanted.IsAnyShared && !hit.HasPair)
+        {
+            yield return "that it survives an agent with several tasks (none had two)";
+        }
+    }
+
+    /// <summary>How many states of the story a piece of work was not told. The framework may have
+    /// gained or lost PARTITION_AWARE since, so TASK_LOST stands for each state that replaces it.
+    /// </summary>
+    private static int CountLacking(TaskState[] inStory, TaskState[] inRun)
+    {
+        if (inStory.Contains(TaskState.Lost) || inRun.Contains(TaskState.Lost))
+        {
+            inStory = WithoutPartitionAwareness(inStory);
+            inRun = WithoutPartitionAwareness(inRun);
+        }
+
+        return inStory.CountBy(state => state)
+            .Sum(one => Math.Max(0, one.Value - inRun.Count(one.Key)));
+    }
+
+    /// <summary>The states that a framework without PARTITION_AWARE is told instead. An unreachable
+    /// task that is then marked gone is lost only once.</summary>
+    private static TaskState[] WithoutPartitionAwareness(TaskState[] states)
+    {
+        var single = states.Where((state, place) => state != TaskState.GoneByOperator
+            || place == 0
+            || states[place - 1] != TaskState.Unreachable);
+        return [.. single.Select(state => ReplacesLost(state) ? TaskState.Lost : state)];
+
+        static bool ReplacesLost(TaskState state) => state is TaskState.Unreachable
+            or TaskState.Dropped or TaskState.Gone or TaskState.GoneByOperator or TaskState.Unknown;
+    }
+
+    private static int CountLosses(TaskState[] states) =>
+        WithoutPartitionAwareness(states).Count(state => state.IsFailure());
+
+    private static string Describe(TaskState[] states) => states is []
+        ? "nothing"
+        : string.Join(", ", states.CountBy(state => state)
+            .Select(one => $"{one.Value} {EnumNames<TaskState>.ShortName(one.Key)}"));
+
+    private static StoryMatch TooLittle(string difference) => new(Likeness.TooLittle, difference);
+}
+
+internal enum Likeness
+{
+    Same,
+
+    /// <summary>The run lacks a failure of the story.</summary>
+    TooLittle,
+
+    /// <summary>The run misses work that it has failed more often than the story did.</summary>
+    TooMuch,
+}
+
+/// <summary>How a run compares with its story.</summary>
+/// <param name="Likeness">The answer.</param>
+/// <param name="Difference">What differed, as a sentence; empty if nothing did.</param>
+internal sealed record StoryMatch(Likeness Likeness, string Difference)
+{
+    public static StoryMatch Same { get; } = new(Likeness.Same, Difference: "");
+
+    /// <inheritdoc cref="MissedAttempt.LacksPair"/>
+    public bool LacksPair { get; init; }
+
+    /// <summary>What the user can do after the last attempt, to follow the difference; may be
+    /// empty.</summary>
+    public string Advice => LacksPair
+        ? $"; if the framework avoids that now, delete {StepReader.PlacementKey} there"
+        : "";
+
+    /// <summary>The smaller differences, which a pass names, as clauses.</summary>
+    public IReadOnlyList<string> Unverified { get; init; } = [];
+
+    /// <summary>Whether a run's verdict is about the story. A framework that fails with fewer
+    /// failures than in the story has failed all the same.</summary>
+    /// <param name="isGreen">Whether the run has found no failure in all its steps.</param>
+    public bool LetsCount(bool isGreen) =>
+        Likeness == Likeness.Same || (Likeness == Likeness.TooLittle && !isGreen);
+}
+
+/// <summary>What one step has failed at once.</summary>
+/// <param name="Step">The step.</param>
+/// <param name="Tasks">The number of the framework's tasks.</param>
+/// <param name="AgentsWithTasks">The number of their agents.</param>
+/// <param name="HasPair">Whether one agent had two of them, as the step needs them.</param>
+internal sealed record StepHit(Step Step, int Tasks, int AgentsWithTasks, bool HasPair)
+{
+    public bool LacksSecondTask => Step.Together is { Tasks: > 1 } && Tasks < 2;
+
+    public bool LacksSecondAgent =>
+        Step.Together is { AgentsWithTasks: > 1 } && AgentsWithTasks < 2;
+
+    public bool LacksPair =>
+        Step is { Placement: not null, Together.IsAnyShared: true } && !HasPair;
+
+    public static StepHit Nothing(Step step) =>
+        new(step, Tasks: 0, AgentsWithTasks: 0, HasPair: false);
+}
+
+/// <summary>A piece of work whose last task has failed, and has no replacement.</summary>
+/// <param name="Name">That task's name.</param>
+/// <param name="Failures">How many of the work's launches have failed in this run.</param>
+internal sealed record MissingWork(string Name, int Failures);

@@ -1,0 +1,256 @@
+using MesosMock.Protocol.V1;
+using MesosMock.Simulation;
+using MesosMock.Simulation.Master;
+using MesosMock.Simulation.Selectors;
+
+namespace MesosMock.Scenarios.Running;
+
+/// <summary>
+/// What a step with <c>together</c> would hit now: what its line selects, and as few further agents
+/// or tasks as its numbers need. With <c>together = 2</c>, <c>agents kill task(web-1)</c> also
+/// kills the agent of web-2 if each agent has only one task.
+/// </summary>
+internal sealed class TogetherTargets
+{
+    private readonly ParsedAction _action;
+    private readonly Step _step;
+    private readonly Together _wanted;
+    private readonly Simulator _simulator;
+    private readonly IReadOnlyList<Selector> _selectors;
+    private readonly ILookup<Agent, ClusterTask> _live;
+    private readonly List<Target> _further = [];
+    private readonly HashSet<Agent> _agents = [];
+    private readonly HashSet<ClusterTask> _tasks = [];
+
+    public TogetherTargets(ParsedAction action, Step step, ScenarioRun run)
+    {
+        _action = action;
+        _step = step;
+        _wanted = step.Together!; // only such a step has these targets
+        _simulator = run.Cluster.Simulator;
+        _selectors = AgentFailureLines.SelectorsOf(action);
+        _live = TaskForecast.Living(_simulator.AgentTable.All)
+            .Where(task => task.Framework.Info.Name == run.Subject.Name)
+            .ToLookup(task => task.Agent);
+        AddFurther(action.EndsTasks ? TakeSelectedTasks(run.Subject.Name) : TakeSelectedAgents());
+    }
+
+    public StepHit Hit => new(_step, _tasks.Count, AgentsWithTasks, HasPair);
+
+    public bool NamesJob => _selectors.Any(one => one.Find(TargetField.ElseJob) is not null);
+
+    public bool IsOfJobs => NamesJob || _step.Placement is { Jobs: > 0 }
+        || !_tasks.All(_simulator.Observers.FinishedWork.IsService);
+
+    /// <summary>The agents that fail; none if only tasks do.</summary>
+    public IReadOnlyCollection<Agent> Agents => _action.EndsTasks ? [] : _agents;
+
+    /// <summary>The agents that the line selects as such, and not by their tasks.</summary>
+    public IEnumerable<Agent> NamedAgents => _selectors.Where(one => one.Kind == TargetKind.Agent)
+        .SelectMany(_simulator.ActionTargets.Agents);
+
+    /// <summary>The action for all targets; null if the step's own line will do.</summary>
+    public string? Line
+    {
+        get
+        {
+            if (_action.EndsTasks)
+            {
+                Selector[] all = [.. _selectors, .. FurtherTasks.Select(Select)];
+                return _further is [] ? null : ActionFormatter.Of(_action with { Selectors = all });
+            }
+
+            var isAsSelected = _agents.Count == 1 && _agents.SetEquals(SelectedAgents);
+            return _agents.Count == 0 || isAsSelected
+                ? null
+                : ActionFormatter.Of(_action.WithAgents(_agents.Select(SelectorMatcher.ShortIdOf)));
+        }
+    }
+
+    /// <summary>What the step hits beyond its story, for its result; null for nothing.</summary>
+    public string? Note
+    {
+        get
+        {
+            if (_action.EndsTasks && _further is not [])
+            {
+                var names = Counts.Names([.. FurtherTasks], TaskTraits.NameOf, "task");
+                return $"the tasks ran elsewhere, so it also hit {names}";
+            }
+
+            return Agents.Count > _wanted.Agents
+                ? $"the tasks were spread, so it hit {Agents.Count} agents, and added {Spares}"
+                : null;
+        }
+    }
+
+    /// <summary>How many new agents give the framework the room that it had in the story. Jobs can
+    /// take turns on any agent that is left, and a new agent's offer might hide their bug.
+    /// </summary>
+    public int Spares => NamesJob && LeavesAgent ? 0 : Math.Max(0, Agents.Count - _wanted.Agents);
+
+    private bool LeavesAgent =>
+        _simulator.AgentTable.All.Except(_agents).Any(agent => agent.IsOfferable);
+
+    private int AgentsWithTasks => _tasks.DistinctBy(task => task.Agent).Count();
+
+    private bool HasPair => _tasks.GroupBy(task => task.Agent).Any(IsPair);
+
+    private IEnumerable<Agent> SelectedAgents =>
+        _selectors.SelectMany(_simulator.ActionTargets.Agents).Distinct();
+
+    private IEnumerable<ClusterTask> FurtherTasks => _further.Select(target => target.Tasks[0]);
+
+    private static Selector Select(ClusterTask task) => new(
+        TargetKind.Task,
+        names: [],
+        [
+            FieldCondition.Of(TargetField.Id, task.Id.Value),
+            FieldCondition.Of(TargetField.Framework, task.Framework.Id.Value),
+        ]);
+
+    private static bool HasVolume(Agent agent) => agent.Tasks.Any(TaskTraits.HasVolume);
+
+    /// <returns>The other agents that could fail, the fullest first.</returns>
+    private List<Target> TakeSelectedAgents()
+    {
+        var selected = SelectedAgents.ToList();
+        selected.Where(CanFail).Select(TargetOf).ToList().ForEach(Take);
+
+        // No new agent makes up for a lost volume, so only a failure of volumes takes more of them.
+        var mayHitVolumes = _agents.Any(HasVolume);
+
+        // To mark a killed agent as gone is to hit an agent that is down. So are its further ones.
+        var hitsAgentsThatAreDown = !_agents.All(AgentFault.CanFail);
+        var others = _simulator.AgentTable.All.Except(selected)
+            .Where(agent => hitsAgentsThatAreDown ? CanFail(agent) : AgentFault.CanFail(agent))
+            .Where(agent => mayHitVolumes || !HasVolume(agent))
+            .OrderBy(AgentFault.CanFail)
+            .ThenByDescending(agent => _live[agent].Count());
+        return selected is [] ? [] : [.. others.Select(TargetOf)];
+
+        Target TargetOf(Agent agent) => new(agent, [.. _live[agent]]);
+    }
+
+    /// <returns>The other tasks that could fail. A retry comes late, since its work may have a
+    /// retry limit.</returns>
+    private List<Target> TakeSelectedTasks(string? framework)
+    {
+        var action = (TaskAction)_action.Action;
+        var context = new ActionContext(_simulator, _action, sequence: 0, cache: []);
+        var selected = _selectors.SelectMany(_simulator.ActionTargets.Tasks)
+            .Where(task => task.Framework.Info.Name == framework && CanEnd(task))
+            .ToList();
+        selected.ConvertAll(TargetOf).ForEach(Take);
+
+        // A selector would read an id with * or ? as a pattern.
+        var hasExecutor = _tasks.Any(TaskTraits.HasCustomExecutor);
+        var others = FindSimilar()
+            .Where(task => !_tasks.Contains(task) && AgentFault.CanFail(task.Agent))
+            .Where(task => !task.HasForcedEnd && Glob.IsPlain(task.Id.Value) && CanEnd(task))
+            .OrderByDescending(task => TaskTraits.HasCustomExecutor(task) == hasExecutor)
+            .ThenBy(task => task.Replaces is not null)
+            .ThenByDescending(task => task.State == TaskState.Running);
+        return selected is [] ? [] : [.. others.Select(TargetOf)];
+
+        bool CanEnd(ClusterTask task) => action.Refuse(task, context) is null;
+
+        Target TargetOf(ClusterTask task) =>
+            new(task.Agent, [.. action.FindTakenAlong([task]).Prepend(task).Distinct()]);
+    }
+
+    /// <summary>The tasks that may stand for the selected ones: web-3 for web-1, and any job for a
+    /// job. A framework may treat db differently, so its failure would test something else.
+    /// </summary>
+    private IEnumerable<ClusterTask> FindSimilar()
+    {
+        var work = _simulator.Observers.FinishedWork;
+        var patterns = _tasks.Select(task => NamePattern.Of(task.Info.Name)).ToHashSet();
+        var takesJobs = IsOfJobs;
+
+        // The line may name only the job of a job and a service. And real jobs look like services
+        // until the first of them ends.
+        var takesServices = _step.Placement is { Jobs: < 2 }
+            ? !_tasks.Any(work.IsService)
+            : _step.Placement is { Jobs: null } && NamesJob;
+        return _live.SelectMany(tasks => tasks).Where(task =>
+            patterns.Contains(NamePattern.Of(task.Info.Name))
+            || (work.IsService(task) ? takesServices : takesJobs));
+    }
+
+    private bool CanFail(Agent agent)
+    {
+        if (_action.Action is TargetedAction<Agent> action)
+        {
+            var context = new ActionContext(_simulator, _action, sequence: 0, cache: []);
+            return action.Refuse(agent, context) is null;
+        }
+
+        var definition = FaultCatalogue.Find(AddFault.FindOptions(_action)?.Fault ?? "");
+        return definition?.Create?.Invoke() is IActiveFault fault
+            ? fault.CanAct(FaultSubject.Of(agent))
+            : AgentFault.CanFail(agent);
+    }
+
+    /// <summary>Adds targets until there are two tasks on one agent, tasks on enough agents, enough
+    /// tasks, and enough agents.</summary>
+    private void AddFurther(List<Target> others)
+    {
+        var withTasks = others.FindAll(target => target.Tasks is not []);
+        if (_wanted.IsAnyShared && !HasPair)
+        {
+            var choices = withTasks.GroupBy(target => target.Agent).Select(CompletePair);
+            choices.OfType<List<Target>>().MinBy(choice => choice.Count)?.ForEach(Add);
+        }
+
+        var agentsLacking = _wanted.AgentsWithTasks - AgentsWithTasks;
+        var onNewAgents = withTasks.ExceptBy(_agents, target => target.Agent);
+        onNewAgents.Take(agentsLacking).ToList().ForEach(Add);
+        foreach (var target in withTasks.TakeWhile(_ => _tasks.Count < _wanted.Tasks))
+        {
+            Add(target);
+        }
+
+        var empty = others.Where(target => target.Agent.Tasks.Count == 0);
+        empty.Take(_wanted.Agents - _agents.Count).ToList().ForEach(Add);
+    }
+
+    /// <returns>The one or two targets of an agent that give it a pair; null if none do.</returns>
+    private List<Target>? CompletePair(IGrouping<Agent, Target> others)
+    {
+        var own = _live[others.Key].Where(_tasks.Contains).ToList();
+        if (others.FirstOrDefault(other => IsPair(own.Union(other.Tasks))) is { } single)
+        {
+            return [single];
+        }
+
+        var oneOfEachSort = others.DistinctBy(other => NamePattern.Of(other.Tasks[0].Info.Name));
+        var pairs = from first in oneOfEachSort
+                    from second in others
+                    where IsPair(first.Tasks.Union(second.Tasks))
+                    select new List<Target> { first, second };
+        return pairs.FirstOrDefault();
+    }
+
+    private bool IsPair(IEnumerable<ClusterTask> ofOneAgent) =>
+        _step.Placement?.HasPair([.. ofOneAgent], _simulator) ?? ofOneAgent.Count() > 1;
+
+    private void Add(Target target)
+    {
+        if (!_agents.Contains(target.Agent) || !_tasks.IsSupersetOf(target.Tasks))
+        {
+            _further.Add(target);
+            Take(target);
+        }
+    }
+
+    private void Take(Target target)
+    {
+        _agents.Add(target.Agent);
+        _tasks.UnionWith(target.Tasks);
+    }
+
+    /// <summary>An agent with the framework's tasks, or one task with those that end with it, as in
+    /// a task group.</summary>
+    private sealed record Target(Agent Agent, IReadOnlyList<ClusterTask> Tasks);
+}
