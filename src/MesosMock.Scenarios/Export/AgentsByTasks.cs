@@ -227,7 +227,7 @@ internal sealed class AgentsByTasks
         var jobs = tasks.FindAll(task => action.HitsByAgent && (isExit || IsNamed(task, story)));
         var all = (services.Contains(main) ? services : jobs).Prepend(main).Distinct().ToList();
 
-        // Only a step with "together" makes up for the agents that it hits.
+        // A step without "together" adds no new agents, so it must leave one agent alive.
         var countMax = action.HitsByAgent ? TasksMax : Math.Min(_agentCount - 1, TasksMax);
         return all.Count <= countMax ? all : [main];
     }

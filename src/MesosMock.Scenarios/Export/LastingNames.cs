@@ -165,8 +165,9 @@ internal sealed class LastingNames
         return new([.. agents], placement.FromJob) { Jobs = placement.Jobs };
     }
 
-    /// <summary>Whether the names of a step's tasks find them again. A job may be over, unless it
-    /// is the first and only one that the scenario waits for.</summary>
+    /// <summary>Whether <c>task(web-1)</c> will do without <c>else_replica</c> or <c>else_job</c>.
+    /// A job keeps its fallback, since it may be over, unless it is the only target of the first
+    /// failure.</summary>
     private bool NeedsNoFallback(WrittenStep step, bool hasOneSelector)
     {
         var isFirstAndOnly = !_followsFailure && step is { Together: null, Targets: [_] };

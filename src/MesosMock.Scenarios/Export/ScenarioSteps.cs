@@ -61,8 +61,9 @@ internal sealed class ScenarioSteps(
     private WrittenStep? FirstOfStory =>
         steps.Steps.FirstOrDefault(step => step is { Line: not null, IsPreparation: false });
 
-    /// <summary>Whether the framework had all its services before the first action. Of stated work
-    /// the story has no count, so its moment tells.</summary>
+    /// <summary>Whether the framework had all its services before the first action. If
+    /// <c>[framework]</c> states the work, the story has no count, so its moment shows that.
+    /// </summary>
     private bool WasSteady => start.AwaitsSteady
         && (start.Work is not null || First?.Moment is not { } moment
             || !(moment.HasStartingTasks || moment.Running < start.Expectation.Services));

@@ -107,7 +107,7 @@ internal static class ToldTable
     /// <summary>The tasks that a step fails wherever they run: for <c>agents kill task(web-1)</c>
     /// that is web-1, and not its neighbours. Of jobs it is one, since others may be over.
     /// </summary>
-    /// <returns>Null if the step has no such control, so that it demands all services.</returns>
+    /// <returns>Null if the step names no tasks; <c>[told]</c> then has all services.</returns>
     private static List<string>? FindBroughtAbout(WrittenStep step)
     {
         var facts = step.Action.Facts;

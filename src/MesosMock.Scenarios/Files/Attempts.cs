@@ -7,7 +7,9 @@ namespace MesosMock.Scenarios.Files;
 internal sealed record Attempts(int Max, IReadOnlyList<MissedAttempt> Misses)
 {
     public const string Key = "attempts";
-    public const int MaxLimit = 100;
+
+    /// <summary>The highest number that a user may give.</summary>
+    public const int Limit = 100;
 
     public static Attempts Default { get; } = new(Max: 5, Misses: []);
 
@@ -29,9 +31,10 @@ internal sealed record Attempts(int Max, IReadOnlyList<MissedAttempt> Misses)
         : null;
 
     /// <summary>Says which run has counted, and why the others have not.</summary>
-    /// <param name="miss">Why this last run does not count; null if it does.</param>
+    /// <param name="miss">How this last run differs from the story; null if it does not.</param>
+    /// <param name="isUnclear">Whether it has no verdict, as after a timeout or Ctrl-C.</param>
     /// <returns>Null if there was only one run.</returns>
-    public string? DescribeEnd(string? miss)
+    public string? DescribeEnd(string? miss, bool isUnclear)
     {
         if (Misses is [])
         {
@@ -45,7 +48,9 @@ internal sealed record Attempts(int Max, IReadOnlyList<MissedAttempt> Misses)
         }
 
         var others = Misses.Count == 1 ? "the first" : "the others";
-        return $"{Title} counted, and {others} did not: {List(differences)}";
+        return isUnclear
+            ? $"this was {Title}, and {others} did not count: {List(differences)}"
+            : $"{Title} counted, and {others} did not: {List(differences)}";
     }
 
     /// <summary>Each reason once, with its attempts if the reasons differ.</summary>

@@ -15,8 +15,9 @@ internal readonly record struct FailureCounts(int OnOneAgent, int OfOneWork, int
     public const string OfOneWorkKey = "of_one_work";
     public const string AgentsKey = "agents";
 
-    // A fix often changes a higher count, and few bugs need it.
-    private const int OfOneWorkMax = 3;
+    /// <summary>A pass does not say that it lacks more failures of one work than these. A fix often
+    /// changes a higher count, and few bugs need it.</summary>
+    public const int OfOneWorkMax = 3;
 
     public static FailureCounts Of(IEnumerable<ToldFailure> told)
     {

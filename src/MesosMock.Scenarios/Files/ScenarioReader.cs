@@ -23,7 +23,7 @@ internal static class ScenarioReader
         OptionTypes.Integer(1, ToldFailures.CountMax);
 
     private static readonly OptionType<int> AttemptCount =
-        OptionTypes.Integer(1, Attempts.MaxLimit);
+        OptionTypes.Integer(1, Attempts.Limit);
 
     private static readonly OptionType<IReadOnlyList<string>> TaskNames =
         OptionTypes.List(OptionTypes.AnyText, "a list of task names");

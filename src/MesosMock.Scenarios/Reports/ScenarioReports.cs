@@ -67,7 +67,7 @@ internal sealed class ScenarioReports(
         json.WriteObjects("attempts", misses.Index(), attempt =>
         {
             json.WriteNumber("attempt", attempt.Index + 1);
-            json.WriteBoolean("counted", attempt.Item is null);
+            json.WriteBoolean("counted", attempt.Item is null && result.Verdict != Verdict.Unclear);
             json.WriteString("difference", attempt.Item);
         });
     }

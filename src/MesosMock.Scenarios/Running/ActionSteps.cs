@@ -9,9 +9,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     // The journal entry of the current step's first executed line; null for none.
     private long? _firstLineEntry;
 
-    // Whether the current step's target may be gone by chance: an earlier action has taken it, or
-    // a job has ended while "together" waited. The run then goes on, and has too little.
-    private bool _mayMiss;
+    // Whether a step has run an action, and not only "work".
+    private bool _hasActed;
 
     // A counter that gives each step with "every" its own random numbers.
     private ulong _periodicStepCount;
@@ -22,7 +21,6 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     {
         // The wait for "when", the wait for variables and the action lines are lazy sequences, so
         // each begins when the previous one has ended.
-        _mayMiss = step.Together is not null || (run.FirstDo is not null && run.Scenario.HasStory);
         var condition = step.Expression is null ? [] : waits.Await(step);
         var variables = waits.AwaitVariables(step, withLines: true);
         var lines = step.Together is null
@@ -148,8 +146,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
             if (outcome.Result.Refusal is { } refusal)
             {
-                var hasMissed = _mayMiss && step.Verb == Verb.Do && line != Step.Work;
-                if (!step.IsOptional && !hasMissed)
+                if (!step.IsOptional && !MayMiss(step, line))
                 {
                     run.Conclude(step, Verdicts.Broken, [$"refused: {refusal}"], before);
                     yield break;
@@ -163,6 +160,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                 run.Notes.AddFailure($"refused: {refusal}");
             }
 
+            _hasActed |= line != Step.Work;
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
             var past = run.Cluster.Simulator.Actions.History.Find(outcome.Result.Sequence ?? 0);
             run.Notes.Facts.Add(past?.Result.Facts ?? ActionFacts.None);
@@ -242,6 +240,23 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
             run.Results.NoteRounds(step, round, refused, reason);
         }
+    }
+
+    /// <summary>Whether a line may be refused by chance: an earlier step has killed the same agent,
+    /// or a job has ended while <c>together</c> waited. The run then goes on, and has too little.
+    /// The <c>undo</c> of such a failure is refused, too.</summary>
+    private bool MayMiss(Step step, string line)
+    {
+        if (step.Verb != Verb.Do || !run.Scenario.HasStory
+            || ActionLines.Parse(run.Variables.Fill(line)) is not { } action)
+        {
+            return false;
+        }
+
+        var isFailure = action.Action.Info.Role is ActionRole.Failure or ActionRole.AgentFailure;
+        return isFailure
+            ? _hasActed || step.Together is not null
+            : action.Action is UndoAction && run.Hits.Exists(hit => hit.Tasks == 0);
     }
 
     private void Disturb(string line) =>

@@ -3,6 +3,7 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>Plays a scenario until a run counts, or its attempts are used up.</summary>
 internal static class AttemptLoop
 {
+    /// <summary>Plays the first attempt, and each one that a result asks for.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="play">Plays one attempt on a fresh cluster, with a fresh framework.</param>
     /// <param name="onMiss">Receives each result that another attempt follows.</param>

@@ -123,8 +123,8 @@ internal sealed class OfferSteering
             _ => [],
         });
 
-    /// <summary>After each attempt without a pair, one agent less is offered. The same offers might
-    /// give the same placement again, and on fewer agents more tasks meet.</summary>
+    /// <summary>After each attempt without a pair, one agent fewer is offered. The same offers
+    /// might give the same placement again, and on fewer agents more tasks meet.</summary>
     private static int CountOffered(Step step, Scenario scenario)
     {
         var listed = step.Placement?.Agents.Count ?? 0;

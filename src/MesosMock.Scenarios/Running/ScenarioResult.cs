@@ -72,7 +72,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     }
 
     /// <inheritdoc cref="Attempts.DescribeEnd"/>
-    public string? AttemptText => Scenario.Attempts.DescribeEnd(Miss);
+    public string? AttemptText =>
+        Scenario.Attempts.DescribeEnd(Miss, isUnclear: Verdict == Verdict.Unclear);
 
     public Judgement Judgement => StepVerdict.WithUnverified(
         StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null), Match.Unverified);
@@ -88,6 +89,13 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     public bool MayNeedWork => Framework.LacksWork
         && Verdict is Verdict.Fail or Verdict.Unclear or Verdict.NotApplicable
         && !Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
+
+    /// <summary>The same result, which no further attempt follows.</summary>
+    public ScenarioResult AsLastAttempt()
+    {
+        var attempts = Scenario.Attempts with { Max = Scenario.Attempts.Number };
+        return this with { Scenario = Scenario with { Attempts = attempts } };
+    }
 
     /// <summary>The result after the comparison with its story. A run that does not count is
     /// unclear, and so are its failed steps.</summary>

@@ -234,6 +234,11 @@ internal sealed class ScenarioRun(
 
     private MissingWork? FindMostFailed(Problem? problem)
     {
+        if (Scenario.Told.Count == 0)
+        {
+            return null;
+        }
+
         var told = Cluster.Simulator.Observers.Stories.Told;
         var works = from task in Subject.FindMissing(problem)
                     let failures = told.CountFailedLaunches(task, StartEntry)

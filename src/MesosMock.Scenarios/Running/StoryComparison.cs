@@ -44,13 +44,12 @@ internal static class StoryComparison
     private static string? FindExcess(Scenario story, IReadOnlyList<StepResult> steps)
     {
         var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
-        if (story.Told.Count == 0 || worst is not (Verdict.Fail or Verdict.Weak))
+        if (FindMostLosses(story) is not { } inStory || worst is not (Verdict.Fail or Verdict.Weak))
         {
             return null;
         }
 
         // A step that has failed for another reason makes the run final.
-        var inStory = Math.Max(story.Told.Values.Max(CountLosses), story.Failed.OfOneWork);
         var deciding = steps.Where(step => step.Verdict == worst);
         var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
         return work is not null && work.Failures > inStory
@@ -59,10 +58,28 @@ internal static class StoryComparison
             : null;
     }
 
+    /// <summary>How often the story has failed one piece of work at most. <c>[told]</c> has only
+    /// the failures that the steps bring about; <c>failed</c> also has those by chance.</summary>
+    /// <returns>Null if the file does not say.</returns>
+    private static int? FindMostLosses(Scenario story)
+    {
+        if (story.Told.Count == 0)
+        {
+            return null;
+        }
+
+        // Version 0.8.0 wrote "of_one_work = 3" for any number from 3 on.
+        var told = story.Told.Values.Max(CountLosses);
+        var counted = story.Failed.OfOneWork;
+        var mayBeMore = counted == FailureCounts.OfOneWorkMax && told != counted;
+        return mayBeMore ? null : Math.Max(told, counted);
+    }
+
     private static StoryMatch? FindLack(StepHit hit, FailureCounts counts)
     {
         var step = hit.Step;
-        // A step for a single task may complete a pair whose first task has failed earlier.
+        // Exports of 0.8.0 have "together = 1" with a placement where an earlier step has failed
+        // the pair's first task.
         var hasPair = step.Together is { IsAnyShared: true } ? hit.HasPair : counts.OnOneAgent > 1;
         if (step.Placement is { } placement && !hasPair)
         {
@@ -85,13 +102,16 @@ internal static class StoryComparison
             : null;
     }
 
-    /// <summary>Two steps with <c>together</c> may each get their task, but on the same agent.
-    /// </summary>
+    /// <summary>Exports of 0.8.0 have two steps with <c>together = 1</c> for overlapping failures
+    /// on two agents. Each step may get its task, but both on the same agent.</summary>
     private static StoryMatch? FindLackOfAgents(
-        Scenario story, IReadOnlyList<StepHit> hits, FailureCounts counts) =>
-        hits.Count > 1 && story.Failed.Agents > 1 && counts.Agents < 2
+        Scenario story, IReadOnlyList<StepHit> hits, FailureCounts counts)
+    {
+        var hasTwoSteps = hits.DistinctBy(hit => hit.Step.Number).Count() > 1;
+        return hasTwoSteps && story.Failed.Agents > 1 && counts.Agents < 2
             ? TooLittle("in the story tasks failed on two agents, and now on one")
             : null;
+    }
 
     private static StoryMatch? FindLackOfStates(Scenario story, IReadOnlyList<ToldFailure> told)
     {
@@ -114,6 +134,7 @@ internal static class StoryComparison
         return null;
     }
 
+    /// <summary>What a pass has not shown, such as 3 lost tasks when only 2 ran.</summary>
     private static IEnumerable<string> FindUnverified(StepHit hit)
     {
         var wanted = hit.Step.Together!; // without it, the run has too little
@@ -148,10 +169,11 @@ internal static class StoryComparison
     }
 
     /// <summary>The states that a framework without PARTITION_AWARE is told instead. An unreachable
-    /// task that is then marked gone is lost only once.</summary>
+    /// task that is then gone is lost only once.</summary>
     private static TaskState[] WithoutPartitionAwareness(TaskState[] states)
     {
-        var single = states.Where((state, place) => state != TaskState.GoneByOperator
+        var single = states.Where((state, place) =>
+            state is not (TaskState.Gone or TaskState.GoneByOperator)
             || place == 0
             || states[place - 1] != TaskState.Unreachable);
         return [.. single.Select(state => ReplacesLost(state) ? TaskState.Lost : state)];
@@ -184,19 +206,25 @@ internal enum Likeness
 
 /// <summary>How a run compares with its story.</summary>
 /// <param name="Likeness">The answer.</param>
-/// <param name="Difference">What differed, as a sentence; empty if nothing did.</param>
-internal sealed record StoryMatch(Likeness Likeness, string Difference)
+/// <param name="Difference">What differed, as a sentence; null if nothing did.</param>
+internal sealed record StoryMatch(Likeness Likeness, string? Difference)
 {
-    public static StoryMatch Same { get; } = new(Likeness.Same, Difference: "");
+    public static StoryMatch Same { get; } = new(Likeness.Same, Difference: null);
 
     /// <inheritdoc cref="MissedAttempt.LacksPair"/>
     public bool LacksPair { get; init; }
 
     /// <summary>What the user can do after the last attempt, to follow the difference; may be
     /// empty.</summary>
-    public string Advice => LacksPair
-        ? $"; if the framework avoids that now, delete {StepReader.PlacementKey} there"
-        : "";
+    public string Advice => this switch
+    {
+        { LacksPair: true } =>
+            $"; if the framework avoids that now, delete {StepReader.PlacementKey} there",
+        { Likeness: Likeness.TooMuch } =>
+            "; if the framework has no retry limit, "
+            + $"delete [{ScenarioReader.ToldKey}] in the export",
+        _ => "",
+    };
 
     /// <summary>The smaller differences, which a pass names, as clauses.</summary>
     public IReadOnlyList<string> Unverified { get; init; } = [];

@@ -55,8 +55,8 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
         run.Steering.OnDone(step);
     }
 
-    /// <summary>Waits for enough tasks, and then offers all agents again. A job may end during the
-    /// second part, and then the first one goes on.</summary>
+    /// <summary>Waits for enough tasks, and then ends the limit on offers. If a job ends meanwhile,
+    /// it waits again.</summary>
     private IEnumerable<bool> AwaitTargets(ParsedAction action)
     {
         do

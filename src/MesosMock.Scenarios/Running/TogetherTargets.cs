@@ -32,7 +32,19 @@ internal sealed class TogetherTargets
         _live = TaskForecast.Living(_simulator.AgentTable.All)
             .Where(task => task.Framework.Info.Name == run.Subject.Name)
             .ToLookup(task => task.Agent);
-        AddFurther(action.EndsTasks ? TakeSelectedTasks(run.Subject.Name) : TakeSelectedAgents());
+        var selected = action.EndsTasks
+            ? FindSelectedTasks(run.Subject.Name)
+            : [.. SelectedAgents.Where(CanFail).Select(TargetOf)];
+        foreach (var target in selected)
+        {
+            Include(target);
+        }
+
+        // A line that selects nothing, as with a misspelt name, must not hit others instead.
+        if (action.EndsTasks ? selected is not [] : SelectedAgents.Any())
+        {
+            AddFurther(action.EndsTasks ? FindOtherTasks() : FindOtherAgents());
+        }
     }
 
     public StepHit Hit => new(_step, _tasks.Count, AgentsWithTasks, HasPair);
@@ -89,6 +101,10 @@ internal sealed class TogetherTargets
     /// </summary>
     public int Spares => NamesJob && LeavesAgent ? 0 : Math.Max(0, Agents.Count - _wanted.Agents);
 
+    private TaskAction OnTasks => (TaskAction)_action.Action;
+
+    private ActionContext Context => field ??= new(_simulator, _action, sequence: 0, cache: []);
+
     private bool LeavesAgent =>
         _simulator.AgentTable.All.Except(_agents).Any(agent => agent.IsOfferable);
 
@@ -111,38 +127,34 @@ internal sealed class TogetherTargets
 
     private static bool HasVolume(Agent agent) => agent.Tasks.Any(TaskTraits.HasVolume);
 
-    /// <returns>The other agents that could fail, the fullest first.</returns>
-    private List<Target> TakeSelectedAgents()
+    private List<Target> FindSelectedTasks(string? framework)
     {
-        var selected = SelectedAgents.ToList();
-        selected.Where(CanFail).Select(TargetOf).ToList().ForEach(Take);
+        var selected = _selectors.SelectMany(_simulator.ActionTargets.Tasks)
+            .Where(task => task.Framework.Info.Name == framework && CanEnd(task));
+        return [.. selected.Select(TargetOf)];
+    }
 
+    /// <summary>The other agents that could fail, the fullest first.</summary>
+    private List<Target> FindOtherAgents()
+    {
         // No new agent makes up for a lost volume, so only a failure of volumes takes more of them.
         var mayHitVolumes = _agents.Any(HasVolume);
 
-        // To mark a killed agent as gone is to hit an agent that is down. So are its further ones.
+        // "agents gone" after "agents kill" selects an agent that is down, so its further agents
+        // may be down, too.
         var hitsAgentsThatAreDown = !_agents.All(AgentFault.CanFail);
-        var others = _simulator.AgentTable.All.Except(selected)
+        var others = _simulator.AgentTable.All.Except(SelectedAgents)
             .Where(agent => hitsAgentsThatAreDown ? CanFail(agent) : AgentFault.CanFail(agent))
             .Where(agent => mayHitVolumes || !HasVolume(agent))
             .OrderBy(AgentFault.CanFail)
             .ThenByDescending(agent => _live[agent].Count());
-        return selected is [] ? [] : [.. others.Select(TargetOf)];
-
-        Target TargetOf(Agent agent) => new(agent, [.. _live[agent]]);
+        return [.. others.Select(TargetOf)];
     }
 
-    /// <returns>The other tasks that could fail. A retry comes late, since its work may have a
-    /// retry limit.</returns>
-    private List<Target> TakeSelectedTasks(string? framework)
+    /// <summary>The other tasks that could fail. Replacements come last, since one more failure
+    /// might reach their work's retry limit.</summary>
+    private List<Target> FindOtherTasks()
     {
-        var action = (TaskAction)_action.Action;
-        var context = new ActionContext(_simulator, _action, sequence: 0, cache: []);
-        var selected = _selectors.SelectMany(_simulator.ActionTargets.Tasks)
-            .Where(task => task.Framework.Info.Name == framework && CanEnd(task))
-            .ToList();
-        selected.ConvertAll(TargetOf).ForEach(Take);
-
         // A selector would read an id with * or ? as a pattern.
         var hasExecutor = _tasks.Any(TaskTraits.HasCustomExecutor);
         var others = FindSimilar()
@@ -151,12 +163,7 @@ internal sealed class TogetherTargets
             .OrderByDescending(task => TaskTraits.HasCustomExecutor(task) == hasExecutor)
             .ThenBy(task => task.Replaces is not null)
             .ThenByDescending(task => task.State == TaskState.Running);
-        return selected is [] ? [] : [.. others.Select(TargetOf)];
-
-        bool CanEnd(ClusterTask task) => action.Refuse(task, context) is null;
-
-        Target TargetOf(ClusterTask task) =>
-            new(task.Agent, [.. action.FindTakenAlong([task]).Prepend(task).Distinct()]);
+        return [.. others.Select(TargetOf)];
     }
 
     /// <summary>The tasks that may stand for the selected ones: web-3 for web-1, and any job for a
@@ -168,8 +175,8 @@ internal sealed class TogetherTargets
         var patterns = _tasks.Select(task => NamePattern.Of(task.Info.Name)).ToHashSet();
         var takesJobs = IsOfJobs;
 
-        // The line may name only the job of a job and a service. And real jobs look like services
-        // until the first of them ends.
+        // With "jobs = 1" the line may name only the job, so a service must complete the pair.
+        // Without "jobs", a real job looks like a service until the first job ends.
         var takesServices = _step.Placement is { Jobs: < 2 }
             ? !_tasks.Any(work.IsService)
             : _step.Placement is { Jobs: null } && NamesJob;
@@ -178,12 +185,18 @@ internal sealed class TogetherTargets
             || (work.IsService(task) ? takesServices : takesJobs));
     }
 
+    private Target TargetOf(Agent agent) => new(agent, [.. _live[agent]]);
+
+    private Target TargetOf(ClusterTask task) =>
+        new(task.Agent, [.. OnTasks.FindTakenAlong([task]).Prepend(task).Distinct()]);
+
+    private bool CanEnd(ClusterTask task) => OnTasks.Refuse(task, Context) is null;
+
     private bool CanFail(Agent agent)
     {
         if (_action.Action is TargetedAction<Agent> action)
         {
-            var context = new ActionContext(_simulator, _action, sequence: 0, cache: []);
-            return action.Refuse(agent, context) is null;
+            return action.Refuse(agent, Context) is null;
         }
 
         var definition = FaultCatalogue.Find(AddFault.FindOptions(_action)?.Fault ?? "");
@@ -200,19 +213,20 @@ internal sealed class TogetherTargets
         if (_wanted.IsAnyShared && !HasPair)
         {
             var choices = withTasks.GroupBy(target => target.Agent).Select(CompletePair);
-            choices.OfType<List<Target>>().MinBy(choice => choice.Count)?.ForEach(Add);
+            var smallest = choices.OfType<List<Target>>().MinBy(choice => choice.Count);
+            Add(smallest ?? []);
         }
 
         var agentsLacking = _wanted.AgentsWithTasks - AgentsWithTasks;
         var onNewAgents = withTasks.ExceptBy(_agents, target => target.Agent);
-        onNewAgents.Take(agentsLacking).ToList().ForEach(Add);
+        Add([.. onNewAgents.Take(agentsLacking)]);
         foreach (var target in withTasks.TakeWhile(_ => _tasks.Count < _wanted.Tasks))
         {
-            Add(target);
+            Add([target]);
         }
 
         var empty = others.Where(target => target.Agent.Tasks.Count == 0);
-        empty.Take(_wanted.Agents - _agents.Count).ToList().ForEach(Add);
+        Add([.. empty.Take(_wanted.Agents - _agents.Count)]);
     }
 
     /// <returns>The one or two targets of an agent that give it a pair; null if none do.</returns>
@@ -235,16 +249,19 @@ internal sealed class TogetherTargets
     private bool IsPair(IEnumerable<ClusterTask> ofOneAgent) =>
         _step.Placement?.HasPair([.. ofOneAgent], _simulator) ?? ofOneAgent.Count() > 1;
 
-    private void Add(Target target)
+    private void Add(List<Target> targets)
     {
-        if (!_agents.Contains(target.Agent) || !_tasks.IsSupersetOf(target.Tasks))
+        foreach (var target in targets)
         {
-            _further.Add(target);
-            Take(target);
+            if (!_agents.Contains(target.Agent) || !_tasks.IsSupersetOf(target.Tasks))
+            {
+                _further.Add(target);
+                Include(target);
+            }
         }
     }
 
-    private void Take(Target target)
+    private void Include(Target target)
     {
         _agents.Add(target.Agent);
         _tasks.UnionWith(target.Tasks);

@@ -82,7 +82,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         {
             Seed = TextOptions.Read(line, _seed, TextTypes.Long(0, long.MaxValue), problems),
             Attempts = TextOptions.Read(
-                line, _attempts, TextTypes.Integer(1, Attempts.MaxLimit), problems),
+                line, _attempts, TextTypes.Integer(1, Attempts.Limit), problems),
         };
         var failOn = _failOn.Read(line, problems);
 

@@ -265,15 +265,19 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     {
         var advice = Advise(progress);
         var attempts = progress.Scenario.Attempts;
-        var start = advice ?? attempts.DescribeRepetition() ?? progress.Wait;
-        var wait = attempts.Misses is [] || progress.Wait is null
-            ? progress.Wait
-            : $"{progress.Wait} ({attempts.Title})";
+        var start = advice ?? progress.Wait ?? "the failure comes next";
+        var wait = progress.Wait;
+        if (attempts.DescribeRepetition() is { } repetition)
+        {
+            start = $"{repetition}; {start}";
+            wait = wait is null ? null : $"{wait} ({attempts.Title})";
+        }
+
         Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });
 
         string? NoteOf(CheckRun run) => run.State switch
         {
-            CheckState.Learning => start ?? "the failure comes next",
+            CheckState.Learning => start,
             CheckState.Playing => wait,
             _ => null,
         };

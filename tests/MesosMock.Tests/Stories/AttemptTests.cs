@@ -80,6 +80,7 @@ public sealed class AttemptTests
     [InlineData("told.work-0 = ['FAILED']", Verdict.Unclear, 5)]
     [InlineData("told.work-0 = ['FAILED', 'FAILED']", Verdict.Fail, 1)]
     [InlineData("told.work-0 = ['FAILED']\nfailed.of_one_work = 2", Verdict.Fail, 1)]
+    [InlineData("told.work-0 = ['FAILED']\nfailed.of_one_work = 3", Verdict.Fail, 1)]
     [InlineData("", Verdict.Fail, 1)]
     internal async Task Missing_work_fails_a_run_only_if_the_story_had_as_many_failures(
         string story, Verdict expected, int attempts)
@@ -112,8 +113,33 @@ public sealed class AttemptTests
         Assert.Equal((Verdict.Unclear, 1), (result.Verdict, result.Scenario.Attempts.Number));
     }
 
+    [Theory]
+    [InlineData("tasks kill task(nobody)", 5)]
+    [InlineData("agents heal agent(S9)", 1)]
+    public async Task Only_a_failure_that_finds_no_target_costs_an_attempt(
+        string line, int attempts)
+    {
+        const string Second = "\"20s\", do = \"tasks force task(work-0) FAILED";
+        var text = Twice.Replace(Second, $"\"20s\", do = \"{line}");
+
+        var result = await HandRun.PlayAsync(text + "told.a = ['FAILED']", Bug.None);
+
+        Assert.Equal(Verdict.Unclear, result.Verdict);
+        Assert.Equal(attempts, result.Scenario.Attempts.Number);
+        Assert.StartsWith("refused: ", result.Steps[2].Details[0]);
+    }
+
     [Fact]
-    public async Task Each_attempt_without_a_pair_leaves_the_next_one_agent_less()
+    public async Task A_later_attempt_that_breaks_is_not_said_to_count()
+    {
+        var result = await PlayAsync(Pair, PlacingFlaw.None, 1, 0);
+
+        Assert.Equal(Verdict.Unclear, result.Verdict);
+        Assert.StartsWith("this was attempt 2 of 5, and the first did not", result.AttemptText);
+    }
+
+    [Fact]
+    public async Task After_an_attempt_without_a_pair_one_agent_fewer_is_offered()
     {
         const string Text = """
             step = [

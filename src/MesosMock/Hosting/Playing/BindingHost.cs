@@ -76,9 +76,11 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             return PlayOutcome.Refuse("the mock has no scenario; name the file when you start it");
         }
 
-        if (live.Supervisor?.Process is null || (scenario.NeedsWork && plan.Flags.Work is null))
+        // A further attempt needs the framework's command. It gets work only if the file has a step
+        // for that, and the mock a command.
+        var hasWorkCommand = plan.Flags.Work is not null;
+        if (live.Supervisor?.Process is null || scenario.NeedsWork != hasWorkCommand)
         {
-            // Only the test could start the framework again, or give it its work.
             scenario = scenario with { Attempts = Attempts.One };
         }
 
@@ -247,7 +249,16 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         await using var first = new ScenarioRunner(
             live.Server, live.Supervisor, new RunPlan { WorkAdvice = advice }, live.Time);
         OtherCluster? otherCluster = null;
-        var result = await AttemptLoop.RunAsync(scenario, PlayOnceAsync, null, cancellationToken);
+        ScenarioResult? missed = null;
+        var result = await AttemptLoop.RunAsync(
+            scenario, PlayOnceAsync, onMiss: one => missed = one, cancellationToken);
+        if (missed is not null && result.MayNeedWork)
+        {
+            // The test has given the framework its work, so the mock cannot repeat the run.
+            result = missed.AsLastAttempt();
+            otherCluster = null;
+        }
+
         var outcome = LiveReplay.Conclude(result);
         var failed = result.Steps.Where(step => step.Verdict > Verdict.Pass);
         return outcome with
@@ -255,7 +266,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             Title = title,
             Sentence = ShortId.Words(outcome.Sentence) + first.FindWorkAdvice(result),
             Details = [.. failed.Select(step => $"{scenario.File}:{step.Step.Line}: {step.Text}")],
-            CoversExit = otherCluster is not null
+            CoversExit = missed is not null
                 || (result.Framework.ExitCode is { } code && ExpectsExit(scenario, code)),
             OtherCluster = otherCluster,
         };

@@ -45,13 +45,18 @@ internal sealed class PlayableScenario(Scenario first, Func<LoadedScenario> load
 
     public async Task<PlayOutcome> PlayAsync(TestPlayer player, CancellationToken cancellationToken)
     {
-        Played = await AttemptLoop.RunAsync(_scenario, PlayOnceAsync, null, cancellationToken);
+        Played = await AttemptLoop.RunAsync(
+            _scenario, PlayOnceAsync, onMiss: null, cancellationToken);
         return LiveReplay.Conclude(Played);
 
         async Task<ScenarioResult> PlayOnceAsync(Scenario attempt)
         {
             await using var runner = await player.StartAsync(attempt.Server, cancellationToken);
-            return await runner.PlayAsync(attempt, cancellationToken);
+            var result = await runner.PlayAsync(attempt, cancellationToken);
+
+            // A user who has paused or changed the cluster wants to keep it.
+            var keepsCluster = result.NextAttempt is not null && await player.HasUserActedAsync();
+            return keepsCluster ? result.AsLastAttempt() : result;
         }
     }
 }

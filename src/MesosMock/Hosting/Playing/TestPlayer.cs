@@ -104,6 +104,9 @@ internal sealed class TestPlayer(
         }
     }
 
+    public async Task<bool> HasUserActedAsync() =>
+        _cluster is { } cluster && await cluster.Watched.FindUserActionsAsync() is not [];
+
     /// <summary>Whether a scenario is the one that has played last.</summary>
     public bool Shows(Scenario scenario) => ReferenceEquals(scenario, _shown);
 
