@@ -64,6 +64,12 @@ internal sealed class ConsoleApp
             successor.Context.Log(line);
         }
 
+        // A further attempt replaces the cluster by itself, perhaps between q and Enter.
+        if (Context.Dialog is Question { IsAboutQuitting: true } question)
+        {
+            successor.Commands.ConfirmQuit(question.Detail);
+        }
+
         return successor;
     }
 

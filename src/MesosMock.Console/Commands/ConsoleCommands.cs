@@ -75,11 +75,15 @@ internal sealed class ConsoleCommands(
         var detail = connected == 1
             ? "1 connected framework loses its master"
             : $"{connected} connected frameworks lose their master";
+        ConfirmQuit(detail);
+    }
+
+    public void ConfirmQuit(string detail) =>
         context.Open(new Question("quit", detail, () => context.Send(new Intent.Quit()))
         {
             ConfirmKeys = [KeyOf("quit"), "Ctrl-C"],
+            IsAboutQuitting = true,
         });
-    }
 
     /// <summary>Replaces the words <c>selected</c> and <c>marked</c> by selectors.</summary>
     public string Prepare(string line) => FillSelectors(line, word => word switch

@@ -140,6 +140,16 @@ public sealed class QuestionTests
         "1 connected framework loses its master",
         new DrivenConsole().Press(":").Type(line).Press("Enter").Screen());
 
+    [Fact]
+    public void The_question_whether_to_quit_outlasts_a_fresh_cluster()
+    {
+        var console = new DrivenConsole().Press("q");
+
+        var successor = console.App.CreateSuccessor(PaneTable.Create);
+
+        Assert.Equal("quit", Assert.IsType<Question>(successor.Context.Dialog).Title);
+    }
+
     [Theory]
     [InlineData("u", "FAILED")]
     [InlineData("f", "RUNNING")]

@@ -153,6 +153,9 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
     /// mistake.</summary>
     public bool IsFinal { get; init; }
 
+    /// <summary>Whether the question is about the whole run, and not about one cluster.</summary>
+    public bool IsAboutQuitting { get; init; }
+
     /// <summary>The keyboard keys that opened the confirmation prompt; pressing one again
     /// confirms.</summary>
     public string[] ConfirmKeys { get; init; } = [];
