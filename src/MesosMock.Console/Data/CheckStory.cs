@@ -23,14 +23,16 @@ internal static class CheckStory
         var steps = own.SelectMany(story => StepsOf(story, start))
             .GroupBy(step => (step.After, step.Text))
             .Select(PreferCaused);
-        var all = own.Length > 1 ? actions.Concat(steps) : steps;
 
-        // A replay may reach its story's failure by other actions, as when it repeats the single
-        // failures of a ratio. So it has the heading of that story, and the first action's number.
+        // A replay may reach its story's failure by other actions, as when the task runs on another
+        // agent now. It then has the heading of that story, and its own actions as steps.
         var named = run.Entry.IsReplay ? own[0] : failure;
+        var heading = StorySteps.Keep(run.Entry.Description);
+        var differs = run.Entry.IsReplay && (own.Length > 1 || named.Title != heading);
+        var all = own.Length > 1 || differs ? actions.Concat(steps) : steps;
         return new(named.Sequence, start, named.Line, named.Effect)
         {
-            Title = run.Entry.IsReplay ? StorySteps.Keep(run.Entry.Description) : named.Title,
+            Title = differs ? $"replay of {heading}" : named.Title,
             Steps = [.. all.OrderBy(step => step.After)],
         };
     }

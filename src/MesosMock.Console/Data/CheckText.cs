@@ -51,8 +51,8 @@ internal static class CheckText
     public static ToneText LineOf(CheckRun run) =>
         ToneText.Of(ToneOf(run.State), $"  {TextOf(run)}");
 
-    /// <summary>The check's verdict in one line. A passed replay has a summary of its own only
-    /// if it must explain the account of jobs.</summary>
+    /// <summary>The check's verdict in one line. A passed replay or scenario has a summary of its
+    /// own only if it must explain the account of jobs, or its attempts.</summary>
     public static VerdictLine VerdictOf(CheckRun run)
     {
         var reason = run.IsOver ? run.Summary : SentenceOf(run);
@@ -63,10 +63,16 @@ internal static class CheckText
             var name = StorySteps.Keep(run.Entry.Description);
             hasMore = run.Sentence != name;
             var plain = run.Entry.Id == CheckEntry.ScenarioId ? name : Survived;
-            reason = run.Entry.IsReplay && run.Summary != run.Sentence ? run.Summary : plain;
+            reason = FindReasonOfPass(run) ?? plain;
         }
 
         var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
         return new(run.State, text, hasMore);
     }
+
+    /// <returns>Null if a passed run has nothing to explain.</returns>
+    public static string? FindReasonOfPass(CheckRun run) =>
+        run.Entry.Id is CheckEntry.ReplayId or CheckEntry.ScenarioId && run.Summary != run.Sentence
+            ? run.Summary
+            : null;
 }

@@ -174,13 +174,13 @@ internal sealed class LastingNames
         var needsOrder = (step.Targets.Any(_start.Jobs.IsJob) && !isFirstAndOnly)
             || (hasOneSelector && _followsAgentFailure && step.Targets.Count > 1);
         return !needsOrder && step.Targets.All(IsFoundByName);
-
-        bool IsFoundByName(TaskIdentity task) =>
-            Selector.Of(task.Selector) is { Names: [var name] } selector
-            && name.Text == task.Name
-            && selector.Find(TargetField.Replica) is null
-            && _names.Lasts(task);
     }
+
+    private bool IsFoundByName(TaskIdentity task) =>
+        Selector.Of(task.Selector) is { Names: [var name] } selector
+        && name.Text == task.Name
+        && selector.Find(TargetField.Replica) is null
+        && _names.Lasts(task);
 
     /// <summary>Selects a task by its name. After a failure of agents, an unreachable task may have
     /// the same name as its replacement, and <c>replica=1</c> then means the newer one.</summary>
@@ -341,12 +341,15 @@ internal sealed class LastingNames
 
         // A later step keeps its distance to the first, and may come too late for the job's start.
         var hitsStart = action.HitsStart || (!task.HasRun && !_followsFailure);
-        var awaited = AwaitJob(With(selector, hitsStart ? Starting : Running), found);
-        if (found.NeedsNoFallback)
+        var state = hitsStart ? Starting : Running;
+        if (!_followsFailure && IsFoundByName(task))
         {
+            // The scenario waits from its start, so this job cannot be over before the wait.
+            AwaitJob(With(Rename(SelectByName(task), found), state), found);
             return selector;
         }
 
+        var awaited = AwaitJob(With(selector, state), found);
         if (own.Names is [{ IsOpen: false }] && _start.Jobs.FindOtherNames(task) is [_, ..] others)
         {
             // No job stands in for this one while the run has names of the story.

@@ -398,7 +398,8 @@ internal sealed class ScenarioSteps(
 
         if (step == First)
         {
-            return awaitedTasks is null ? null : SlowStartLimit ?? RelaunchWithin;
+            var usual = step.Action.IsRepeated ? RelaunchWithin : StartWithin;
+            return awaitedTasks is null ? null : SlowStartLimit ?? usual;
         }
 
         return awaitedTasks is null && step.Together is null ? null : RelaunchWithin;

@@ -94,10 +94,12 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             return outcome with { Sentence = attempts + result.Match.Advice, Summary = attempts };
         }
 
+        // The sentence of a plain pass only repeats the title.
+        var isPlainPass = outcome.Verdict == Verdict.Pass && outcome.Summary == outcome.Sentence;
         return outcome with
         {
             Sentence = $"{outcome.Sentence}; {attempts}",
-            Summary = $"{outcome.Summary} ({result.Scenario.Attempts.Title})",
+            Summary = isPlainPass ? attempts : $"{outcome.Summary}; {attempts}",
         };
     }
 

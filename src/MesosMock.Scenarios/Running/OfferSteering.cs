@@ -36,6 +36,9 @@ internal sealed class OfferSteering
     /// <summary>Whether the cluster has yet to take the newest change.</summary>
     public bool IsChanging => !_lastChange.IsCompleted;
 
+    /// <summary>How many agents are offered; null for all.</summary>
+    public int? OfferedCount => _offered?.Count;
+
     /// <summary>Whether the framework was seen to keep an offer for later.</summary>
     public bool HoldsOffers { get; private set; }
 

@@ -120,7 +120,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         StepResult Excuse(StepResult step) => step with
         {
             Judgement = Verdicts.Broken,
-            Details = [$"unclear: {match.Difference}", .. step.Details],
+            IsAborted = true,
+            Details = [match.Difference + match.Advice, .. step.Details],
         };
     }
 
@@ -283,7 +284,7 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
     /// <summary>Whether the step is optional and could not be run.</summary>
     public bool IsLeftOut { get; init; }
 
-    /// <summary>Whether the scenario was aborted during this step. The details say why.</summary>
+    /// <summary>Whether the step's details have the scenario's reason for being unclear.</summary>
     public bool IsAborted { get; init; }
 
     /// <summary>How many journal entries the step's unmet condition counted; null without such a

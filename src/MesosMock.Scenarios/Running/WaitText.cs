@@ -9,7 +9,11 @@ internal static class WaitText
     {
         if (run.CurrentWatch is { } watch)
         {
-            return Of(watch, run) is { } text ? ShortId.Words(text) : null;
+            // A framework that wants more agents would seem to hang without a reason.
+            var limit = run.Steering.OfferedCount is { } count
+                ? $"placement offers only {Counts.Of(count, "agent")}; "
+                : "";
+            return Of(watch, run) is { } text ? limit + ShortId.Words(text) : null;
         }
 
         var left = run.StepDueAt - run.Cluster.Now;

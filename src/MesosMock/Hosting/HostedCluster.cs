@@ -264,13 +264,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private void ShowReplay(ScenarioProgress progress)
     {
         var advice = Advise(progress);
-        var attempts = progress.Scenario.Attempts;
         var start = advice ?? progress.Wait ?? "the failure comes next";
         var wait = progress.Wait;
-        if (attempts.DescribeRepetition() is { } repetition)
+        if (progress.Scenario.Attempts.DescribeRepetition() is { } repetition)
         {
             start = $"{repetition}; {start}";
-            wait = wait is null ? null : $"{wait} ({attempts.Title})";
+            wait = wait is null ? null : $"{repetition}; {wait}";
         }
 
         Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });

@@ -43,7 +43,7 @@ public sealed class ExportTests
             $$"""
             step = [
               { never = "lint(error)" },
-              { when = "{{Moment}}", within = "2m", do = "tasks force task(web-1) FAILED" },
+              { when = "{{Moment}}", within = "60s", do = "tasks force task(web-1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8

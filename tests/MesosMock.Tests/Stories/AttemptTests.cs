@@ -42,7 +42,7 @@ public sealed class AttemptTests
         var text = $"attempt 3 of 5 counted, and the others did not: {NoTwoTasks}";
         Assert.EndsWith(text, TextReport.Summarize(result));
         Assert.EndsWith(text, LiveReplay.Conclude(result).Sentence);
-        Assert.EndsWith("(attempt 3 of 5)", LiveReplay.Conclude(result).Summary);
+        Assert.EndsWith(text, LiveReplay.Conclude(result).Summary);
     }
 
     [Fact]

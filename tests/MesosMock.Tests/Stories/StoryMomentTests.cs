@@ -125,7 +125,8 @@ public sealed class StoryMomentTests
         await fresh.PlayAsync(scenario, default);
 
         var replay = new CheckRun(new(CheckEntry.ReplayId, played.Title), "flawed");
-        Assert.Equal(heading, CheckStory.Of(replay, fresh.Cluster.View.Stories)?.Title);
+        var story = CheckStory.Of(replay, fresh.Cluster.View.Stories);
+        Assert.Equal($"replay of {heading}", story?.Title);
     }
 
     private static PlacingDesign DesignOf(int services) =>

@@ -228,7 +228,9 @@ internal sealed class RunResults
         {
             HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem,
             IsReplay = run.Entry.IsReplay,
-            Summary = verdict == Verdict.Pass ? CheckText.Survived : sentence,
+            Summary = verdict == Verdict.Pass
+                ? CheckText.FindReasonOfPass(run) ?? CheckText.Survived
+                : sentence,
             Story = story is null
                 ? null
                 : story with { Judgement = failure?.Judgement, EndedAt = failure?.EndedAt },
