@@ -133,15 +133,19 @@ public sealed partial class PageTests
         Assert.Empty(broken);
     }
 
-    /// <summary>The page marks each term in bold or italics. A glossary table would escape that
-    /// count.</summary>
     [Fact]
-    public void The_page_of_concepts_explains_at_most_twelve_terms()
+    public void The_page_of_concepts_defines_the_terms_of_the_screen_in_their_order()
     {
+        string[] terms =
+        [
+            "board", "service", "job", "action", "ratio", "fault", "story", "steady", "time limit",
+            "pass", "weak", "fail", "unclear", "replay", "attempt", "scenario", "check",
+        ];
         var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs", "CONCEPTS.md"));
 
-        Assert.InRange(Emphasis().Count(page), 1, 12);
-        Assert.DoesNotContain("|---", page, StringComparison.Ordinal);
+        var defined = Emphasis().Matches(page).Select(term => term.Value.Trim('*', ':'));
+
+        Assert.Equal(terms, defined.Where(terms.Contains));
     }
 
     private static string Plain(string line) => line.Trim();
