@@ -38,7 +38,11 @@ public sealed class AttemptCommandTests
         using var config = new TemporaryFile(Stated);
         await using var mock =
             await MockProcess.StartAsync(["--like-mesos", "-c", config.Path, .. Demo]);
-        await mock.Control.WaitAsync("count(task(web-1,state=RUNNING)) == 1");
+
+        // The replay must not depend on this test's pace. It would wait for tasks that were still
+        // starting, and it would play the second action alone once its problem has lasted.
+        await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
+        await mock.Control.DoAsync("time pause");
 
         // No replay has this second framework, so its step always finds nothing.
         using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.IdleInfo);
@@ -49,7 +53,7 @@ public sealed class AttemptCommandTests
             Task.FromResult(mock.Errors.Contains("replay, ") ? null : mock.Errors));
         var (_, output, log) = await mock.StopAsync("TERM");
 
-        Assert.Contains("replay: attempt 4 of 5 does not count: step ", log);
+        Assert.True(log.Contains("replay: attempt 4 of 5 does not count: step "), log);
         Assert.Contains("replay, unclear: none of 5 attempts counted: step ", log);
         Assert.Single((output + log).Split('\n'), line => line.Contains(" replay of "));
     }
