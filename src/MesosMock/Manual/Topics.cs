@@ -10,7 +10,9 @@ internal static class Topics
     /// <summary>Topics of released versions whose pages were renamed or merged.</summary>
     private static readonly Dictionary<string, string> Aliases = new(StringComparer.Ordinal)
     {
+        ["coverage"] = "checks",
         ["readers"] = "clients",
+        ["walkthrough"] = "clients",
         ["web-page"] = "console",
     };
 

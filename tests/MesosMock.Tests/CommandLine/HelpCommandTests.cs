@@ -44,6 +44,8 @@ public sealed class HelpCommandTests
     [Theory]
     [InlineData("readers", "clients")]
     [InlineData("docs/READERS.md", "clients")]
+    [InlineData("walkthrough", "clients")]
+    [InlineData("coverage", "checks")]
     [InlineData("web-page", "console")]
     [InlineData("web page", "console")]
     public async Task An_obsolete_help_topic_shows_the_manual_page_that_replaced_it(
@@ -63,7 +65,8 @@ public sealed class HelpCommandTests
             + "production readers readme samples scenarios testing walkthrough web-page "
             + "writing-a-fault actions bindings checks client-results clients control-api coverage "
             + "dotnet explore failures keys measuring real-task-reference real-tasks "
-            + "scenario-files selectors stand-ins troubleshooting tutorial verdicts";
+            + "scenario-files selectors stand-ins troubleshooting tutorial verdicts "
+            + "healthy jobs platforms releases tiers";
 
         Assert.All(Released.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }

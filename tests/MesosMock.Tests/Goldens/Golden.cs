@@ -49,6 +49,24 @@ internal static class Golden
         Assert.Equal(expected.Length, lines.Length);
     }
 
+    /// <summary>Compares a text with the generated part of a page, which stands between
+    /// <c>&lt;!-- NAME --&gt;</c> and <c>&lt;!-- end of NAME --&gt;</c>.</summary>
+    /// <param name="page">The page's path in the checkout.</param>
+    /// <param name="name">The name of the part.</param>
+    /// <param name="actual">The code's current output; ends with a line feed.</param>
+    public static void VerifyPart(string page, string name, string actual)
+    {
+        var path = Path.Combine(Checkout.Root, page);
+        var text = File.ReadAllText(path).ReplaceLineEndings("\n");
+        var begin = $"<!-- {name} -->\n";
+        var start = text.IndexOf(begin, StringComparison.Ordinal) + begin.Length;
+        var end = text.IndexOf($"<!-- end of {name} -->", StringComparison.Ordinal);
+        var expected = text[..start] + actual.ReplaceLineEndings("\n") + text[end..];
+        Rewrite(path, expected);
+
+        Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
+    }
+
     /// <summary>The lines of a golden file that is never regenerated, since it holds facts about
     /// Mesos itself.</summary>
     /// <param name="name">The file's path below this folder.</param>

@@ -282,16 +282,12 @@ public sealed class CheckTests
     [Fact]
     public void The_manual_lists_the_plain_grading_checks_of_the_check_catalogue()
     {
-        const string Begin = "<!-- checks -->\n";
-        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/CHECKS.md");
-        var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var rows = Plain().Checks.Select(check =>
             $"| `{check.Id}` | {TextTypes.WordOf(check.Profile)} | {check.Description} |\n");
-        var expected = text[..(text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length)]
-            + $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}"
-            + text[text.IndexOf("<!-- end of checks -->", StringComparison.Ordinal)..];
-        Golden.Rewrite(path, expected);
 
-        Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
+        Golden.VerifyPart(
+            "docs/reference/catalogues/CHECKS.md",
+            "checks",
+            $"| check | from profile | what happens |\n|---|---|---|\n{string.Concat(rows)}");
     }
 }

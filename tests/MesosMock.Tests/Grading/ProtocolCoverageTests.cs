@@ -157,36 +157,16 @@ public sealed class ProtocolCoverageTests
         var exempt = Exempt.Select(
             one => $"| {string.Join(", ", one.Messages.Select(NameOf))} | {one.Reason} |\n");
 
-        Golden.Verify(Path.Combine("..", "..", "..", "docs/reference/catalogues/COVERAGE.md"), $"""
-            # What the checks cover
-
-            In the profile `full`, [`grade`](../../guides/GRADE.md) sends a framework each task
-            state, event, operation state and HTTP status that a failure can cause. The table names
-            one check for each. To read its steps, print it:
-
-            <!-- shows: agents new-id -->
-
-            ```sh
-            mesosmock grade --show away-agent-new-id
-            ```
-
-            As in Mesos, some messages go only to a framework that asks for them: by
-            PARTITION_AWARE or TASK_KILLING_STATE, by reconciling, by a custom executor, or by an id
-            on an operation. The checks `operation-…` need a service that sends such operations when
-            it starts. After ERROR and 401, a framework may exit with an error.
-
-            A test plays each row with a framework that exits at the message, and with one that
-            ignores it. It compares the rows with the schema, and generates this page.
-
+        Golden.VerifyPart("docs/reference/catalogues/CHECKS.md", "coverage", $"""
             | message | check | verdict if it exits | verdict if it ignores the message |
             |---|---|---|---|
             {string.Concat(rows)}
-            ## What no check sends
+            No check sends these messages:
 
             | message | why |
             |---|---|
             {string.Concat(exempt)}
-            """.ReplaceLineEndings("\n"));
+            """);
     }
 
     private static async Task<CheckResult> PlayAsync(Row row, Gap? gap)
