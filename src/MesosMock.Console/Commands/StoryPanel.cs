@@ -181,7 +181,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return [.. lines.OfType<ToneText>().Take(height)];
     }
 
-    /// <summary>Whether the exit is the end of a batch job, whose story has the verdict.</summary>
+    /// <summary>Whether the exit is the end of a batch framework, whose story has the verdict.
+    /// </summary>
     private static bool IsEndOfWork(ClusterView view) => view.StoriesByLastAction switch
     {
         [.., { HasAllowedExit: true, Judgement.HasRecovered: true }] => true,

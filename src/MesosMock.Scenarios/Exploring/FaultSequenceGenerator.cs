@@ -3,7 +3,7 @@ namespace MesosMock.Scenarios.Exploring;
 /// <summary>Generates random fault sequences from a seed.</summary>
 /// <param name="seed">The seed.</param>
 /// <param name="isAllowed">Selects the faults.</param>
-/// <param name="jobTime">How long a batch job takes; zero for a service.</param>
+/// <param name="jobTime">How long a batch framework takes; zero for a service.</param>
 internal sealed class FaultSequenceGenerator(
     ulong seed, Predicate<ExploreFault> isAllowed, TimeSpan jobTime)
 {
@@ -14,8 +14,8 @@ internal sealed class FaultSequenceGenerator(
 
     private static readonly double[] PauseSeconds = [0, 0.5, 1, 2, 3, 5, 8];
 
-    // For a batch job shorter than this, the pauses between faults shrink, or the job would be over
-    // before most faults.
+    // For a batch framework shorter than this, the pauses between faults shrink, or its work would
+    // be over before most faults.
     private static readonly TimeSpan JobTimeOfPauses = TimeSpan.FromSeconds(20);
 
     // Most frameworks have recovered this long after the end of a fault.

@@ -366,7 +366,7 @@ internal sealed class LastingNames
         }
     }
 
-    /// <summary>Batch tasks are short-lived, so the exported step first waits for one.</summary>
+    /// <summary>Jobs are short-lived, so the exported step first waits for one.</summary>
     private static Selector AwaitJob(Selector selector, Targets found)
     {
         found.Await(TextOf(selector));

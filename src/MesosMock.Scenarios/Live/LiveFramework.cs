@@ -72,7 +72,7 @@ internal sealed class LiveFramework(FrameworkId id)
             },
             NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
 
-            // Tolerate kills if the framework has batch tasks, which it may kill for its own
+            // Tolerate kills if the framework has jobs, which it may kill for its own
             // reasons.
             HasTimeLimit = HasJobs,
         };

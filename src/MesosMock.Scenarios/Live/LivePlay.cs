@@ -122,7 +122,7 @@ internal sealed class LivePlay(
         var learned = await AwaitSteadyAsync(bed, plan);
         await _framework.RefreshAsync(Server);
 
-        // Batch tasks do not count as replicas here, so a framework with only those gets "not
+        // Jobs do not count as replicas here, so a framework with only those gets "not
         // applicable" below, not a failed start.
         var lacksServices = _framework is { HasJobs: true, Facts.Kind: FrameworkKind.Idle }
             && check.Needs != Needs.Nothing

@@ -18,7 +18,7 @@ internal sealed class LiveRunner(ScenarioRunner runner, LiveFramework framework)
 
     public ValueTask DisposeAsync() => runner.DisposeAsync();
 
-    /// <summary>Narrows a step's selectors, so that they match neither a batch task nor another
+    /// <summary>Narrows a step's selectors, so that they match neither a job nor another
     /// framework's task with the same id.</summary>
     private Step RestrictToServices(Step step) => step with
     {

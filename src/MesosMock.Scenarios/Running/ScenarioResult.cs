@@ -234,7 +234,7 @@ internal sealed record SeenFramework(FrameworkInfo? Info, int? Replicas, string?
     /// <c>{agent}</c>.</summary>
     public IReadOnlyList<TaskSort> HitSorts { get; init; } = [];
 
-    /// <summary>The work that has finished, if the framework is a batch job.</summary>
+    /// <summary>The work that has finished, for a batch framework.</summary>
     public JobOutcome Job { get; init; } = new(Finished: [], ExitCode: null);
 
     /// <summary>The account of the framework's jobs on this mock; null if it had none.</summary>

@@ -424,7 +424,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             : Running.Where(task => SortOf(task) == sort)
                 .DistinctBy(task => task.Group?[0] ?? task);
 
-        // Among batch tasks target the newest, since the oldest may end before the action runs.
+        // Among jobs target the newest, since the oldest may end before the action runs.
         var wantsJob = Replicas == 0 || sort is { IsJob: true } || (IsCheckOfJobs && _isDisturbed);
         var ordered = wantsJob ? candidates.Reverse() : candidates;
         return IsCheckOfJobs ? ordered.MinBy(CountFailures) : ordered.FirstOrDefault();
@@ -518,7 +518,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         }
     }
 
-    /// <summary>Whether the framework is restarted after this exit code. A batch job that has
+    /// <summary>Whether the framework is restarted after this exit code. A batch framework that has
     /// succeeded is not.</summary>
     public bool IsRestartedAfter(int code)
     {

@@ -383,7 +383,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     }
 
     /// <summary>Whether an exited command is restarted. One that never subscribed is broken, and a
-    /// batch job may be done.</summary>
+    /// batch framework may be done.</summary>
     private bool IsRestarted(int code, SchedulerWatch watch)
     {
         if (RestartRule is { } rule)

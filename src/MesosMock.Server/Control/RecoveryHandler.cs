@@ -120,7 +120,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         }
     }
 
-    /// <summary>Runs the action once it has a target. A framework with batch tasks is also steady
+    /// <summary>Runs the action once it has a target. A framework with jobs is also steady
     /// between two tasks, when there is none.</summary>
     private async Task<CallReply> RunOnTargetAsync(
         string line, TimeSpan limit, CancellationToken cancellationToken)

@@ -96,8 +96,8 @@ internal sealed class WaitHandler(EndpointServices services)
             var over = decided.WaitAsync(timeMax, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
 
-            // An expected exit need not fail the wait: a batch job exits with 0 when it is done,
-            // and a test then inspects what it did.
+            // An expected exit need not fail the wait: a batch framework exits with 0 when it is
+            // done, and a test then inspects what it did.
             var needsNoMoreCalls = asked.IsNever || wait.Met.IsCompleted;
             if (exitCode is { } code && needsNoMoreCalls && await IsExpectedAsync(code))
             {

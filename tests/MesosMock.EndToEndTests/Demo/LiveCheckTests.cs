@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>Tests the console's <c>grade</c> checks on the demo framework, whose batch jobs start
+/// <summary>Tests the console's <c>grade</c> checks on the demo framework, whose jobs start
 /// and end all the time.</summary>
 public sealed class LiveCheckTests
 {

@@ -14,7 +14,7 @@ public sealed class FirstStepsTests
 
         await screen.PressAsync("D");
 
-        // Wait for a batch task to finish: without the demo's task rules, a web task would have
+        // Wait for a job to finish: without the demo's task rules, a web task would have
         // finished by then too.
         using var control = new RawControl(screen.Url.Port);
         var (status, _) = await control.PostAsync("wait", """

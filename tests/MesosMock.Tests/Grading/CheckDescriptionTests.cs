@@ -26,7 +26,7 @@ public sealed class CheckDescriptionTests
             untrue.AddRange(unused.Select(time => $"{check.Id}: {time} s"));
             if (times is not [] && TakesJobs(check) && !times.Any(time => Uses(check, Batch, time)))
             {
-                untrue.Add($"{check.Id}: a batch job has other times");
+                untrue.Add($"{check.Id}: a batch framework has other times");
             }
         }
 

@@ -7,7 +7,7 @@ public sealed class DesignTests
 {
     internal static readonly Dictionary<string, FrameworkTraits> Designs = new()
     {
-        ["batch job"] = new(Purpose: Purpose.Batch),
+        ["batch framework"] = new(Purpose: Purpose.Batch),
         ["pods"] = new() { Design = Design.Pod },
         ["database"] = new() { Design = Design.Database },
         ["custom executor"] = new() { Design = Design.Executor, HasExtras = true },

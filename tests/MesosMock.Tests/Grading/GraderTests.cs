@@ -8,8 +8,8 @@ public sealed class GraderTests
     [Theory]
     [InlineData(Purpose.Service, 42, "a service: keeps 3 tasks running (work-0 ran again after")]
     [InlineData(Purpose.Queue, 42, "a queue: its tasks come and go (other work followed when")]
-    [InlineData(Purpose.Batch, 41, "a batch job: finishes 6 tasks in 6.5 s and exits with 0")]
-    [InlineData(Purpose.OnDemand, 42, "a batch job: finishes 6 tasks in 6.8 s and stays")]
+    [InlineData(Purpose.Batch, 41, "a batch framework: finishes 6 tasks in 6.5 s and exits with 0")]
+    [InlineData(Purpose.OnDemand, 42, "a batch framework: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
     [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_framework_kind_is_recognised_and_passes_all_applicable_grade_checks(

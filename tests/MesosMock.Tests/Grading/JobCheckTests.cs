@@ -2,7 +2,7 @@ using static MesosMock.Tests.Grading.JobGrades;
 
 namespace MesosMock.Tests.Grading;
 
-/// <summary>The verdicts and causes of <c>grade</c> for queues and batch jobs.</summary>
+/// <summary>The verdicts and causes of <c>grade</c> for queues and batch frameworks.</summary>
 public sealed class JobCheckTests
 {
     [SampledTheory(3)]

@@ -14,7 +14,8 @@ internal sealed record JobHabits
     /// <summary>How often it lets each job finish.</summary>
     public int Runs { get; init; } = 1;
 
-    /// <summary>At which failure of a job a queue drops it, and a batch job exits with 1.</summary>
+    /// <summary>At which failure of a job a queue drops it, and a batch framework exits with 1.
+    /// </summary>
     public int TriesMax { get; init; } = int.MaxValue;
 
     /// <summary>Whether it runs each new job twice once it has subscribed again.</summary>

@@ -53,8 +53,8 @@ public sealed class TaskSortTests
     public async Task A_grade_check_also_targets_a_task_that_is_launched_unlike_the_others(
         Design design, Purpose purpose, string sort)
     {
-        // In a batch job the differently launched task is work-5, which starts only after earlier
-        // tasks have finished.
+        // In a batch framework the differently launched task is work-5, which starts only after
+        // earlier tasks have finished.
         var odd = purpose == Purpose.Batch ? "work-5" : "work-2";
         var traits = new FrameworkTraits(Purpose: purpose) { Design = design, OddWork = odd };
         var plan = Only("task-lost");

@@ -107,10 +107,10 @@ public sealed class JobVerdictTests
             new(new(JobHabit.Speculates), Fail, "Weak HealthyTaskCopied", Once),
         ["a stage is computed again"] =
             new(new(JobHabit.RecomputesStage), Kill, "Weak JobRepeated", Once),
-        ["a batch job ends"] = new(new() { Stages = [12] }, Fail, "Pass"),
-        ["a batch job drops its last jobs"] =
+        ["a batch framework ends"] = new(new() { Stages = [12] }, Fail, "Pass"),
+        ["a batch framework drops its last jobs"] =
             new(Dropping with { Stages = [3] }, FailAll, "Fail") { RunTime = 40 },
-        ["a batch job gives up"] =
+        ["a batch framework gives up"] =
             new(Limited with { Stages = [3] }, Loop, "Weak JobGivenUp") { RunTime = 40 },
         ["it stays idle at its retry limit"] =
             new(Periodic with { Period = 3600, TriesMax = 3 }, Loop, "Weak JobGivenUp")

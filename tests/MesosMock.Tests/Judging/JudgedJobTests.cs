@@ -3,7 +3,7 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A batch job has recovered when its work is done.</summary>
+/// <summary>A batch framework has recovered when its work is done.</summary>
 public sealed class JudgedJobTests
 {
     [Theory]

@@ -18,7 +18,7 @@ public enum StageHabit
     BeginsNextIteration,
 }
 
-/// <summary>A batch job of two stages, whose ids are STAGE.TRY_PARTITION.TRY.</summary>
+/// <summary>A batch framework of two stages, whose ids are STAGE.TRY_PARTITION.TRY.</summary>
 internal sealed class StageFramework(
     SimulatedRunner master, FrameworkTraits traits, FrameworkStore store, StageHabit habit)
     : FlawedClient(master, traits, store)

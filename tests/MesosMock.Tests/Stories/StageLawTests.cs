@@ -3,8 +3,8 @@ using MesosMock.Tests.Judging;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>The laws of the loop for batch jobs whose bug is in one stage. A seed draws the stages,
-/// the names, the placement, the run times, the bug and the failure.</summary>
+/// <summary>The laws of the loop for batch frameworks whose bug is in one stage. A seed draws the
+/// stages, the names, the placement, the run times, the bug and the failure.</summary>
 public sealed class StageLawTests
 {
     private const string Disconnect = "frameworks disconnect all";

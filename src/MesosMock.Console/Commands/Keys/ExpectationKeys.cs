@@ -50,7 +50,7 @@ internal static class ExpectationKeys
             return null;
         }
 
-        // A batch job may have left by now. The statement then counts for its replay.
+        // A batch framework may have left by now. The statement then counts for its replay.
         if (context.Checks.Playing is null && FindDecidingKey(view) is { } key)
         {
             var what = key switch

@@ -158,8 +158,8 @@ internal sealed class CauseText(Cause cause)
     private string RemedyOfJob => cause.Mistake.Kind switch
     {
         MistakeKind.GaveUpJob when cause.Simplest.Verdict == Verdict.Fail =>
-            "Retry the job until it finishes, or report that it has failed: a batch job must then "
-            + "exit with an error.",
+            "Retry the job until it finishes, or report that it has failed: a batch framework "
+            + "must then exit with an error.",
         MistakeKind.GaveUpJob =>
             "Nothing, if that is its retry limit. Otherwise retry a job after each failure.",
         MistakeKind.RepeatedJob => "Take a job off the queue at its TASK_FINISHED, also if that "

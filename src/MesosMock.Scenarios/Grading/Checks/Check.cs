@@ -53,8 +53,8 @@ internal sealed record Check(string Id, Profile Profile, string Description, Che
     /// <summary>Whether a correct framework may exit in this check, or take a new id.</summary>
     public bool MayExit { get; init; }
 
-    /// <summary>Whether a batch job may give up during this check, provided that its exit code
-    /// reports the failure.</summary>
+    /// <summary>Whether a batch framework may give up during this check, provided that its exit
+    /// code reports the failure.</summary>
     public bool MayGiveUp { get; init; }
 
     /// <summary>The sentence reported for a pass that needed no steady state at the end, or no
@@ -150,7 +150,8 @@ internal enum Needs
     Executor = 128 | Tasks,
 }
 
-/// <summary>How long a check keeps the jobs of a queue or a batch job from finishing.</summary>
+/// <summary>How long a check keeps the jobs of a queue or a batch framework from finishing.
+/// </summary>
 internal enum KeptJobs
 {
     Never,

@@ -138,7 +138,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     public bool MayWait => IsTimeoutTooShort || LosesData
         || (check.Ending == Ending.SteadyOrWaiting && (check.HitsAgents ? !IsWaitStated : !IsJob));
 
-    /// <summary>Whether the framework may have batch tasks, which the mock keeps running
+    /// <summary>Whether the framework may have jobs, which the mock keeps running
     /// forever.</summary>
     public bool HoldsJobs =>
         facts.Kind == FrameworkKind.Service && plan.Kind is null && plan.IgnoresRunTimes;
@@ -174,8 +174,8 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
         ? Durations.Max(check.TimeoutOfFull, plan.Timeout)
         : plan.Timeout;
 
-    /// <summary>The time added to each recovery limit. A batch job may end before the fault does,
-    /// so its limits count from the start of the fault.</summary>
+    /// <summary>The time added to each recovery limit. A batch framework may end before the fault
+    /// does, so its limits count from the start of the fault.</summary>
     private TimeSpan Allowance => IsJob
         ? check.Grace + OwnWaits + check.Lasts + Durations.RoundUpToSeconds(facts.JobTime)
         : check.Grace + OwnWaits + _jobs.RestOfRunTime;
@@ -308,7 +308,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
             return steps;
         }
 
-        // A batch job may be over before the failover.
+        // A batch framework may be over before the failover.
         var orIsOver = IsJob ? " or not event(SUBSCRIBED, framework={framework})" : "";
         var call = Expect("call(RECONCILE, framework={framework})" + orIsOver, TimeLimit.Timeout)
             .OtherwiseWeak()

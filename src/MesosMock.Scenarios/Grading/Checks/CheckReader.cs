@@ -100,8 +100,9 @@ internal static class CheckReader
         }
     }
 
-    /// <summary>Repeats the check's steps after the recovery. A batch job may be over by then,
-    /// unless the check keeps its jobs running, and an idle framework may have a new ID.</summary>
+    /// <summary>Repeats the check's steps after the recovery. A batch framework may be over by
+    /// then, unless the check keeps its jobs running, and an idle framework may have a new ID.
+    /// </summary>
     private static Check WithSecondTime(Check check)
     {
         var recovery = CheckStep.Recovery.After(check.Lasts) with

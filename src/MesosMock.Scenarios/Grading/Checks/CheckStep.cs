@@ -39,7 +39,7 @@ internal sealed record CheckStep(Step Step)
 
     public bool AwaitsRecovery { get; private init; }
 
-    /// <summary>Whether the step waits for the retry of a batch job's task.</summary>
+    /// <summary>Whether the step waits for the retry of a batch framework's task.</summary>
     public bool AwaitsRetry { get; init; }
 
     /// <summary>Whether this <c>need</c> follows the recovery of jobs, since only their ends show

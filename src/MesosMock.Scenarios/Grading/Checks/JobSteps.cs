@@ -2,8 +2,8 @@ using static MesosMock.Scenarios.Grading.CheckStep;
 
 namespace MesosMock.Scenarios.Grading;
 
-/// <summary>Adapts the steps of a check to a queue or a batch job, whose tasks end by themselves.
-/// </summary>
+/// <summary>Adapts the steps of a check to a queue or a batch framework, whose tasks end by
+/// themselves.</summary>
 internal sealed class JobSteps(Check check, FrameworkFacts facts, GradePlan plan)
 {
     private const string Finished = "count(task(state=FINISHED,framework={framework}))";
@@ -134,8 +134,8 @@ internal sealed class JobSteps(Check check, FrameworkFacts facts, GradePlan plan
         }
     }
 
-    /// <summary>Lets a batch job get to a task that was not hit, unless it runs enough of them
-    /// already, or might come to its end.</summary>
+    /// <summary>Lets a batch framework get to a task that was not hit, unless it runs enough of
+    /// them already, or might come to its end.</summary>
     private CheckStep AwaitOtherJob()
     {
         const int RoundsMax = 5;
@@ -146,7 +146,8 @@ internal sealed class JobSteps(Check check, FrameworkFacts facts, GradePlan plan
         return Wait(isReady, WarmUpTime).Optional();
     }
 
-    /// <summary>Stands in for a recovery, since a batch job is steady only at its end.</summary>
+    /// <summary>Stands in for a recovery, since a batch framework is steady only at its end.
+    /// </summary>
     private CheckStep AwaitNextTask(TimeSpan after)
     {
         const string IsBack = "count(framework({framework},state=connected)) > 0";

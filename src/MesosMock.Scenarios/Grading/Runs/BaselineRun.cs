@@ -289,8 +289,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         return HasHeld(LastRun) ? await LearnReplicasAsync(facts) : Aborted();
     }
 
-    /// <summary>Runs the framework as a batch job if a task has finished by itself, as real tasks
-    /// do. Otherwise the given facts stay.</summary>
+    /// <summary>Runs the framework as a batch framework if a task has finished by itself, as real
+    /// tasks do. Otherwise the given facts stay.</summary>
     private async Task<FrameworkFacts> ReconsiderAsJobAsync(FrameworkFacts facts)
     {
         var hasFinishedTask = _results
@@ -390,7 +390,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             : "its work did not end, and its tasks look alike; for jobs, give --kind queue");
     }
 
-    /// <summary>Tells a batch job from work that does not end.</summary>
+    /// <summary>Tells a batch framework from work that does not end.</summary>
     /// <param name="seen">What is seen so far.</param>
     /// <param name="how">How the kind was found, if the work does not end.</param>
     private async Task<FrameworkFacts> FindEndAsync(SeenWork seen, string how)
@@ -408,8 +408,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
 
         if (endless.Kind == FrameworkKind.Queue)
         {
-            listener.OnNote("its work does not end, so it is a queue; for a long batch job, give "
-                + "--kind batch");
+            listener.OnNote("its work does not end, so it is a queue; for a long batch framework, "
+                + "give --kind batch");
         }
 
         return await RestartAsync(endless);

@@ -126,8 +126,8 @@ internal sealed class FreshPlayer(
             var first = await StartAndPlayAsync(bed, check, facts);
             if (followsHalfDoneJob && first.Verdict != Verdict.Pass)
             {
-                // Run the check again: the batch job may only have finished what an interrupted
-                // earlier run left over.
+                // Run the check again: the batch framework may only have finished what an
+                // interrupted earlier run left over.
                 return await StartAndPlayAsync(bed, check, facts);
             }
 

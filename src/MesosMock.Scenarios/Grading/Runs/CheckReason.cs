@@ -21,10 +21,10 @@ internal abstract record CheckReason
 
     public sealed record Exited : CheckReason;
 
-    /// <summary>A batch job has exited with an error, which the check allows.</summary>
+    /// <summary>A batch framework has exited with an error, which the check allows.</summary>
     public sealed record GaveUp : CheckReason;
 
-    /// <summary>A batch job was done before the failure could show.</summary>
+    /// <summary>A batch framework was done before the failure could show.</summary>
     public sealed record EndedEarly : CheckReason;
 
     public sealed record NotInjected : CheckReason;

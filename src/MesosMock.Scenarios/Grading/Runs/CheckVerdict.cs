@@ -284,8 +284,8 @@ internal sealed class CheckVerdict(
             Rule = finding.Rule,
         };
 
-        // A batch job with a new framework id gets the damage "wrong": it leaves tasks behind, but
-        // only its outcome tells whether work is lost.
+        // A batch framework with a new framework id gets the damage "wrong": it leaves tasks
+        // behind, but only its outcome tells whether work is lost.
         var isJobWithNewId = isJob && finding.Rule == NewIdRule;
         var damage = isJobWithNewId ? Damage.Wrong : DamageOf(finding.Rule);
         return plain.Verdict == Verdict.Fail
@@ -434,7 +434,8 @@ internal sealed class CheckVerdict(
         var lostAt = lost.Stretches.First(stretch => stretch.Phase == Phase.Away).From;
         var later = result.Timeline.Launches.Where(lane => lane.Stretches[0].From > lostAt);
 
-        // If tasks cannot be matched by name, any later task of a batch job may be the replacement.
+        // If tasks cannot be matched by name, any later task of a batch framework may be the
+        // replacement.
         var replacement = IsJob && Framework.IsByNumber
             ? later.LastOrDefault()
             : later.FirstOrDefault(lane => lane.Work == lost.Work) ?? later.FirstOrDefault();
@@ -444,8 +445,8 @@ internal sealed class CheckVerdict(
 
     private bool StayedUnreachable(Lane lane)
     {
-        // For a batch job, ignore the task's end: the job's TEARDOWN also ends a task that is still
-        // unreachable.
+        // For a batch framework, ignore the task's end: its TEARDOWN also ends a task that is
+        // still unreachable.
         var last = lane.Stretches.FindLast(stretch => !IsJob || stretch.Phase != Phase.Ended);
         return lane.WasLost && last is { Phase: Phase.Away };
     }
@@ -466,7 +467,7 @@ internal sealed class CheckVerdict(
             IsAboutWork = isWorkDamaged && !isFinalForService,
         };
 
-        // Without its process, a batch job that has left cannot show its exit code.
+        // Without its process, a batch framework that has left cannot show its exit code.
         var mayHaveReported = IsJob && !Framework.HasProcess && _policies.MayBeAtRetryLimit;
         if (mayHaveReported && problem is { Kind: ProblemKind.WorkUnfinished, IsFinal: true })
         {

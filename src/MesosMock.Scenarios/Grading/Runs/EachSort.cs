@@ -67,7 +67,7 @@ internal static class EachSort
     }
 
     /// <summary>Whether to rerun a check for each task category. Not if it hits an agent of a batch
-    /// job, which may then have to redo a stage whose output was there.</summary>
+    /// framework, which may then have to redo a stage whose output was there.</summary>
     private static bool AppliesTo(Check check, FrameworkFacts facts)
     {
         var hitsAgent = check.Steps.Any(step => step.Uses(Template.Agent));

@@ -44,10 +44,12 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <summary>Whether the framework runs tasks only after the command of <c>--work</c>.</summary>
     public bool NeedsWork { get; init; }
 
-    /// <summary>How long a batch job takes without faults, from its first running task.</summary>
+    /// <summary>How long a batch framework takes without faults, from its first running task.
+    /// </summary>
     public TimeSpan JobTime { get; init; }
 
-    /// <summary>Whether a batch job launches further tasks after its first has ended.</summary>
+    /// <summary>Whether a batch framework launches further tasks after its first has ended.
+    /// </summary>
     public bool HasWaves { get; init; }
 
     /// <summary>Why no check can run; null if checks can run.</summary>
@@ -74,7 +76,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     public bool IsOfJobs => Kind is FrameworkKind.Queue or FrameworkKind.Batch;
 
     /// <summary>Whether the framework has tasks, and surely still runs after some steps of a check,
-    /// unlike a batch job.</summary>
+    /// unlike a batch framework.</summary>
     public bool OutlastsSteps => Kind is FrameworkKind.Service or FrameworkKind.Queue;
 
     /// <summary>Whether the framework is known to survive a restart of its process.</summary>
@@ -110,7 +112,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// <inheritdoc cref="GradePlan.HasStatePerMock"/>
     public bool HasStatePerMock { get; init; }
 
-    /// <summary>Whether a batch job is known to skip work that it already did on another
+    /// <summary>Whether a batch framework is known to skip work that it already did on another
     /// mock.</summary>
     public bool SharesCheckpoint { get; init; }
 
@@ -119,7 +121,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
 
     /// <summary>
     /// Whether the framework must replace a task that finishes. With several task categories, or in
-    /// a pod, the task may be a batch task that only the mock keeps running.
+    /// a pod, the task may be a job that only the mock keeps running.
     /// </summary>
     public bool MustReplaceFinished => Seen.HasStatedHealth || Seen.Sorts is [{ IsInPod: false }];
 
@@ -234,6 +236,6 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     {
         var tasks = Counts.Of(Seen.Job.Finished.Count, "task");
         var end = Seen.Job.ExitCode is { } code ? $"exits with {code}" : "stays";
-        return $"a batch job: finishes {tasks} in {Watch.Text(JobTime)} and {end}";
+        return $"a batch framework: finishes {tasks} in {Watch.Text(JobTime)} and {end}";
     }
 }

@@ -158,7 +158,7 @@ internal static class GradeCluster
         });
     }
 
-    /// <summary>Adapts the mock's options to a framework with only batch tasks: those without their
+    /// <summary>Adapts the mock's options to a framework with only jobs: those without their
     /// own run time finish soon.</summary>
     public static MasterServerOptions For(FrameworkKind kind, MasterServerOptions server)
     {

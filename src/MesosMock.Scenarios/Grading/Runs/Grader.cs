@@ -297,7 +297,7 @@ internal sealed class Grader(
         result.Check == CheckCatalogue.TaskFailed && !result.HasFailedLiveness
         && result is { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost };
 
-    /// <summary>A batch job has no liveness test, but may repeat more work if it is a gang.
+    /// <summary>A batch framework has no liveness test, but may repeat more work if it is a gang.
     /// </summary>
     private bool NeedsTaskFailed(Check check) => check != CheckCatalogue.TaskFailed
         && (_facts.OutlastsSteps || (check.Needs != Needs.Nothing && !plan.IsByHand));
@@ -438,7 +438,7 @@ internal interface IGradeListener
 
     /// <summary>Called when a long part of the observation begins.</summary>
     /// <param name="activity">What <c>grade</c> does now.</param>
-    /// <param name="jobTime">How long a batch job's work has taken; zero if unknown.</param>
+    /// <param name="jobTime">How long a batch framework's work has taken; zero if unknown.</param>
     void OnObserving(string activity, TimeSpan jobTime);
 
     void OnLearned(FrameworkFacts facts);

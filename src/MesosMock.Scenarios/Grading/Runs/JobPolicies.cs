@@ -11,8 +11,8 @@ internal sealed class JobPolicies(
         ? JobRules.MayBeLimit(alike.FailedTasks) && check.MayGiveUp
         : Lost.Any(job => JobRules.MayBeLimit(job.Failures));
 
-    /// <summary>Whether a batch job may end with an error. A launch that got TASK_ERROR would be
-    /// refused again, so no statement demands its retry.</summary>
+    /// <summary>Whether a batch framework may end with an error. A launch that got TASK_ERROR would
+    /// be refused again, so no statement demands its retry.</summary>
     public bool AllowsErrorExit => MayBeAtRetryLimit || file.Design.RetriesJobs switch
     {
         true => check.MayGiveUp && Lost.Any()
@@ -21,8 +21,8 @@ internal sealed class JobPolicies(
         null => check.MayGiveUp,
     };
 
-    /// <summary>Whether the framework may stay, and leave work undone. A batch job that usually
-    /// ends may not: it hangs.</summary>
+    /// <summary>Whether the framework may stay, and leave work undone. A batch framework that
+    /// usually ends may not: it hangs.</summary>
     public bool AllowsUndoneWork => facts.Kind switch
     {
         FrameworkKind.Queue => check is { MayGiveUp: true, CausesBackoff: true }
@@ -38,7 +38,7 @@ internal sealed class JobPolicies(
     {
         get
         {
-            // A batch job may exit at its time limit, but a queue goes on.
+            // A batch framework may exit at its time limit, but a queue goes on.
             var isDeadQueue = facts.Kind == FrameworkKind.Queue
                 && result.Framework.Problem is { Damage: Damage.Dead };
             if (isDeadQueue || file.Design.ReplacesHealthyTasks is false)

@@ -43,8 +43,8 @@ internal static partial class StaleState
         return BaselineRun.HasHeld(restarted);
     }
 
-    /// <summary>Interrupts a batch job, and tests whether it resumes from a checkpoint on the next
-    /// mock.</summary>
+    /// <summary>Interrupts a batch framework, and tests whether it resumes from a checkpoint on the
+    /// next mock.</summary>
     public static async Task<bool> SharesCheckpointAsync(TestBed bed, FrameworkFacts facts)
     {
         var assumptions = new Assumptions { Kind = FrameworkKind.Batch };

@@ -101,8 +101,8 @@ internal sealed class TestBed(
 
         CheckFile FileOf(FrameworkFacts known) => new(check, known, plan) { IsSteady = true };
 
-        // Leave the expected job outcome out of the comparison, since only a batch job is judged by
-        // it.
+        // Leave the expected job outcome out of the comparison, since only a batch framework is
+        // judged by it.
         (Assumptions, string) DescribePlay(FrameworkFacts known) =>
             (AssumptionsOf(check, known, plan) with { Job = null }, TextOf(FileOf(known)));
     }

@@ -74,7 +74,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     public IEnumerable<JobRepeat> Repeats => _repeats.Where(repeat => !IsAlike(repeat.First.Job));
 
     /// <summary>All launches that have finished since this was set; null unless the whole work of a
-    /// batch job is wanted.</summary>
+    /// batch framework is wanted.</summary>
     public List<JobLaunch>? Finished { get; set; }
 
     public int RunningTasks => _live.Count;
@@ -84,8 +84,8 @@ internal sealed class JobAccount(JobAccounts accounts)
     /// <inheritdoc cref="JobsView.FailedTasks"/>
     public long FailedTasks { get; private set; }
 
-    /// <summary>How many launches of a batch job were reported lost, although their ACCEPT has
-    /// never reached the master.</summary>
+    /// <summary>How many launches of a batch framework were reported lost, although their ACCEPT
+    /// has never reached the master.</summary>
     public int UnseenLosses => _unseenLosses.Count;
 
     /// <inheritdoc cref="JobIndex.HasOnlyNumbers"/>

@@ -104,7 +104,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Account.Lost.Where(job => job.Failed?.LostAt >= _since);
 
     /// <summary>Begins a test that is not to blame for anything so far.</summary>
-    /// <param name="isOfWholeWork">Whether it compares a batch job with its usual run.</param>
+    /// <param name="isOfWholeWork">Whether it compares a batch framework with its usual run.
+    /// </param>
     public void BeginTest(bool isOfWholeWork)
     {
         Forget(simulator.Now);
@@ -156,7 +157,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _awaitsExitUntil = null;
     }
 
-    /// <summary>The work of a batch job so far.</summary>
+    /// <summary>The work of a batch framework so far.</summary>
     public JobOutcome DescribeRun(int? exitCode)
     {
         var finished = (Account.Finished ?? []).Select(
@@ -206,7 +207,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var hasLeft = absence is { IsExit: true };
         var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
 
-        // A batch job sends TEARDOWN before its exit code says whether its result is right.
+        // A batch framework sends TEARDOWN before its exit code says whether its result is right.
         var awaitsExit = hasLeft && host is { HasProcess: true, ExitCode: null };
         _awaitsExitUntil = awaitsExit ? _awaitsExitUntil ?? (Now + ExitWait) : null;
         Watch(hasLeft);
@@ -215,8 +216,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Problem = ExamineRepeats(rules) ?? ofLost ?? FindStartingRetry(tasks);
     }
 
-    /// <summary>Judges a batch job whose usual run is known, in what the comparison with that run
-    /// cannot show.</summary>
+    /// <summary>Judges a batch framework whose usual run is known, in what the comparison with that
+    /// run cannot show.</summary>
     public void UpdateWholeWork(FrameworkDesign design)
     {
         _design = design;

@@ -1,14 +1,14 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The outcome of one run of a batch job.</summary>
-/// <param name="Finished">The job's finished tasks.</param>
+/// <summary>The outcome of one run of a batch framework.</summary>
+/// <param name="Finished">Its finished tasks.</param>
 /// <param name="ExitCode">The exit code of the job's process; null if the process keeps
 /// running.</param>
 internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? ExitCode)
 {
     public JobNames Names { get; init; }
 
-    /// <summary>How many of a batch job's tasks may finish twice, because they were restarted
+    /// <summary>How many of a batch framework's tasks may finish twice, because they were restarted
     /// together with a failed task.</summary>
     public long RepeatsAllowed { get; init; }
 
@@ -24,8 +24,8 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
             return usual.Names == JobNames.None;
         }
 
-        // Compare only task counts if names change between runs of the batch job. But one new plain
-        // word among known names is a different task, such as a cleanup.
+        // Compare only task counts if names change between runs of the batch framework. But one new
+        // plain word among known names is a different task, such as a cleanup.
         var known = usual.Finished.Select(task => task.Name).ToHashSet();
         var unknown = Finished.Select(task => task.Name).Where(name => !known.Contains(name))
             .ToList();
@@ -49,7 +49,7 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
     public JobOutcome WithoutExcuses() =>
         new([.. Finished.Select(task => task with { WasLost = false })], ExitCode);
 
-    /// <summary>Compares this run of the batch job with one without faults.</summary>
+    /// <summary>Compares this run of the batch framework with one without faults.</summary>
     /// <returns>Null if the same work has finished, each piece once.</returns>
     public Problem? CompareWith(JobOutcome usual, string framework)
     {
@@ -98,14 +98,14 @@ internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? Exi
 /// <summary>Where the names of a job's tasks come from.</summary>
 internal enum JobNames
 {
-    /// <summary>The task names were seen in one run of the batch job, and may differ in the
+    /// <summary>The task names were seen in one run of the batch framework, and may differ in the
     /// next.</summary>
     Seen,
 
-    /// <summary>The user has stated the names of the batch job's tasks.</summary>
+    /// <summary>The user has stated the names of the batch framework's tasks.</summary>
     Written,
 
-    /// <summary>The user has stated only how many tasks the batch job has, not their
+    /// <summary>The user has stated only how many tasks the batch framework has, not their
     /// names.</summary>
     None,
 }

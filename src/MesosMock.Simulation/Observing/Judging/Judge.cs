@@ -128,7 +128,7 @@ internal sealed partial class Judge
     /// <inheritdoc cref="TaskKinds.HasJobs"/>
     public bool HasJobs => _kinds.HasJobs;
 
-    /// <summary>Whether the framework runs only batch tasks, and some of them have not
+    /// <summary>Whether the framework runs only jobs, and some of them have not
     /// finished.</summary>
     public bool HasWorkUndone => Steady is { Replicas: 0 } && Undone.Any();
 
@@ -308,7 +308,7 @@ internal sealed partial class Judge
     }
 
     /// <summary>Whether a task must stay for the framework to be steady. For the whole work of a
-    /// batch job, every task counts.</summary>
+    /// batch framework, every task counts.</summary>
     public bool IsService(ClusterTask task) => ExpectsWholeJob || _kinds.IsService(task);
 
     private void UpdateExpectation()

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>The part of the judge that finds a poll's problem: of a framework that starts, of one
-/// with a baseline, and of a batch job whose whole work is known.</summary>
+/// with a baseline, and of a batch framework whose whole work is known.</summary>
 internal sealed partial class Judge
 {
     private Problem? Examine(Problem? absence, HostFacts host) =>

@@ -182,7 +182,7 @@ internal sealed class Judges(Simulator simulator)
         }
 
         // Drop departed frameworks that are not to blame: while a verdict stays unclear, any number
-        // of batch jobs may come and go.
+        // of batch frameworks may come and go.
         if (_watched.Count > CensusFrameworksMax)
         {
             _watched.RemoveAll(watched => IsGoneWithoutBlame(watched.Judge));

@@ -67,7 +67,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     }
 
     /// <summary>Whether an exit of the framework's process may be the end of its work, and no
-    /// crash. A batch job exits with 0 when it is done; the judge finds out whether it
+    /// crash. A batch framework exits with 0 when it is done; the judge finds out whether it
     /// was.</summary>
     public static bool MayBeDone(int exitCode, bool runsServices) => exitCode == 0 && !runsServices;
 

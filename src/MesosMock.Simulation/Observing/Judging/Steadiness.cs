@@ -17,8 +17,9 @@ internal static class Steadiness
     /// counts as steady.</summary>
     public static readonly TimeSpan StartTime = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a batch job that stays subscribed must run no task before its work counts
-    /// as over. A service that is slow to launch again must not look like a finished job.</summary>
+    /// <summary>How long a batch framework that stays subscribed must run no task before its work
+    /// counts as over. A service that is slow to launch again must not look like finished work.
+    /// </summary>
     public static readonly TimeSpan JobEndTime = TimeSpan.FromSeconds(35);
 
     /// <summary>The most time between seeing a framework's process exit and seeing its stream
@@ -40,7 +41,7 @@ internal static class Steadiness
 internal record JudgeSettings
 {
     /// <summary>The kind that an earlier run has found; null to let the tasks show it. For a batch
-    /// job, the judge expects all its work.</summary>
+    /// framework, the judge expects all its work.</summary>
     public FrameworkKind? Kind { get; init; }
 
     /// <summary>Whether this framework is a bystander, not the framework under test.</summary>
@@ -54,14 +55,15 @@ internal record JudgeSettings
     /// </summary>
     public FrameworkDesign? Design { get; init; }
 
-    /// <summary>A batch job's outcome without faults; null while that outcome is learned.</summary>
+    /// <summary>A batch framework's outcome without faults; null while that outcome is learned.
+    /// </summary>
     public JobOutcome? Job { get; init; }
 
     /// <summary>Whether all actions belong to one test, so that the next one forgets no lost job.
     /// </summary>
     public virtual bool IsOneTest => false;
 
-    /// <summary>Whether the judge ignores batch tasks, which end by themselves.</summary>
+    /// <summary>Whether the judge ignores jobs, which end by themselves.</summary>
     public bool IgnoresJobs { get; init; }
 
     /// <summary>Whether the framework may have a reason to kill a healthy task or to launch it
