@@ -5,21 +5,9 @@ namespace MesosMock.Tests.Actions;
 /// <summary>docs/reference/catalogues/ACTIONS.md matches the catalogue of actions.</summary>
 public sealed class ControlDocumentTests
 {
-    private const string Begin = "<!-- actions -->\n";
-    private const string End = "<!-- end of actions -->";
-
     [Fact]
-    public void The_control_API_manual_lists_every_action_of_the_action_catalogue()
-    {
-        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/ACTIONS.md");
-        var text = File.ReadAllText(path).ReplaceLineEndings("\n");
-        var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
-        var end = text.IndexOf(End, StringComparison.Ordinal);
-        var expected = text[..start] + Table() + text[end..];
-        Golden.Rewrite(path, expected);
-
-        Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
-    }
+    public void The_control_API_manual_lists_every_action_of_the_action_catalogue() =>
+        Golden.VerifyPart("docs/reference/catalogues/ACTIONS.md", "actions", Table());
 
     [Fact]
     public void No_two_actions_of_one_command_group_share_a_keyboard_shortcut()

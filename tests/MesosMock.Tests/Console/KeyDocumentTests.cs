@@ -3,21 +3,10 @@ namespace MesosMock.Tests.Console;
 /// <summary>docs/reference/catalogues/KEYS.md matches the console's current key bindings.</summary>
 public sealed class KeyDocumentTests
 {
-    private const string Begin = "<!-- keys -->\n";
-    private const string End = "<!-- end of keys -->";
-
     [Fact]
-    public void The_console_manual_lists_every_keyboard_shortcut_of_the_panes_and_actions()
-    {
-        var path = Path.Combine(Checkout.Root, "docs/reference/catalogues/KEYS.md");
-        var text = File.ReadAllText(path).ReplaceLineEndings("\n");
-        var start = text.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
-        var end = text.IndexOf(End, StringComparison.Ordinal);
-        var expected = text[..start] + MainTable() + Table() + ClassicKeys() + text[end..];
-        Golden.Rewrite(path, expected);
-
-        Assert.Equal(expected, File.ReadAllText(path).ReplaceLineEndings("\n"));
-    }
+    public void The_console_manual_lists_every_keyboard_shortcut_of_the_panes_and_actions() =>
+        Golden.VerifyPart(
+            "docs/reference/catalogues/KEYS.md", "keys", MainTable() + Table() + ClassicKeys());
 
     private static string MainTable()
     {
