@@ -43,7 +43,7 @@ internal sealed class PageWriter
         AutolinkInline link => link.Url,
         HtmlEntityInline entity => entity.Transcoded.ToString(),
         HtmlInline html when !html.Tag.StartsWith("<!--", StringComparison.Ordinal) => html.Tag,
-        LinkInline { IsImage: true } => "",
+        LinkInline { IsImage: true } image => $"Picture: {string.Concat(image.Select(TextOf))}",
         LinkInline link => string.Concat(link.Select(TextOf)) + PlaceOf(link.Url ?? ""),
         ContainerInline container => string.Concat(container.Select(TextOf)),
         _ => "",

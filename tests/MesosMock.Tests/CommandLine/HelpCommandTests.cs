@@ -21,7 +21,7 @@ public sealed class HelpCommandTests
         var list = await InvokeAsync("help");
 
         Assert.NotEmpty(pages);
-        foreach (var topic in pages.Select(Topics.NameOf))
+        foreach (var topic in pages.Select(Topics.NameOf).Concat(["changelog", "contributing"]))
         {
             var page = await InvokeAsync($"help {topic}");
 
@@ -110,6 +110,8 @@ public sealed class HelpCommandTests
 
             See [the *faults*](FAULTS.md#x) and `a|b`.
 
+            ![The board, after `c`.](../pictures/board.svg)
+
             <!-- run by: Nobody -->
 
                 mesosmock demo
@@ -128,6 +130,8 @@ public sealed class HelpCommandTests
             Faults
             ------
                 See the faults (mesosmock help faults) and `a|b`.
+
+                Picture: The board, after `c`.
 
                     mesosmock demo
 
