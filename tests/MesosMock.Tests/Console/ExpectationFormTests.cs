@@ -17,6 +17,18 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
+    public void The_form_guesses_neither_batch_nor_queue_for_a_framework_of_jobs()
+    {
+        var console = JobsConsoleTests.Start(new(Purpose: Purpose.Queue));
+
+        var guessed = console.Press("V").Screen;
+        var stated = console.Press("Tab q u e u e Enter V").Screen;
+
+        Assert.Matches(@"kind +jobs \(guessed\)", guessed);
+        Assert.Matches("kind +queue +║", stated);
+    }
+
+    [Fact]
     public void The_form_sends_only_what_the_user_has_changed()
     {
         var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab Tab 9 s Enter");

@@ -59,7 +59,7 @@ internal static class ExpectationForm
             new(FrameworkDesign.KindKey, new(
                 "kind",
                 "service, batch (jobs; it may end when they are done), queue (it stays) or idle",
-                Mark(TextTypes.WordOf(expectation.Kind), expectation.IsKindStated, Guessed))),
+                Mark(KindOf(expectation), expectation.IsKindStated, Guessed))),
             new(FrameworkDesign.ReplicasKey, new(
                 "services",
                 "how many tasks it keeps running; an empty field lets the mock guess",
@@ -105,6 +105,13 @@ internal static class ExpectationForm
                 stated.CalmTime != FrameworkDesign.CalmTimeDefault,
                 Default))),
     ];
+
+    /// <summary>Until somebody has waited for the end of the work, a queue and a batch framework
+    /// look the same.</summary>
+    private static string KindOf(Expectation expectation) =>
+        expectation is { IsOfJobs: true, IsKindStated: false, Seen.End: WorkEnd.Unknown }
+            ? "jobs"
+            : TextTypes.WordOf(expectation.Kind);
 
     private static string Mark(string value, bool isStated, string mark) =>
         isStated ? value : value + mark;
