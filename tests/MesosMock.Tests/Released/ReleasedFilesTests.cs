@@ -40,7 +40,7 @@ public sealed class ReleasedFilesTests
             from name in ReleasedFiles.NamesIn(folder.Name)
             select ReleasedFiles.PathOf(folder.Name, name);
 
-        Assert.Empty(stored.Except(needed));
+        Assert.Equal([Path.Combine(ReleasedFiles.Root, "README.md")], stored.Except(needed));
     }
 
     [Fact]
