@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using MesosMock.SystemTests.Terminal;
 
 namespace MesosMock.SystemTests.Documentation;
@@ -16,6 +17,7 @@ public sealed class ManualTests : IDisposable
     private static readonly string[] PagesOfTests =
     [
         "docs/guides/CLIENTS.md", "docs/guides/CONFIGURATION.md", "docs/guides/CONSOLE.md",
+        "docs/guides/SAMPLES.md", "docs/INSTALL.md",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -52,7 +54,7 @@ public sealed class ManualTests : IDisposable
     [FactWith("bash", "curl")]
     public async Task An_agent_answers_on_its_own_port_as_the_manual_shows()
     {
-        var blocks = BlocksOf("docs/guides/CLIENTS.md", count: 1);
+        var blocks = BlocksOf("docs/guides/CLIENTS.md", count: 2);
         await using var mock = await StartAsync(
             blocks[0].Replace("5051", "0", StringComparison.Ordinal));
         var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
@@ -64,6 +66,42 @@ public sealed class ManualTests : IDisposable
 
         Assert.Contains($"\"id\":\"{agent.Text("id")}\"", output);
         Assert.Contains("slave/uptime_secs", output.Replace("\\/", "/", StringComparison.Ordinal));
+    }
+
+    /// <summary>PageCommandTests runs the calls that follow on the page.</summary>
+    [FactWith("bash", "curl")]
+    public async Task The_mock_for_the_first_task_with_curl_has_two_agents()
+    {
+        await using var mock = await StartAsync(BlocksOf("docs/guides/CLIENTS.md", count: 2)[1]);
+
+        var agents = await RunAsync($"curl -fsS http://127.0.0.1:{Port}/slaves", mock.Port);
+
+        var listed = JsonDocument.Parse(agents).RootElement.GetProperty("slaves");
+        Assert.Equal(2, listed.GetArrayLength());
+    }
+
+    [FactWith("bash", "python3")]
+    public async Task The_job_sample_finishes_its_jobs_on_a_mock_in_the_background()
+    {
+        var lines = BlocksOf("docs/guides/SAMPLES.md", count: 1)[0].Split('\n');
+        await using var mock = await StartAsync(lines[0].ReplaceOnce(" &", ""));
+
+        var output = await RunAsync(
+            lines[1].ReplaceOnce("samples/", $"'{Checkout.Root}'/samples/"), mock.Port);
+
+        Assert.Equal(9, Regex.Count(output, "finished, launches: 1"));
+    }
+
+    [FactWith("bash", "python3")]
+    public async Task The_wheel_and_the_npm_package_are_made_without_a_native_program()
+    {
+        var command = BlocksOf("docs/INSTALL.md", count: 1)[0];
+
+        await RunAsync(command.ReplaceOnce("packaging/", $"'{Checkout.Root}'/packaging/"));
+
+        var made = Directory.GetFiles(_folder.PathOf("artifacts"));
+        Assert.Single(made, file => file.EndsWith("-any.whl", StringComparison.Ordinal));
+        Assert.Single(made, file => file.EndsWith("-npm-any.tgz", StringComparison.Ordinal));
     }
 
     [FactWith("tmux")]

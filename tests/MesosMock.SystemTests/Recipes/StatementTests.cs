@@ -42,23 +42,20 @@ public sealed class StatementTests
         static string Never(string condition) => $"{{ never = '{condition}' }},";
     }
 
-    [FactWith("python3")]
+    [FactWith("python3", "sh")]
     public Task The_probe_of_the_manual_finds_a_task_that_the_framework_only_believes_in()
     {
-        var probe = Pages.Blocks.Single(block => block.OtherTest == nameof(StatementTests)).Text;
+        CodeBlock[] blocks =
+            [.. Pages.Blocks.Where(block => block.OtherTest == nameof(StatementTests))];
         var ignoresFailure = new SampleBug(
-            "\"TASK_FINISHED\", \"TASK_FAILED\",", "\"TASK_FINISHED\",", "only believed: .'web-0");
+            "\"TASK_FINISHED\", \"TASK_FAILED\",", "\"TASK_FINISHED\",",
+            @"only\s+believed:\s+.'web-");
 
         return RecipeRun.AssertFindsAsync(ignoresFailure, run =>
         {
-            var scenario = $$"""
-                cluster.like_mesos = true
-                framework = { calm_time = '1s', timeout = '2m' }
-                step = [{ wait = 'steady' }, { do = '{{Fail}}' }, { expect = 'steady' }]
-                """;
-            run.Save("beliefs.py", probe);
-            return run.RunScenarioAsync(
-                run.Shorten(scenario, "2m", "8s"), "framework.py", "--probe", "python3 beliefs.py");
+            run.Save("beliefs.py", blocks[0].Text);
+            var command = run.Shorten(blocks[1].Text, " -- ", " --timeout 8s -- ");
+            return run.RunAsync("sh", "-c", command);
         });
     }
 
