@@ -16,7 +16,7 @@ public sealed class LongTestsFirst : ITestCollectionOrderer
     [
         nameof(GradeTests), nameof(SampleTests), nameof(Page.BrowserTests), nameof(ManualTests),
         nameof(RecipeTests), nameof(ReadmeScriptTests), nameof(Terminal.ReplayTerminalTests),
-        nameof(Bindings.BindingTests), nameof(TutorialTests),
+        nameof(Bindings.BindingTests), nameof(TutorialTests), nameof(Pictures.PictureTests),
     ];
 
     public IEnumerable<ITestCollection> OrderTestCollections(

@@ -134,6 +134,22 @@ public sealed partial class PageTests
     }
 
     [Fact]
+    public void Each_picture_is_on_a_page_with_a_text_and_all_are_small()
+    {
+        var folder = new DirectoryInfo(Path.Combine(Checkout.Root, "docs", "pictures"));
+        var shown =
+            from page in Pages.All
+            let path = Path.Combine(Checkout.Root, page)
+            from picture in Picture().Matches(File.ReadAllText(path))
+            select Path.GetFullPath(Path.Combine(path, "..", picture.Groups["target"].Value));
+
+        var files = folder.GetFiles();
+
+        Assert.Equal(files.Select(file => file.FullName).Order(), shown.Distinct().Order());
+        Assert.InRange(files.Sum(file => file.Length), 1, 1_500_000);
+    }
+
+    [Fact]
     public void The_page_of_concepts_defines_the_terms_of_the_screen_in_their_order()
     {
         string[] terms =
@@ -158,6 +174,9 @@ public sealed partial class PageTests
 
     [GeneratedRegex("""(?<!!)\[[^\]]*\]\((?<target>[^)\s]+)\)""")]
     private static partial Regex Link();
+
+    [GeneratedRegex("""!\[[^\]]+\]\((?<target>[^)\s]+)\)""")]
+    private static partial Regex Picture();
 
     [GeneratedRegex("""[^\w\- ]""")]
     private static partial Regex NotInAnchors();

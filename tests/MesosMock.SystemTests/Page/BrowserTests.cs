@@ -15,15 +15,19 @@ public sealed class BrowserTests
     public Task The_web_page_of_the_mock_works_in_a_browser(string script) =>
         RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
 
-    /// <summary>Runs a browser test script with an environment variable set, and asserts that it
+    /// <summary>Runs a browser test script with environment variables set, and asserts that it
     /// passes.</summary>
-    internal static async Task RunAsync(string script, (string Name, string Value) variable)
+    internal static async Task RunAsync(
+        string script, params (string Name, string Value)[] variables)
     {
         var start = new ProcessStartInfo("node", ["--test-reporter=tap", script])
         {
             WorkingDirectory = Path.Combine(Checkout.Root, "tests/MesosMock.SystemTests/Page"),
-            Environment = { [variable.Name] = variable.Value },
         };
+        foreach (var (name, value) in variables)
+        {
+            start.Environment[name] = value;
+        }
 
         var (exitCode, output, errors) = await Programs.RunAsync(start);
 
@@ -36,13 +40,23 @@ public sealed class BrowserTests
 /// </summary>
 public sealed class BrowserTheoryAttribute : TheoryAttribute
 {
-    public BrowserTheoryAttribute()
+    public BrowserTheoryAttribute() => Skip = FindMissing([]);
+
+    /// <returns>What to install; null if the test can run.</returns>
+    internal static string? FindMissing(string[] otherPrograms)
     {
         var folder =
             Path.Combine(Checkout.Root, "tests", "MesosMock.SystemTests", "Clients", "browser");
         var mustRun = Installed.IsRequired
             || Path.Exists(Path.Combine(folder, "node_modules"));
-        Skip = Installed.Missing(["node", "chromium"])
+        return Installed.Missing(["node", "chromium", .. otherPrograms])
             ?? (mustRun ? null : $"needs the browser's driver: npm ci --prefix {folder}");
     }
+}
+
+/// <inheritdoc cref="BrowserTheoryAttribute"/>
+public sealed class BrowserFactAttribute : FactAttribute
+{
+    public BrowserFactAttribute(params string[] otherPrograms) =>
+        Skip = BrowserTheoryAttribute.FindMissing(otherPrograms);
 }

@@ -1,13 +1,14 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using MesosMock.SystemTests.Packages;
+using MesosMock.SystemTests.Pictures;
 using MesosMock.Tour;
 
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>
 /// Plays the README's tour with its first command, and runs its pytest test. The README's picture
-/// is made of the tour's screens, and written to the file that MESOSMOCK_PICTURE names.
+/// is made of the tour's screens.
 /// </summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class FirstCommandTests
@@ -16,6 +17,7 @@ public sealed class FirstCommandTests
         [.. Pages.Blocks.Where(block => block.OtherTest == nameof(FirstCommandTests))];
 
     [FactWith("tmux")]
+    [Trait(ManualPictures.TraitName, ManualPictures.TraitValue)]
     public async Task The_tour_of_the_readme_ends_with_a_test_that_fails_only_with_the_bug()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
@@ -32,7 +34,7 @@ public sealed class FirstCommandTests
             Programs.RunAsync(new("sh", ["-c", line]) { WorkingDirectory = screen.Folder })));
         Assert.Equal([0, 1], runs.Select(run => run.ExitCode));
         var picture = ScreenPicture.Draw(scenes);
-        Assert.Equal(CaptionsOf(picture), CaptionsOf(await File.ReadAllTextAsync(PathOf(picture))));
+        Assert.Equal(CaptionsOf(picture), CaptionsOf(ManualPictures.Keep("tour.svg", picture)));
     }
 
     [FactWith("python3", "pytest")]
@@ -107,18 +109,6 @@ public sealed class FirstCommandTests
             .TakeWhile(line => line.Length > 0)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries));
         return [.. rows.Select(cells => (cells[1], Regex.Split(cells[2].Trim('`'), "` `")))];
-    }
-
-    /// <summary>The README's picture, regenerated first if that was requested.</summary>
-    private static string PathOf(string picture)
-    {
-        if (Environment.GetEnvironmentVariable("MESOSMOCK_PICTURE") is not { Length: > 0 } path)
-        {
-            return Path.Combine(Checkout.Root, "docs", "console.svg");
-        }
-
-        File.WriteAllText(path, picture);
-        return path;
     }
 
     private static IEnumerable<string> CaptionsOf(string picture) =>

@@ -3,9 +3,9 @@ using System.Security;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace MesosMock.SystemTests.Terminal;
+namespace MesosMock.SystemTests.Pictures;
 
-/// <summary>Makes an animated SVG of screens that a terminal has shown.</summary>
+/// <summary>Makes an SVG of the screens that a terminal has shown.</summary>
 internal sealed class ScreenPicture
 {
     private const double CellWidth = 8.4;
@@ -20,13 +20,27 @@ internal sealed class ScreenPicture
 
     private readonly StringBuilder _boxes = new();
     private readonly StringBuilder _texts = new();
+    private readonly int _columns;
+    private readonly int _rows;
     private string? _foreground;
     private string? _background;
     private bool _isBold;
     private bool _isReverse;
 
-    private ScreenPicture()
+    private ScreenPicture(string screen)
     {
+        var lines = screen.TrimEnd('\n').Split('\n');
+        _columns = lines.Select(Add).Max();
+        _rows = lines.Length;
+    }
+
+    private string Shapes => $"{_boxes}{_texts}";
+
+    /// <param name="screen">A screen with its colour escape sequences.</param>
+    public static string Draw(string screen)
+    {
+        var picture = new ScreenPicture(screen);
+        return Frame(picture._columns, picture._rows, style: "", picture.Shapes);
     }
 
     /// <summary>Draws screens in an endless loop. Viewers who prefer reduced motion see the last
@@ -34,26 +48,15 @@ internal sealed class ScreenPicture
     /// <param name="scenes">Each screen with its colour escape sequences, and its caption.</param>
     public static string Draw(IReadOnlyList<(string Screen, string Caption)> scenes)
     {
-        var frames = new StringBuilder();
-        var (columns, rows) = (0, 0);
-        foreach (var (index, (screen, caption)) in scenes.Index())
-        {
-            string[] lines = [.. screen.TrimEnd('\n').Split('\n'), "", $"{Caption} {caption} "];
-            var picture = new ScreenPicture();
-            columns = Math.Max(columns, lines.Select(picture.Add).Max());
-            rows = Math.Max(rows, lines.Length);
-            _ = frames.Append(CultureInfo.InvariantCulture,
-                    $"<g style=\"animation-delay:{index * SceneSeconds}s\">\n")
-                .Append(picture._boxes).Append(picture._texts).Append("</g>\n");
-        }
-
-        var (width, height) =
-            ((columns * CellWidth) + (2 * Margin), (rows * CellHeight) + (2 * Margin));
-        return string.Create(CultureInfo.InvariantCulture, $$"""
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {{width:0.#}} {{height}}"
-             font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="14">
-            <style>
-            text { white-space: pre }
+        ScreenPicture[] pictures =
+        [
+            .. from scene in scenes
+               let screen = scene.Screen.TrimEnd('\n')
+               select new ScreenPicture($"{screen}\n\n{Caption} {scene.Caption} "),
+        ];
+        var frames = pictures.Select((picture, index) =>
+            $"<g style=\"animation-delay:{index * SceneSeconds}s\">\n{picture.Shapes}</g>\n");
+        var style = string.Create(CultureInfo.InvariantCulture, $$"""
             g { visibility: hidden }
             g { animation: show {{scenes.Count * SceneSeconds}}s step-end infinite }
             @keyframes show {
@@ -63,9 +66,24 @@ internal sealed class ScreenPicture
             @media (prefers-reduced-motion) {
               g { animation: none } g:last-of-type { visibility: visible }
             }
-            </style>
+
+            """);
+        var columns = pictures.Max(picture => picture._columns);
+        return Frame(columns, pictures.Max(picture => picture._rows), style, string.Concat(frames));
+    }
+
+    private static string Frame(int columns, int rows, string style, string shapes)
+    {
+        var width = (columns * CellWidth) + (2 * Margin);
+        var height = (rows * CellHeight) + (2 * Margin);
+        return string.Create(CultureInfo.InvariantCulture, $$"""
+            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {{width:0.#}} {{height}}"
+             font-family="DejaVu Sans Mono, Menlo, Consolas, monospace" font-size="14">
+            <style>
+            text { white-space: pre }
+            {{style}}</style>
             <rect width="100%" height="100%" rx="8" fill="{{Paper}}"/>
-            {{frames}}</svg>
+            {{shapes}}</svg>
 
             """);
     }

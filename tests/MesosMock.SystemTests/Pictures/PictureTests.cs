@@ -1,0 +1,92 @@
+using MesosMock.SystemTests.Page;
+using MesosMock.SystemTests.Terminal;
+
+namespace MesosMock.SystemTests.Pictures;
+
+/// <summary>Plays the scenes of the manual's screenshots, with copies of the Python sample.
+/// FirstCommandTests plays the tour.</summary>
+[Trait(Tier.Name, Tier.System)]
+[Trait(ManualPictures.TraitName, ManualPictures.TraitValue)]
+public sealed class PictureTests
+{
+    private const string Sample = "samples/python/framework.py";
+    private const string Options = "--like-mesos --seed 7 --color true";
+
+    // A recovery of a few seconds shows better in the chart.
+    private const string SlowStart = "emulation.task_state.delay_task_starting = 4.0";
+
+    [FactWith("tmux", "python3")]
+    public async Task The_board_shows_a_large_cluster_and_its_chart()
+    {
+        var framework = Recipe.TextOf(Sample)
+            .ReplaceOnce("range(3)]", "range(300)]")
+            .ReplaceOnce("\"cpus\": 0.1", "\"cpus\": 1");
+        var racks = Enumerable.Range(1, 5).Select(rack => $"""
+            [[agents]]
+            count = 40
+            attributes = "rack:r{rack}"
+            resources = "cpus:3;mem:8192"
+            """);
+        await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 32);
+        await StartAsync(screen, framework, string.Join('\n', racks.Prepend(SlowStart)));
+        await screen.WaitForAsync("300/300 services");
+
+        // The chart has a column for each second, so the scene follows the console's clock.
+        await screen.WaitForMatchAsync(@"up (?!00:[01])\d");
+        await screen.EnterAsync(":agents partition agent(rack=r2) --return-after 20s");
+        await screen.WaitForMatchAsync(@"up (?!00)\d");
+        await screen.EnterAsync(":agents partition agent(rack=r4) --return-after 1h");
+        await screen.WaitForMatchAsync(@"up (?!00|01:[01])\d");
+
+        await ManualPictures.TakeAsync(
+            screen, "board.svg", "200 agents", @"r4 .*\? \? \?", "300/300 services", "━ running");
+    }
+
+    [BrowserFact("tmux", "python3")]
+    public async Task The_form_the_timeline_and_the_web_page_show_a_task_that_runs_twice()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 26);
+        await StartAsync(screen, SampleBug.KeepsCopies.BrokenSource, "mesos.agent_count = 4");
+        await screen.WaitForAsync("3/3 services");
+
+        await screen.PressAsync("V");
+        await ManualPictures.TakeAsync(
+            screen, "expectation.svg", @"kind service \(guessed\)", @"services 3 \(guessed\)");
+
+        await screen.PressAsync("Escape");
+        await screen.WaitForAsync("3/3 services");
+        await screen.EnterAsync(":agents partition task(web-1) --return-after 10s");
+        await screen.PressAsync("8");
+        await ManualPictures.TakeAsync(
+            screen, "timeline.svg", "back after", @"web-1 .* 2 copies for (\d\d|\d min)");
+        await ManualPictures.TakeAsync(screen.Url, "web-page.png", "web-1 runs twice", "Timeline");
+    }
+
+    [BrowserFact("python3")]
+    public async Task The_report_of_grade_shows_a_cause_and_its_fix()
+    {
+        using var folder = new TemporaryFolder();
+        var framework = Recipe.TextOf(Sample).ReplaceOnce(" \"TASK_DROPPED\",", "");
+        await File.WriteAllTextAsync(folder.PathOf("framework.py"), framework);
+
+        var (exitCode, output) = await RecipeRun.RunAsync(folder,
+        [
+            "sh", "-c",
+            "mesosmock grade --only task-failed,stream-closed,master-failover,offer-rescinded "
+                + "--jobs 4 --replicas 3 --timeout 40s --html report.html "
+                + "-- python3 framework.py '{url}'",
+        ]);
+
+        Assert.True(exitCode == 1, output);
+        var report = new Uri(folder.PathOf("report.html"));
+        await ManualPictures.TakeAsync(report, "grade-report.png", "fail: lost", "Fix: .*DROPPED");
+    }
+
+    private static async Task StartAsync(TmuxScreen screen, string framework, string configuration)
+    {
+        await File.WriteAllTextAsync(Path.Combine(screen.Folder, "framework.py"), framework);
+        await File.WriteAllTextAsync(Path.Combine(screen.Folder, "cluster.toml"), configuration);
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync($"{Options} -c cluster.toml -- python3 framework.py {{url}}");
+    }
+}
