@@ -268,7 +268,7 @@ internal static class ScenarioReader
         table.RefuseOthersThan(["finishes", "exit_code"]);
         if (table.Find("finishes") is null or TomlArray { Items: [] })
         {
-            table.Report("", "finishes is missing: the names of the tasks that the job runs");
+            table.Report("", "finishes is missing: the names of the tasks that are to finish");
         }
 
         var exits = table.TryRead("exit_code", OptionTypes.Integer(0, 255), out var code);

@@ -45,7 +45,7 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
         if (code is null)
         {
             return $"the command of {option} has not exited in "
-                + $"{DurationText.Format(timeMax)}; it must do its job and exit";
+                + $"{DurationText.Format(timeMax)}; it must finish and exit";
         }
 
         var output = log.WrittenAfter(0) is [.., var last] ? $": {last.Text}" : "";

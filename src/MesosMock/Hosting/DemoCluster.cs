@@ -10,7 +10,7 @@ internal static class DemoCluster
     private static readonly TimeSpan BatchLifeMax = TimeSpan.FromSeconds(6);
 
     /// <summary>
-    /// Adapts settings to the demo: tasks start quickly, services run forever, and batch jobs take
+    /// Adapts settings to the demo: tasks start quickly, services run forever, and jobs take
     /// some seconds. Rules from the file come first. There are five small agents with finite
     /// resources, as far as no key says otherwise.
     /// </summary>

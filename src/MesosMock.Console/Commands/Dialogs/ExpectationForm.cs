@@ -106,8 +106,8 @@ internal static class ExpectationForm
                 Default))),
     ];
 
-    /// <summary>Until somebody has waited for the end of the work, a queue and a batch framework
-    /// look the same.</summary>
+    /// <summary>Only <c>grade</c> waits for the end of the work. Without that, a queue and a batch
+    /// framework look the same.</summary>
     private static string KindOf(Expectation expectation) =>
         expectation is { IsOfJobs: true, IsKindStated: false, Seen.End: WorkEnd.Unknown }
             ? "jobs"

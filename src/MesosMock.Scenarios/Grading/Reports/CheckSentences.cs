@@ -10,7 +10,7 @@ internal sealed class CheckSentences(
     public const string NoFinding = "no error and no warning";
 
     private const string Policy = "that may be its policy";
-    private const string GaveUp = "the job gave up or crashed";
+    private const string GaveUp = "the framework gave up or crashed";
 
     // A recovery faster than this is reported as immediate.
     private static readonly TimeSpan RecoveryTimeMin = TimeSpan.FromSeconds(0.5);

@@ -281,7 +281,7 @@ internal static partial class GradeText
 
         if (grade.NowPassing.Any())
         {
-            yield return "passes now, and can be deleted from the baseline: "
+            yield return "passes now, and can be deleted from the known failures: "
                 + string.Join(", ", grade.NowPassing.Select(check => check.Check.Id));
         }
     }

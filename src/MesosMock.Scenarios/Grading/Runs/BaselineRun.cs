@@ -439,7 +439,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var job = LastRun.Framework.Job;
         if (LastRun is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
         {
-            return Aborted("it exited before a task ran; if the job saves its progress, let it "
+            return Aborted("it exited before a task ran; if it saves its progress, let it "
                 + "use {state_dir}, or delete that state with --reset CMD");
         }
 

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>The outcome of one run of a batch framework.</summary>
 /// <param name="Finished">Its finished tasks.</param>
-/// <param name="ExitCode">The exit code of the job's process; null if the process keeps
+/// <param name="ExitCode">The exit code of the framework; null if its process keeps
 /// running.</param>
 internal sealed record JobOutcome(IReadOnlyList<FinishedTask> Finished, int? ExitCode)
 {

@@ -16,8 +16,8 @@ internal sealed class EventFatal : FrameworkRule
         Fires = "A framework twice closes its stream within 2 s of the same event type, task state "
             + "or unknown field.",
         Spares = "Other kinds of event came in those 2 s; the framework has survived that kind "
-            + "before; the mock closed the stream; ERROR; TASK_FINISHED and TASK_KILLED, which may "
-            + "end a job.",
+            + "before; the mock closed the stream; ERROR; TASK_FINISHED and TASK_KILLED, after "
+            + "which a batch framework may exit.",
         Remedy = "Ignore unknown events and fields, and have a default for unknown states.",
         Source = "mesos/chronos#569",
     };
