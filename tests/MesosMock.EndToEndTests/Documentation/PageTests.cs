@@ -32,6 +32,19 @@ public sealed partial class PageTests
         Assert.Empty(wrong);
     }
 
+    /// <summary>A shell stops a background program that opens a console. Tests have no terminal,
+    /// and so would not notice.</summary>
+    [Fact]
+    public void A_documented_mock_in_the_background_is_headless()
+    {
+        var lines = Pages.Blocks.SelectMany(block => block.Lines)
+            .Where(line => BackgroundMock().IsMatch(line))
+            .ToArray();
+
+        Assert.NotEmpty(lines);
+        Assert.All(lines, line => Assert.Contains("--headless", line));
+    }
+
     [Fact]
     public void The_table_of_contents_links_to_every_page()
     {
@@ -177,6 +190,9 @@ public sealed partial class PageTests
 
     [GeneratedRegex("""!\[[^\]]+\]\((?<target>[^)\s]+)\)""")]
     private static partial Regex Picture();
+
+    [GeneratedRegex("^mesosmock .*&( |$)")]
+    private static partial Regex BackgroundMock();
 
     [GeneratedRegex("""[^\w\- ]""")]
     private static partial Regex NotInAnchors();

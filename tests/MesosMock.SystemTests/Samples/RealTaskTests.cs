@@ -26,8 +26,9 @@ public sealed class RealTaskTests
     public async Task The_sample_executor_survives_a_restart_and_is_replaced_after_a_crash()
     {
         using var configuration = new TemporaryFile(Patient);
+        var options = Commands[0].Split(' ')[1..^1].Except(["--headless"]);
         await using var mock = await MockProcess.StartAsync(
-            [.. Commands[0].Split(' ')[1..^1], "--config", configuration.Path]);
+            [.. options, "--config", configuration.Path]);
         var start = Commands[1].Replace("5050", $"{mock.Port}").Split(' ')[..^1];
         await using var sample = new BackgroundProgram(start, Checkout.Root, []);
         await mock.Control.WaitAsync(ThreeRun);
