@@ -47,7 +47,7 @@ public sealed record DemoOptions
     /// <value>Names. Default <see cref="ServicesDefault"/>.</value>
     public IReadOnlyList<string> Services { get; init; } = ServicesDefault;
 
-    /// <summary>Number of jobs of the batch queue that run at the same time.</summary>
+    /// <summary>Number of batch jobs that run at the same time.</summary>
     /// <value>0 and above. Default 3.</value>
     public int BatchSlots { get; init; } = 3;
 

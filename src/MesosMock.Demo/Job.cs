@@ -1,6 +1,6 @@
 namespace MesosMock.Demo;
 
-/// <summary>A unit of work that one task runs at a time: a service forever, a job until it
+/// <summary>A unit of work that one task runs at a time: a service forever, a batch job until it
 /// has finished. Each task is one attempt.</summary>
 /// <param name="name">Name of the job, and prefix of its task IDs.</param>
 /// <param name="isService">Whether the job runs forever.</param>

@@ -7,7 +7,7 @@ namespace MesosMock.Demo;
 /// <summary>The state that the framework needs after a crash. Task states come from the
 /// master.</summary>
 /// <param name="FrameworkId">The ID to subscribe with.</param>
-/// <param name="Batches">Number of jobs of the batch queue so far.</param>
+/// <param name="Batches">Number of batch jobs so far.</param>
 /// <param name="Jobs">The jobs that are not done.</param>
 /// <param name="Tasks">The launches that have not ended.</param>
 /// <param name="Kills">The agent's ID for each task that is to be killed; null if unknown.</param>

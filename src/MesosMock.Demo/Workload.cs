@@ -29,14 +29,14 @@ internal sealed class Workload
 
     public IReadOnlyList<Job> Jobs => _jobs;
 
-    /// <summary>Number of jobs of the batch queue so far.</summary>
+    /// <summary>Number of batch jobs so far.</summary>
     public int Batches { get; private set; }
 
     public Job? Find(string name) => _jobs.Find(job => job.Name == name);
 
     public IEnumerable<Job> Wanted(TimeSpan now) => _jobs.Where(job => job.IsWanted(now));
 
-    /// <summary>Replaces a finished job by the next one.</summary>
+    /// <summary>Replaces a finished batch job by the next one.</summary>
     public void Finish(Job job)
     {
         job.IsDone = true;

@@ -192,7 +192,7 @@ public sealed class GradeReportTests
 
         var written = Read(grade.Baseline.After(grade).Write());
 
-        Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("the baseline: baseline"));
+        Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("failures: baseline"));
         Assert.Equal(["agent-gone", "takeover"], written.Entries.Keys);
         Assert.Equal(new("lost", "see \"{ticket}\"\nno. 7"), written.Entries["agent-gone"]);
     }
