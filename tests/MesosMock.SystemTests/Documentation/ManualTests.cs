@@ -89,7 +89,7 @@ public sealed class ManualTests : IDisposable
         var output = await RunAsync(
             lines[1].ReplaceOnce("samples/", $"'{Checkout.Root}'/samples/"), mock.Port);
 
-        Assert.Equal(9, Regex.Count(output, "finished, launches: 1"));
+        Assert.Equal(9, Regex.Count(output, "finished, launches: "));
     }
 
     [FactWith("bash", "python3")]

@@ -15,23 +15,27 @@ internal static class ManualPictures
     public const string TraitValue = "pictures";
 
     private const string Variable = "MESOSMOCK_PICTURES";
+    private const int TabsLine = 1;
 
-    private static bool IsRenewing => Environment.GetEnvironmentVariable(Variable) == "1";
+    public static bool IsRenewing => Environment.GetEnvironmentVariable(Variable) == "1";
 
-    /// <returns>The stored picture, which is the new one if the pictures are being renewed.
-    /// </returns>
-    public static string Keep(string name, string picture)
+    /// <summary>Asserts that the stored picture of the console has the tabs of the new one, and
+    /// shows the patterns. If the pictures are being renewed, the new one is stored first.
+    /// </summary>
+    public static void Verify(string name, string picture, IEnumerable<string> patterns)
     {
         if (IsRenewing)
         {
             File.WriteAllText(PathOf(name), picture);
         }
 
-        return File.ReadAllText(PathOf(name));
+        var tabs = Regex.Escape(LinesOf(picture)[TabsLine]);
+        var missing = FindMissing(File.ReadAllText(PathOf(name)), [.. patterns, tabs]);
+        Assert.True(missing is null, $"{name} is stale, and {Variable}=1 renews it: {missing}");
     }
 
-    /// <summary>Waits until a terminal shows what the picture is about, and asserts that the stored
-    /// picture shows the same, with today's tabs.</summary>
+    /// <summary>Waits until a terminal shows what the picture is about, and verifies the stored
+    /// picture.</summary>
     /// <param name="screen">The terminal.</param>
     /// <param name="name">The picture's file.</param>
     /// <param name="patterns">What the picture's text in the manual describes.</param>
@@ -44,10 +48,7 @@ internal static class ManualPictures
             return FindMissing(picture, patterns);
         });
 
-        var stored = Keep(name, picture);
-
-        var missing = FindMissing(stored, [.. patterns, Regex.Escape(LinesOf(picture)[1])]);
-        Assert.True(missing is null, $"{name} is stale, and {Variable}=1 renews it: {missing}");
+        Verify(name, picture, patterns);
     }
 
     /// <summary>Waits until a page shows what the picture is about, and photographs it.</summary>
@@ -58,9 +59,10 @@ internal static class ManualPictures
     {
         using var folder = new TemporaryFolder();
         var file = IsRenewing ? PathOf(name) : folder.PathOf(name);
+        var shows = string.Join('\n', patterns);
 
         await BrowserTests.RunAsync(
-            "picture.mjs", ("URL", url.AbsoluteUri), ("FILE", file), ("SHOWS", Lines(patterns)));
+            "picture.mjs", ("URL", url.AbsoluteUri), ("FILE", file), ("SHOWS", shows));
 
         Assert.True(File.Exists(file), $"the browser has not written {file}");
     }
@@ -68,21 +70,19 @@ internal static class ManualPictures
     private static string PathOf(string name) =>
         Path.Combine(Checkout.Root, "docs", "pictures", name);
 
-    private static string Lines(IEnumerable<string> lines) => string.Join('\n', lines);
-
     private static string? FindMissing(string picture, string[] patterns)
     {
-        var text = Lines(LinesOf(picture));
+        var text = string.Join('\n', LinesOf(picture));
         var missing = patterns.FirstOrDefault(pattern => !Regex.IsMatch(text, pattern));
         return missing is null ? null : $"\"{missing}\" is not on\n{text}";
     }
 
-    /// <summary>The words of each line. A picture leaves out blank runs, so one space stands for
-    /// any gap.</summary>
+    /// <summary>The words of each line, scene after scene. A picture leaves out blank runs, so one
+    /// space stands for any gap.</summary>
     private static string[] LinesOf(string picture) =>
     [
         .. XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "text")
-            .GroupBy(text => text.Attribute("y")?.Value, text => text.Value)
+            .GroupBy(text => (text.Parent, text.Attribute("y")?.Value), text => text.Value)
             .Select(line => Regex.Replace(string.Join(' ', line), " +", " ").Trim()),
     ];
 }

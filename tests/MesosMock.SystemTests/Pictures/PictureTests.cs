@@ -31,32 +31,40 @@ public sealed class PictureTests
         await StartAsync(screen, framework, string.Join('\n', racks.Prepend(SlowStart)));
         await screen.WaitForAsync("300/300 services");
 
-        // The chart has a column for each second, so the scene follows the console's clock.
-        await screen.WaitForMatchAsync(@"up (?!00:[01])\d");
+        await LetChartGrowAsync(screen, uptimeSeconds: 20);
         await screen.EnterAsync(":agents partition agent(rack=r2) --return-after 20s");
-        await screen.WaitForMatchAsync(@"up (?!00)\d");
+        await screen.WaitForAsync("partition rack r2");
+        await LetChartGrowAsync(screen, uptimeSeconds: 60);
         await screen.EnterAsync(":agents partition agent(rack=r4) --return-after 1h");
-        await screen.WaitForMatchAsync(@"up (?!00|01:[01])\d");
+        await LetChartGrowAsync(screen, uptimeSeconds: 80);
 
         await ManualPictures.TakeAsync(
             screen, "board.svg", "200 agents", @"r4 .*\? \? \?", "300/300 services", "━ running");
     }
 
+    [FactWith("tmux", "python3")]
+    public async Task The_form_shows_what_the_mock_has_guessed()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        await StartAsync(screen, Recipe.TextOf(Sample), configuration: "");
+        await screen.WaitForAsync("3/3 services");
+
+        await screen.PressAsync("V");
+
+        await ManualPictures.TakeAsync(
+            screen, "expectation.svg", @"kind service \(guessed\)", @"services 3 \(guessed\)");
+    }
+
     [BrowserFact("tmux", "python3")]
-    public async Task The_form_the_timeline_and_the_web_page_show_a_task_that_runs_twice()
+    public async Task The_timeline_and_the_web_page_show_a_task_that_runs_twice()
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 26);
         await StartAsync(screen, SampleBug.KeepsCopies.BrokenSource, "mesos.agent_count = 4");
         await screen.WaitForAsync("3/3 services");
 
-        await screen.PressAsync("V");
-        await ManualPictures.TakeAsync(
-            screen, "expectation.svg", @"kind service \(guessed\)", @"services 3 \(guessed\)");
-
-        await screen.PressAsync("Escape");
-        await screen.WaitForAsync("3/3 services");
         await screen.EnterAsync(":agents partition task(web-1) --return-after 10s");
         await screen.PressAsync("8");
+
         await ManualPictures.TakeAsync(
             screen, "timeline.svg", "back after", @"web-1 .* 2 copies for (\d\d|\d min)");
         await ManualPictures.TakeAsync(screen.Url, "web-page.png", "web-1 runs twice", "Timeline");
@@ -78,8 +86,26 @@ public sealed class PictureTests
         ]);
 
         Assert.True(exitCode == 1, output);
+        Assert.True(!ManualPictures.IsRenewing || output.Contains("3 passed"), output);
         var report = new Uri(folder.PathOf("report.html"));
         await ManualPictures.TakeAsync(report, "grade-report.png", "fail: lost", "Fix: .*DROPPED");
+    }
+
+    /// <summary>The chart has a column for each second, so the stored picture needs some history.
+    /// A mere test does not wait for that.</summary>
+    private static async Task LetChartGrowAsync(TmuxScreen screen, int uptimeSeconds)
+    {
+        if (!ManualPictures.IsRenewing)
+        {
+            return;
+        }
+
+        await Patience.UntilAsync(async () =>
+        {
+            var clock = (await screen.WaitForMatchAsync(@" up (\d+):(\d+)")).Groups;
+            var seconds = (60 * int.Parse(clock[1].Value)) + int.Parse(clock[2].Value);
+            return seconds < uptimeSeconds ? $"the mock is up for only {seconds} s" : null;
+        });
     }
 
     private static async Task StartAsync(TmuxScreen screen, string framework, string configuration)

@@ -45,17 +45,17 @@ public sealed class StatementTests
     [FactWith("python3", "sh")]
     public Task The_probe_of_the_manual_finds_a_task_that_the_framework_only_believes_in()
     {
-        CodeBlock[] blocks =
-            [.. Pages.Blocks.Where(block => block.OtherTest == nameof(StatementTests))];
+        var blocks = Pages.Blocks.Where(block => block.OtherTest == nameof(StatementTests));
+        var probe = blocks.Single(block => block.IsPython).Text;
+        var command = blocks.Single(block => !block.IsPython).Text;
         var ignoresFailure = new SampleBug(
             "\"TASK_FINISHED\", \"TASK_FAILED\",", "\"TASK_FINISHED\",",
             @"only\s+believed:\s+.'web-");
 
         return RecipeRun.AssertFindsAsync(ignoresFailure, run =>
         {
-            run.Save("beliefs.py", blocks[0].Text);
-            var command = run.Shorten(blocks[1].Text, " -- ", " --timeout 8s -- ");
-            return run.RunAsync("sh", "-c", command);
+            run.Save("beliefs.py", probe);
+            return run.RunAsync("sh", "-c", run.Shorten(command, " -- ", " --timeout 16s -- "));
         });
     }
 

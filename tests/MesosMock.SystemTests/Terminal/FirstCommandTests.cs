@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using System.Xml.Linq;
 using MesosMock.SystemTests.Packages;
 using MesosMock.SystemTests.Pictures;
 using MesosMock.Tour;
@@ -33,8 +32,8 @@ public sealed class FirstCommandTests
         var runs = await Task.WhenAll(new[] { printed, $"{printed} --bug crashes" }.Select(line =>
             Programs.RunAsync(new("sh", ["-c", line]) { WorkingDirectory = screen.Folder })));
         Assert.Equal([0, 1], runs.Select(run => run.ExitCode));
-        var picture = ScreenPicture.Draw(scenes);
-        Assert.Equal(CaptionsOf(picture), CaptionsOf(ManualPictures.Keep("tour.svg", picture)));
+        var captions = scenes.Select(scene => Regex.Escape(scene.Caption));
+        ManualPictures.Verify("tour.svg", ScreenPicture.Draw(scenes), captions);
     }
 
     [FactWith("python3", "pytest")]
@@ -110,8 +109,4 @@ public sealed class FirstCommandTests
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries));
         return [.. rows.Select(cells => (cells[1], Regex.Split(cells[2].Trim('`'), "` `")))];
     }
-
-    private static IEnumerable<string> CaptionsOf(string picture) =>
-        XDocument.Parse(picture).Descendants().Where(one => one.Name.LocalName == "g")
-            .Select(scene => scene.Elements().Last().Value);
 }

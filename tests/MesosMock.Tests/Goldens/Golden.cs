@@ -59,6 +59,7 @@ internal static class Golden
         var path = Path.Combine(Checkout.Root, page);
         var text = File.ReadAllText(path).ReplaceLineEndings("\n");
         var begin = $"<!-- {name} -->\n";
+        Assert.Contains(begin, text);
         var start = text.IndexOf(begin, StringComparison.Ordinal) + begin.Length;
         var end = text.IndexOf($"<!-- end of {name} -->", StringComparison.Ordinal);
         var expected = text[..start] + actual.ReplaceLineEndings("\n") + text[end..];
