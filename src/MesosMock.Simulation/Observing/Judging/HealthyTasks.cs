@@ -93,6 +93,12 @@ internal sealed class HealthyTasks(Simulator simulator)
                 OnKillWithoutInterruption();
             }
 
+            // Note a returned task now, since a new master lists it only once its agent is back.
+            if (copies is not [] && framework.Tasks.Any(HasComeBack))
+            {
+                _mayReplaceTasks = true;
+            }
+
             return null;
         }
 
