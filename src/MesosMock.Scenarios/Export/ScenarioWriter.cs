@@ -144,7 +144,7 @@ internal static class ScenarioWriter
         var runLine = ExportCommand.LineOf(source, isAboutWeakness);
         string[] parts =
         [
-            "# Exported from the console. To run it ({url} is the address of the mock):",
+            "# Exported from the console (see mesosmock help scenario-files). To run it:",
             Comment($"  {runLine}"),
             .. ExportCommand.NotesOf(source.View).Select(Comment),
             body,
