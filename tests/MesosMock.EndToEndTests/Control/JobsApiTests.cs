@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
@@ -30,20 +31,23 @@ public sealed class JobsApiTests
         using var control = new RawControl(cluster.Url.Port);
         using var framework = await Subscriber.SubscribeAsync(cluster.Url.Port);
         using var stop = new CancellationTokenSource();
-        var work = RunJobsAsync(framework, stop.Token);
+
+        // On xunit's few threads, the framework would wait for other tests.
+        var work = Task.Run(() => RunJobsAsync(framework, stop.Token));
         await control.WaitAsync("event(UPDATE, state=FINISHED)");
         await cluster.ExpectSteadyAsync(Patience.Max);
         string[] ctl = ["ctl", "--url", $"{cluster.Url}"];
 
         await control.DoAsync("tasks force task(held) FAILED");
-        var (_, _, notes) = await MockCommand.RunAsync([.. ctl, "wait", "steady"]);
+        var (_, _, notes) = await MockCommand.RunAsync(
+            [.. ctl, "wait", "steady", "--timeout", $"{Patience.Max.TotalSeconds}s"]);
         var (_, printed, _) = await MockCommand.RunAsync([.. ctl, "state", "--only", "jobs"]);
         var (_, state) = await control.GetAsync("state?only=jobs");
         var typed = (await cluster.Control.GetStateAsync()).Jobs!;
         await stop.CancelAsync();
         await work;
 
-        Assert.Matches("^weak: .*held.*; state retries_jobs", notes);
+        Assert.True(Regex.IsMatch(notes, "^weak: .*held.*; state retries_jobs"), notes);
         Assert.Matches(@"(?s)^jobs: .* 1 lost.*held is lost.*on S\d: TASK_FAILED", printed);
         Assert.Equal(1, state.GetProperty("jobs").GetProperty("lost").GetInt32());
         Assert.Equal("held", Assert.Single(typed.Listed).Launches[0].TaskId);
