@@ -57,7 +57,7 @@ public sealed class RandomActionTests
     [Theory]
     [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 14)]
     [InlineData(Bug.IgnoresLost, nameof(Damage.Lost), 9)]
-    [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 7)]
+    [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 6)]
     [InlineData(Bug.RelaunchesWhenSubscribed, nameof(Damage.Twice), 19)]
     [Trait(Tier.Name, Tier.Verdicts)]
     public void The_verdict_on_a_buggy_framework_says_if_it_lost_or_duplicated_tasks(
