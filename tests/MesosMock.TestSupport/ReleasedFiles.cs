@@ -35,7 +35,8 @@ internal static class ReleasedFiles
         ("04b9485", "bb8836ebfeb84e46"),
         ("13fc604", "54537aef9470cc67"),
         ("dbab511", "db1db1bfc4854049"),
-        (Cumulative, "e051a3ead0d977cb"),
+        ("3f08835", "f8c40cbb1f99f5f7"),
+        (Cumulative, "eaa2ca9a49a45df7"),
     ];
 
     /// <summary>The same for all folders that have a list of checksums.</summary>
