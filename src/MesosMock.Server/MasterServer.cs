@@ -193,12 +193,63 @@ public sealed class MasterServer : IAsyncDisposable
         _services.Loop.Dispose();
         _log?.Dispose();
         _services.Journal.Dispose();
+        _services.End.Dispose();
         _stopping.Dispose();
     }
 
-    /// <summary>Ends the cluster, so that another one can take its ports. An open request, such as
-    /// that for a replay, can be answered until <see cref="StopAsync"/>.</summary>
-    internal async Task ReleasePortsAsync()
+    /// <inheritdoc cref="ClusterEnd.BeginAsync"/>
+    internal Task EndWaitsAsync(string action) => _services.End.BeginAsync(action);
+
+    /// <summary>Ends the cluster and its records, so that another one can take its ports. The
+    /// request that has asked for that can be answered until <see cref="StopAsync"/>.</summary>
+    /// <param name="given">The options that this server was started with.</param>
+    /// <param name="predecessor">What the caller passes on to the next server.</param>
+    /// <returns>The options of the next server.</returns>
+    internal async Task<MasterServerOptions> HandOverAsync(
+        MasterServerOptions given, Predecessor predecessor)
+    {
+        await ReleasePortsAsync().ConfigureAwait(false);
+        var ofJournal =
+            await ReadAsync(cluster => cluster.Simulator.JournalRecord).ConfigureAwait(false);
+        _log?.Dispose();
+        var journalFile = _services.Journal.HandOverFile();
+        foreach (var record in new[] { given.RecordFile, ofJournal }.OfType<string>())
+        {
+            _services.Logger.RecordIsComplete(record, _services.Journal.Last);
+        }
+
+        return given with
+        {
+            Predecessor = predecessor with { JournalFile = journalFile },
+            SubscribeGate = null,
+            Port = EndPoint.Port,
+            ControlPort = ControlEndPoint?.Port,
+            SpareControlPort = SpareControlEndPoint?.Port,
+            Cluster = given.Cluster with
+            {
+                FollowerPorts = [.. EndPoints.Skip(1).Select(endPoint => endPoint.Port)],
+                AgentPort = _services.Options.Cluster.AgentPort,
+                ZooKeeperRelayPort = _relay?.Port ?? given.Cluster.ZooKeeperRelayPort,
+            },
+            RecordFile = null,
+            JournalFile = null,
+        };
+    }
+
+    /// <inheritdoc cref="ZooKeeperGroup.AwaitLeaderAsync"/>
+    internal Task AwaitZooKeeperAsync(bool isRequired, CancellationToken cancellationToken) =>
+        _zooKeeper?.AwaitLeaderAsync(isRequired, cancellationToken) ?? Task.CompletedTask;
+
+    /// <inheritdoc cref="ClusterLoop.EndJumps"/>
+    internal void EndJumps() => _services.Loop.EndJumps();
+
+    /// <summary>Starts the record file, overwriting an older one. Call this once startup can no
+    /// longer fail.</summary>
+    internal void BeginRecord() => _log?.Begin();
+
+    /// <summary>Ends the cluster, and closes its ports. Open requests may still be answered.
+    /// </summary>
+    private async Task ReleasePortsAsync()
     {
         EndJumps();
 
@@ -233,24 +284,13 @@ public sealed class MasterServer : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc cref="ZooKeeperGroup.AwaitLeaderAsync"/>
-    internal Task AwaitZooKeeperAsync(bool isRequired, CancellationToken cancellationToken) =>
-        _zooKeeper?.AwaitLeaderAsync(isRequired, cancellationToken) ?? Task.CompletedTask;
-
-    /// <inheritdoc cref="ClusterLoop.EndJumps"/>
-    internal void EndJumps() => _services.Loop.EndJumps();
-
-    /// <summary>Starts the record file, overwriting an older one. Call this once startup can no
-    /// longer fail.</summary>
-    internal void BeginRecord() => _log?.Begin();
-
     /// <returns>Null if the start should be tried again with other ports for the agents.</returns>
     private static async Task<MasterServer?> StartOnceAsync(
         MasterServerOptions options, ILoggerFactory loggers, TimeProvider time, bool mayRetry)
     {
         var opened = new StartupResources();
         await using var closing = opened.ConfigureAwait(false);
-        if (options.IsSuccessor)
+        if (options.Predecessor is not null)
         {
             await AwaitFreePortAsync(options).ConfigureAwait(false);
         }
@@ -375,14 +415,12 @@ public sealed class MasterServer : IAsyncDisposable
         var clock = new SimulationClock(time, start, options.Speed);
         var log = opened.Add(CommandLog.Create(options, start, logger));
         var journal = opened.Add(new JournalStore(
-            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded));
-        var waits = new PendingWaits(journal);
-        var cluster = new Cluster(options.Cluster, start, journal);
-        if (options.IsDrivenByTest)
+            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded)
         {
-            cluster.Simulator.Observers.History = new CallHistory(cluster.Simulator);
-        }
-
+            InheritedFile = options.Predecessor?.JournalFile,
+        });
+        var waits = new PendingWaits(journal);
+        var cluster = CreateCluster(options, start, journal);
         var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
         opened.Add(agents);
         var realTime = cluster.Simulator.Observers.RealTime;
@@ -421,6 +459,26 @@ public sealed class MasterServer : IAsyncDisposable
             Logger = logger,
         };
         return (services, log);
+    }
+
+    private static Cluster CreateCluster(
+        MasterServerOptions options, Instant start, JournalStore journal)
+    {
+        var cluster = new Cluster(options.Cluster, start, journal);
+        var simulator = cluster.Simulator;
+        if (options.IsDrivenByTest)
+        {
+            simulator.Observers.History = new CallHistory(simulator);
+        }
+
+        if (options.Predecessor is { } predecessor)
+        {
+            simulator.Observers.Scheduler.Origin = predecessor.Origin;
+            simulator.Ids.NextFramework =
+                Math.Max(simulator.Ids.NextFramework, predecessor.NextFramework);
+        }
+
+        return cluster;
     }
 
     private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)

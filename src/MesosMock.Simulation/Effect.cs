@@ -120,6 +120,9 @@ public abstract record Effect
     /// selects the story that failed.</summary>
     internal sealed record ReplayStory(long? Story) : Effect;
 
+    /// <summary>Puts a fresh cluster in this one's place.</summary>
+    internal sealed record ResetCluster : Effect;
+
     /// <summary>Writes settings to the configuration file.</summary>
     public sealed record SaveRatios(IReadOnlyList<SavedRatio> Values) : Effect;
 

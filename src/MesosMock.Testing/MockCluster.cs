@@ -345,8 +345,7 @@ public sealed class MockCluster : IAsyncDisposable
             new() { { "to", to }, { "gap", gap }, { "down", down } },
             cancellationToken);
 
-    /// <summary>Runs an action, given as a line of the action language
-    /// (docs/guides/CONTROL.md).</summary>
+    /// <summary>Runs a line of the action language (docs/guides/CONTROL.md).</summary>
     /// <param name="line">For example <c>agents kill agent(S2) --detect 1s</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>What the action did.</returns>
@@ -364,6 +363,11 @@ public sealed class MockCluster : IAsyncDisposable
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Task<ActionReport> PanicAsync(CancellationToken cancellationToken = default) =>
         Control.ActAsync("panic", cancellationToken);
+
+    /// <summary>Replaces the cluster by a fresh one on the same ports.</summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
+        Control.ActAsync("cluster reset", cancellationToken);
 
     /// <summary>Undoes an action.</summary>
     /// <param name="sequence">Journal number of the action; null for the last one.</param>

@@ -186,7 +186,10 @@ internal sealed class CheckSession(ConsoleContext context)
             return SchedulerKeys.HintForTest(test, context);
         }
 
-        if ((ExpectationKeys.SuggestUrgently(context) ?? SuggestForScheduler()) is { } hint)
+        var hint = ResetKeys.Suggest(context)
+            ?? ExpectationKeys.SuggestUrgently(context)
+            ?? SuggestForScheduler();
+        if (hint is not null)
         {
             return hint;
         }
@@ -225,7 +228,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return ToneText.Of(Tone.Dim, "");
         }
 
-        var text = $"{CheckText.SignOf(run.State)} {run.Entry.Id}: {CheckText.WordOf(run.State)}";
+        var text = $"{CheckText.SignOf(run.State)} {run.Entry.Id}: {CheckText.WordOf(run)}";
         return ToneText.Of(CheckText.ToneOf(run.State), text);
     }
 
@@ -236,7 +239,7 @@ internal sealed class CheckSession(ConsoleContext context)
     /// for none.</summary>
     private ToneText? SuggestForScheduler()
     {
-        if (context.IsReadOnly || context.View is not { Scheduler: { } scheduler } view)
+        if (context.IsReadOnly || context.View is not { } view)
         {
             return null;
         }
@@ -257,7 +260,7 @@ internal sealed class CheckSession(ConsoleContext context)
         }
 
         if (Current is { Entry.IsReplay: true, State: CheckState.Unclear or CheckState.Cancelled }
-            && scheduler.State != SchedulerState.Exited)
+            && view.Scheduler?.State != SchedulerState.Exited)
         {
             var replayKey = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
             return Hint(replayKey, "plays this again");
@@ -268,7 +271,7 @@ internal sealed class CheckSession(ConsoleContext context)
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
             : outcome == StoryOutcome.Failed || newest?.Verdict == Verdict.Weak;
-        var hasCrashed = scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
+        var hasCrashed = view.Scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
             && newest is not { HasAllowedExit: true };
         if (hasFailed || hasCrashed)
         {

@@ -172,7 +172,7 @@ internal sealed class ConsoleCommands(
         }
         else if (!context.RefusesChanges())
         {
-            context.Notify(demo.TryStart(isAlone: context.View?.Frameworks.Count == 0)
+            context.Notify(demo.TryStart(isAlone: context.View is { HasFramework: false })
                 ? "the demo framework runs; its tasks appear on the board"
                 : "the demo framework was started already");
         }

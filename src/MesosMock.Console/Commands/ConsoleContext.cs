@@ -280,7 +280,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         LastShownMessage = null;
         Facts = Facts with { Seed = seed };
         Checks.BeginRun();
-        Notify("the mock was restarted; earlier actions are gone", Tone.Lost);
+        Notify("the cluster is a fresh one; earlier actions are gone", Tone.Lost);
     }
 
     /// <summary>Briefly ignores typed characters after a key press was refused.</summary>

@@ -123,11 +123,11 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
 
-        // With a framework's process, a second row offers the next step towards a test.
+        // With a framework's process or a failure, a second row offers the next step to a test.
         var summaryRows = view switch
         {
             null or { StoriesByLastAction.Count: 0 } => 0,
-            { Scheduler: null } => 1,
+            { Scheduler: null } when StoryChoice.FindFailed(view) is null => 1,
             _ => 2,
         };
         summaryRows += hasOlderFailure ? 1 : 0;

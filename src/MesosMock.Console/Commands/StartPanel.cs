@@ -2,10 +2,39 @@ using System.Drawing;
 
 namespace MesosMock.Console.Commands;
 
-/// <summary>The panel below the board while the framework's start is in trouble: its last output,
-/// and the likely cause.</summary>
+/// <summary>The panel below the board until a framework has subscribed: how to connect one, or the
+/// last output and the likely cause if its start is in trouble.</summary>
 internal static class StartPanel
 {
+    public static IEnumerable<ToneText> Welcome(ConsoleContext context, ClusterView view)
+    {
+        var url = context.Sources.Url;
+        if (DemoKeys.SuggestFailure(context) is { } failure)
+        {
+            yield return failure;
+            yield break;
+        }
+
+        if (view.Scheduler is { } scheduler)
+        {
+            yield return ToneText.Of(Tone.Text, $"{scheduler.Command} has not subscribed yet");
+            yield return new TextLine().Add(Tone.Key, KeyOf(SchedulerKeys.Output))
+                .Add(Tone.Dim, $" shows its output; {{url}} in a command stands for {url}")
+                .Finish();
+            yield break;
+        }
+
+        yield return new TextLine().Add("Point your framework at ").Add(Tone.Accent, url).Finish();
+        yield return ToneText.Of(Tone.Dim, $"  it subscribes at {url}/api/v1/scheduler");
+        if (context.Sources.Demo is not null)
+        {
+            yield return new TextLine().Add("or press ").Add(Tone.Key, KeyOf(GlobalKeys.Demo))
+                .Add(Tone.Text, " to start the demo framework").Finish();
+        }
+
+        string KeyOf(string name) => context.KeyOf(name, context.PaneBindings());
+    }
+
     /// <returns>Null unless the mock has found a likely cause.</returns>
     public static List<ToneText>? Write(ConsoleContext context, Size size, PanelLines fitter)
     {

@@ -89,9 +89,17 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return WriteExit(exited, size.Height);
         }
 
-        if (Context.Checks.Current is { } run)
+        var awaitsFramework = view is { HasFramework: false, Health: [], UnknownFrameworks: [] };
+        var isCancelledStart = awaitsFramework && view.Scheduler is null
+            && Context.Checks.Playing is null;
+        if (Context.Checks.Current is { } run && !isCancelledStart)
         {
             return WriteCheck(run, view, size);
+        }
+
+        if (awaitsFramework)
+        {
+            return WriteWelcome(view, size);
         }
 
         if (size.Height <= 2 && Context.Verdicts.Current is [.., var newest])
@@ -111,16 +119,18 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         var lines = FitWarnings(view, size with { Height = warningsMax });
         if (!hasStories && lines.Count == 0)
         {
-            return [.. Welcome(view).SelectMany(line => line.Wrap(size.Width, wrap))];
+            var start = Context.IsReadOnly
+                ? ToneText.Of(Tone.Dim, "no action has a story yet")
+                : SuggestStart();
+            return [.. (Context.Checks.Suggest() ?? start).Wrap(size.Width, wrap)];
         }
 
         // While a story goes on, its steps matter more than a hint.
-        var urgent = ExpectationKeys.SuggestUrgently(Context);
+        var urgent = ResetKeys.Suggest(Context) ?? ExpectationKeys.SuggestUrgently(Context);
         var hint = ChooseHint(view);
         StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
         var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
-        var mayReplay = view.Scheduler is not null
-            && outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
+        var mayReplay = outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
         var isHintDue = isOver || mayReplay || urgent is not null;
         var reservesLastLine = hint is not null && isHintDue && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
@@ -134,12 +144,27 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return lines;
     }
 
+    /// <summary>How to connect comes first. A refused SUBSCRIBE and the stories of actions get the
+    /// other rows; those of the configuration have nothing to tell yet.</summary>
+    private List<ToneText> WriteWelcome(ClusterView view, Size size)
+    {
+        List<ToneText> lines =
+            [.. StartPanel.Welcome(Context, view).SelectMany(line => line.Wrap(size.Width, wrap))];
+        lines.AddRange(FitWarnings(view, size with { Height = size.Height - lines.Count }));
+        if (view.Stories.Any(story => story.Source == StorySource.Action))
+        {
+            AddStories(lines, view, size);
+        }
+
+        return [.. lines.Take(size.Height)];
+    }
+
     /// <returns>Null if the user needs no hint, or if the newest story has its own.</returns>
     private ToneText? ChooseHint(ClusterView view)
     {
         if (FindSuggesting() is not null)
         {
-            return null;
+            return ResetKeys.Suggest(Context);
         }
 
         // The ratios of a configuration have a story before the user has done anything.
@@ -382,7 +407,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// their overdue calls.</summary>
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
-        foreach (var line in WriteLaunchReasons(view, width))
+        var ofEarlierId = ResetKeys.WarnOfEarlierId(Context)?.Wrap(width, wrap) ?? [];
+        foreach (var line in ofEarlierId.Concat(WriteLaunchReasons(view, width)))
         {
             yield return line;
         }
@@ -420,42 +446,6 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
                     yield return ToneText.Of(Tone.Dim, $"  {line}");
                 }
             }
-        }
-    }
-
-    private IEnumerable<ToneText> Welcome(ClusterView view)
-    {
-        var url = Context.Sources.Url;
-        if (DemoKeys.SuggestFailure(Context) is { } failure)
-        {
-            yield return failure;
-            yield break;
-        }
-
-        if (view.Frameworks.Count > 0)
-        {
-            var start = Context.IsReadOnly
-                ? ToneText.Of(Tone.Dim, "no action has a story yet")
-                : SuggestStart();
-            yield return Context.Checks.Suggest() ?? start;
-            yield break;
-        }
-
-        if (view.Scheduler is { } scheduler)
-        {
-            yield return ToneText.Of(Tone.Text, $"{scheduler.Command} has not subscribed yet");
-            yield return new TextLine().Add(Tone.Key, app.KeyOf(SchedulerKeys.Output))
-                .Add(Tone.Dim, $" shows its output; {{url}} in a command stands for {url}")
-                .Finish();
-            yield break;
-        }
-
-        yield return new TextLine().Add("Point your framework at ").Add(Tone.Accent, url).Finish();
-        yield return ToneText.Of(Tone.Dim, $"  it subscribes at {url}/api/v1/scheduler");
-        if (Context.Sources.Demo is not null)
-        {
-            yield return new TextLine().Add("or press ").Add(Tone.Key, app.KeyOf(GlobalKeys.Demo))
-                .Add(Tone.Text, " to start the demo framework").Finish();
         }
     }
 }

@@ -1,7 +1,8 @@
 namespace MesosMock.Console.Commands;
 
 /// <summary>The verdicts of the run, and the failures that must stay in sight. A failure stays
-/// until the user has opened it, or until its replay has a verdict in its place.</summary>
+/// until the user has opened it, or until its replay has a verdict in its place. A reset clears
+/// all.</summary>
 internal sealed class VerdictList
 {
     /// <summary>The most unopened failures that are kept of stories which the mock no longer has.
@@ -28,7 +29,11 @@ internal sealed class VerdictList
         var present = view.Stories.Select(story => story.Id).ToHashSet();
         present.UnionWith(entries.Select(entry => entry.Id));
         var gone = _current.Where(entry => MayOutliveCluster(entry) && !present.Contains(entry.Id));
-        if (_view is { } before)
+        if (view.Origin?.Resets > _view?.Origin?.Resets)
+        {
+            _earlier = [];
+        }
+        else if (_view is { } before)
         {
             _earlier.AddRange(gone.Where(IsUnopened).Select(entry => entry.WithSteps(before)));
         }
@@ -36,7 +41,7 @@ internal sealed class VerdictList
         // A replay that has failed before its first action says nothing about the failure.
         var isReplayed = entries.Any(entry => entry.Run is { Entry.IsReplay: true }
             && entry is { State: CheckState.Pass } or { State: CheckState.Fail, Story: not null });
-        var replayed = isReplayed ? view.Scheduler?.Played?.Repeats ?? [] : [];
+        var replayed = isReplayed ? view.Played?.Repeats ?? [] : [];
         _earlier.RemoveAll(entry => replayed.Contains(entry.Id));
         _earlier = [.. _earlier.TakeLast(EarlierMax)];
         _opened.IntersectWith(present.Concat(_earlier.Select(entry => entry.Id)));

@@ -29,6 +29,10 @@ internal static class CheckText
     public static string WordOf(CheckState state) =>
         state == CheckState.NotApplicable ? "n/a" : state.ToString().ToLowerInvariant();
 
+    /// <summary>A replay has nothing to learn before its failure; it only waits.</summary>
+    public static string WordOf(CheckRun run) =>
+        run is { State: CheckState.Learning, Entry.IsReplay: true } ? "waiting" : WordOf(run.State);
+
     /// <summary>What the check does now, or the explanation of its verdict.</summary>
     public static string SentenceOf(CheckRun run) => run.State switch
     {
@@ -42,7 +46,7 @@ internal static class CheckText
     };
 
     public static string TextOf(CheckRun run) =>
-        $"{SignOf(run.State)} {NameOf(run.Entry)}, {WordOf(run.State)}: {SentenceOf(run)}";
+        $"{SignOf(run.State)} {NameOf(run.Entry)}, {WordOf(run)}: {SentenceOf(run)}";
 
     public static string NameOf(CheckEntry check) =>
         check.Id is CheckEntry.ReplayId or CheckEntry.ScenarioId ? check.Id : $"check {check.Id}";
@@ -66,7 +70,7 @@ internal static class CheckText
             reason = FindReasonOfPass(run) ?? plain;
         }
 
-        var text = $"{NameOf(run.Entry)}, {WordOf(run.State)}: {reason}";
+        var text = $"{NameOf(run.Entry)}, {WordOf(run)}: {reason}";
         return new(run.State, text, hasMore);
     }
 

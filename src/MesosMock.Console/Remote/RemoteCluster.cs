@@ -11,6 +11,7 @@ internal sealed class RemoteCluster
     : IClusterConsole, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan FreshClusterTime = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
 
     // The longest pause between reconnects is short, since a test suite may start a master for each
@@ -158,15 +159,18 @@ internal sealed class RemoteCluster
         var pause = PauseMin;
         while (!_stop.IsCancellationRequested)
         {
+            var before = Newest;
             var feed = new SnapshotFeed(_snapshots, _address);
             var problem = await FollowAsync(feed).ConfigureAwait(false);
-            var wasConnected = feed.Run.Length > 0;
+            var wasConnected = Newest != before;
             if (wasConnected)
             {
+                // A mock that only replaces its cluster is back by then, which is no problem.
                 pause = PauseMin;
+                await Task.Delay(FreshClusterTime, _time, _stop.Token)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
-
-            if (!_stop.IsCancellationRequested)
+            else if (!_stop.IsCancellationRequested)
             {
                 ReportProblem($"{problem}; trying again in {pause.TotalSeconds:0} s");
                 await Task.Delay(pause, _time, _stop.Token)

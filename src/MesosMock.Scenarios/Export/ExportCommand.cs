@@ -3,6 +3,8 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Writes the command that runs an exported scenario.</summary>
 internal static class ExportCommand
 {
+    private const string UnknownCommand = "YOUR-FRAMEWORK";
+
     public static string LineOf(ScenarioSource source, bool isAboutWeakness)
     {
         var view = source.View;
@@ -14,7 +16,7 @@ internal static class ExportCommand
         }
 
         words.AddRange(view.Options.Rerun?.Words ?? InferOptions(view));
-        var framework = view.Scheduler?.Command ?? "YOUR-FRAMEWORK '{url}'";
+        var framework = view.Scheduler?.Command ?? $"{UnknownCommand} '{{url}}'";
         return $"{Shell.Current.LineOf(words)} -- {framework}";
     }
 
@@ -22,6 +24,11 @@ internal static class ExportCommand
     public static List<string> NotesOf(ClusterView view)
     {
         List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
+        if (view.Scheduler is null)
+        {
+            notes.Add($"Replace {UnknownCommand} by its command; {{url}} stands for the master.");
+        }
+
         var keys = ChangedKeys.OfRunningCluster(view, view.Options)
             .Where(key => key.Value is ChangedKeys.Withheld && ConcernsFramework(key.Key))
             .Select(key => key.Key)

@@ -19,7 +19,7 @@ internal static class ScenarioWriter
             return Write(source, new ExportScope(source.Marked, Stories: []), title: null);
         }
 
-        if (source.View.Scheduler?.Played is { } played && played.HasMade(number))
+        if (source.View.Played is { } played && played.HasMade(number))
         {
             var body = WithChanges(played.Body, source.View.Options.Changes);
             return (AddHead(body, played.Title, played.IsAboutWeakness, source), Problem: "");

@@ -261,7 +261,9 @@ internal sealed class StepList
         {
             case "time pause" or "time resume":
                 return "after needs the time to run"; // "after" is the key of a step
-            case SchedulerActions.Resume or SchedulerActions.Replay:
+            case SchedulerActions.Replay or ClusterActions.Reset:
+                return "each run has a fresh cluster";
+            case SchedulerActions.Resume:
                 return "no exported step stops the process";
             case SchedulerActions.Restart:
                 step.Line = Step.RestartFor(action.Parsed);

@@ -161,6 +161,8 @@ internal static class ScenarioReader
         ControlPort = null,
         ControlHosts = [],
         JournalFile = null,
+        Predecessor = null,
+        SubscribeGate = null,
         ZooKeeper = null,
         Tls = server.Tls with { AuthorityFile = null },
         Cluster = server.Cluster with

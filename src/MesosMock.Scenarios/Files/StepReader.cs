@@ -420,9 +420,9 @@ internal sealed class StepReader(
             }
 
             var info = parsed!.Action.Info; // not refused, so parsed
-            if (info.Name == SchedulerActions.Replay)
+            if (info.Role == ActionRole.FreshCluster)
             {
-                return SchedulerActions.NoReplay;
+                return $"{info.Name} would end the scenario's cluster; each run has a fresh one";
             }
 
             return ActionLines.FindDanger(line) ?? ActionLines.FindPairProblem(line, info);

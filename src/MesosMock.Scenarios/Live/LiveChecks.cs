@@ -22,7 +22,7 @@ internal sealed record LiveChecks(
 
     /// <summary>Takes requests to replay on a fresh cluster; null if this cluster cannot be
     /// replaced.</summary>
-    public ReplayRequest? Replays { get; init; }
+    public FreshClusterRequest? Replays { get; init; }
 
     /// <summary>The supervisor of the framework's process; null for a bare server.</summary>
     public Supervisor? Supervisor { get; init; }

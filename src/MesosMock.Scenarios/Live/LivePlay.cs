@@ -171,9 +171,10 @@ internal sealed class LivePlay(
         _firstEntry = Server.Journal.Last;
 
         // Store the check's scenario now, since the user may ask to replay it before the verdict.
-        var process = facts.HasProcess ? live.Supervisor?.Process : null;
-        var toKeep = process?.View.Played;
-        process?.Keep(ScenarioOf(file, result: null, before));
+        var runsOtherFramework = !facts.HasProcess && live.Supervisor?.Process is not null;
+        var supervisor = runsOtherFramework ? null : live.Supervisor;
+        var toKeep = supervisor?.Played;
+        supervisor?.Keep(ScenarioOf(file, result: null, before));
         try
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
@@ -192,7 +193,7 @@ internal sealed class LivePlay(
         }
         finally
         {
-            process?.Keep(toKeep);
+            supervisor?.Keep(toKeep);
             await HealAsync(before);
         }
     }

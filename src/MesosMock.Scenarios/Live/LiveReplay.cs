@@ -5,7 +5,8 @@ namespace MesosMock.Scenarios.Live;
 
 /// <summary>Runs the export of a story on a fresh interactive mock, so the verdict is the same as
 /// for the exported file.</summary>
-/// <param name="played">The scenario, which starts the framework.</param>
+/// <param name="played">The scenario, which starts the framework if the mock has its command.
+/// </param>
 /// <param name="live">The mock.</param>
 /// <param name="watched">Runs the scenario on the mock.</param>
 internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, WatchedRun watched)
@@ -18,13 +19,16 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     /// <summary>Receives why the run does not count, before the next attempt begins.</summary>
     public Action<string> OnMiss { get; init; } = _ => { };
 
+    /// <inheritdoc cref="RunPlan.OnPrepared"/>
+    public Action OnPrepared { get; init; } = () => { };
+
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
 
     /// <summary>What the scenario states about the framework holds only while it plays.</summary>
     public static Scenario Prepare(PlayedScenario played, bool isSupervised)
     {
-        var scenario = Read(played).Scenario!; // ReplayRequest has refused an invalid one
+        var scenario = Read(played).Scenario!; // FreshClusterRequest has refused an invalid one
         var assumptions = scenario.Assumptions with
         {
             EndsAtFailure = true,
@@ -39,19 +43,16 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         };
     }
 
-    /// <param name="process">The framework.</param>
     /// <param name="onProgress">Receives the replay's progress.</param>
     /// <param name="cancellationToken">Ends the replay with <see cref="Verdict.Skipped"/>.</param>
     public async Task<PlayOutcome> PlayAsync(
-        SchedulerProcess process,
-        Action<ScenarioProgress> onProgress,
-        CancellationToken cancellationToken)
+        Action<ScenarioProgress> onProgress, CancellationToken cancellationToken)
     {
         var scenario = Prepare(played, live.IsSupervised);
-        process.Keep(played);
-        await using var runner = watched.CreateRunner(new RunPlan { OnProgress = onProgress });
+        var plan = new RunPlan { OnProgress = onProgress, OnPrepared = OnPrepared };
+        await using var runner = watched.CreateRunner(plan);
         var result = await runner.PlayAsync(scenario, cancellationToken);
-        process.Keep(played with
+        live.Supervisor?.Keep(played with
         {
             LastEntry = live.Server.Journal.Last,
             IsAboutWeakness = played.IsAboutWeakness || result.Verdict == Verdict.Weak,

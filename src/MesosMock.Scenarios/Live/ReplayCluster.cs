@@ -8,7 +8,7 @@ namespace MesosMock.Scenarios.Live;
 internal sealed class ReplayCluster(PlayedScenario played)
 {
     private readonly ClusterOptions _wanted =
-        LiveReplay.Read(played).Scenario!.Server.Cluster; // ReplayRequest has checked it
+        LiveReplay.Read(played).Scenario!.Server.Cluster; // FreshClusterRequest has checked it
 
     public LiveOptions Adapt(LiveOptions configured)
     {

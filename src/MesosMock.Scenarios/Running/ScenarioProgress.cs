@@ -32,6 +32,8 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         };
     }
 
+    public static string AskForStart(string url) => $"start your framework now, at {url}";
+
     /// <summary>What the user may have to do before the scenario continues; null for
     /// nothing.</summary>
     /// <param name="supervisor">Runs the framework's commands.</param>
@@ -41,7 +43,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         if (Framework is null)
         {
             return supervisor.Process is null
-                ? $"start the framework now, at {url}"
+                ? AskForStart(url)
                 : "it waits for the framework to subscribe";
         }
 

@@ -178,6 +178,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             _deferred.Enqueue(() => _plan.OnListening(DescribeAddress(mock.Setup)));
         }
 
+        _deferred.Enqueue(_plan.OnPrepared);
         IsStarted = Process is not null;
         if (Process is { View.State: SchedulerState.Killed or SchedulerState.Exited } process)
         {
@@ -392,6 +393,10 @@ internal sealed record RunPlan
 
     /// <summary>Called with the mock's URLs when it is ready for the framework.</summary>
     public Action<string> OnListening { get; init; } = _ => { };
+
+    /// <summary>Called when the scenario's first steps have prepared the cluster for the
+    /// framework, also on a mock that the caller has started.</summary>
+    public Action OnPrepared { get; init; } = () => { };
 
     /// <summary>Called with each scenario step's verdict as soon as it is known.</summary>
     public Action<StepResult> OnStep { get; init; } = _ => { };

@@ -36,9 +36,8 @@ internal sealed record FrameworkPlan
     /// <summary>A test's code in place of <c>--probe</c>; null for none.</summary>
     public ProbeRun? RunProbe { get; init; }
 
-    /// <summary>Handles the action <c>scheduler replay</c>; null if the program that hosts the mock
-    /// cannot replay.</summary>
-    public IReplayHost? Replays { get; init; }
+    /// <summary>Null if the program that hosts the mock cannot replace its cluster.</summary>
+    public IClusterHost? ClusterHost { get; init; }
 
     /// <summary>Receives the command's output in chunks; null for no callback.</summary>
     public Action<string>? OnOutput { get; init; }

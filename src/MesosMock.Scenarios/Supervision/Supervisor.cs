@@ -30,6 +30,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     // framework.
     private volatile SchedulerProcess? _own;
     private volatile FrameworkPlan _plan;
+    private volatile PlayedScenario? _playedByHand;
     private volatile SchedulerProcess[] _processes = [];
     private Func<FrameworkSettings> _settings = null!; // set by Attach
     private Action _tick = () => { };
@@ -69,6 +70,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     public StartWatch? StartWatch { get; private set; }
 
     public ProbeResult? NewestProbe => _probe?.Newest;
+
+    public PlayedScenario? PlayedByHand => _playedByHand;
+
+    /// <inheritdoc cref="SchedulerView.Played"/>
+    public PlayedScenario? Played => Process?.View.Played ?? _playedByHand;
 
     /// <summary>The process that actions target; null for none. Among the processes that a test has
     /// started, this is the oldest that has not ended.</summary>
@@ -161,6 +167,14 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         process.Begin(OnChange, _findMoment);
     }
 
+    /// <inheritdoc cref="SchedulerProcess.Keep"/>
+    public void Keep(PlayedScenario? played)
+    {
+        var process = Process;
+        process?.Keep(played);
+        _playedByHand = process is null ? played : null;
+    }
+
     public SchedulerView? BeginTurn(SchedulerWatch watch)
     {
         if (watch.Name is not null)
@@ -211,21 +225,16 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     public string? Change(SchedulerChange change) =>
         Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;
 
-    public string? Replay(ClusterView view, IClusterJournal journal, long? story)
-    {
-        if (Process is null)
-        {
-            return SchedulerActions.NoProcess;
-        }
-
-        return _plan.Replays is { } replays
-            ? replays.Replay(view, journal, story)
+    public string? Replay(ClusterView view, IClusterJournal journal, long? story) =>
+        _plan.ClusterHost is { } host
+            ? host.Replay(view, journal, story)
             : SchedulerActions.NoReplay;
-    }
+
+    public string? Reset() => _plan.ClusterHost is { } host ? host.Reset() : ClusterActions.NoReset;
 
     public async Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken)
     {
-        if (action.ReplacesCluster && _plan.Replays?.FreshCluster is { } freshCluster)
+        if (action.ReplacesCluster && _plan.ClusterHost?.FreshCluster is { } freshCluster)
         {
             return await freshCluster.WaitAsync(cancellationToken);
         }

@@ -67,6 +67,12 @@ internal static partial class ServerLog
     public static partial void RecordEnded(this ILogger logger, string reason);
 
     [LoggerMessage(
+        60,
+        LogLevel.Information,
+        "The record {Path} is complete: it ends with its cluster, at journal entry {Entry}")]
+    public static partial void RecordIsComplete(this ILogger logger, string path, long entry);
+
+    [LoggerMessage(
         19,
         LogLevel.Warning,
         "{Method} {Path} is answered 413: its body is longer than [master] max_body_bytes = {Max}")]

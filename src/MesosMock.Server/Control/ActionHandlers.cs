@@ -24,6 +24,12 @@ internal sealed class ActionHandlers(EndpointServices services)
 
         // Reply only after the action has run, so that the client's next request sees its effect.
         var reply = await RunAsync(line);
+        if (reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true })
+        {
+            // This connection leads to the old cluster.
+            context.Response.Headers.Connection = "close";
+        }
+
         if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
             && services.Options.Scheduler is { } supervisor
             && await supervisor.SettleAsync(facts, context.RequestAborted) is { } failure)

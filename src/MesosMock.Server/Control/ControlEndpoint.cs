@@ -129,7 +129,15 @@ internal sealed class ControlEndpoint(EndpointServices services)
     {
         try
         {
+            // A connection that was open before the end must not act on a cluster that is gone.
+            services.End.Token.ThrowIfCancellationRequested();
             return await handle(context);
+        }
+        catch (OperationCanceledException) when (services.End.Reason is { } reason
+            && !context.Response.HasStarted)
+        {
+            context.Response.Headers.Connection = "close";
+            return ControlAnswer.Refuse(StatusCodes.Status409Conflict, reason);
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested
             || services.Stopping.IsCancellationRequested)

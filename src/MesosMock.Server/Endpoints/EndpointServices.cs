@@ -40,6 +40,8 @@ internal sealed record EndpointServices
 
     public required CancellationToken Stopping { get; init; }
 
+    public ClusterEnd End { get; } = new();
+
     public required MasterServerOptions Options { get; init; }
 
     public required ILogger Logger { get; init; }
@@ -73,9 +75,10 @@ internal sealed record EndpointServices
         return reply;
     }
 
-    /// <summary>A source that is cancelled when the client is gone, or the server stops.</summary>
-    public CancellationTokenSource CreateStop(HttpContext context) =>
-        CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, Stopping);
+    /// <summary>A source that is cancelled when the client is gone, the server stops, or its
+    /// cluster is replaced.</summary>
+    public CancellationTokenSource CreateStop(HttpContext context) => CancellationTokenSource
+        .CreateLinkedTokenSource(context.RequestAborted, Stopping, End.Token);
 
     /// <summary>A copy of the endpoint services for a listener that has its own control
     /// token.</summary>

@@ -68,7 +68,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info));
             await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context));
         }
-        else if (await FindFaultReplyAsync(context, call) is { } refusal)
+        else if (await FindRefusalAsync(context, call) is { } refusal)
         {
             var message = new TrafficMessage.OfScheduler(call);
             services.Traffic.End(context, message, streamId: null, refusal, framework: null);
@@ -80,10 +80,21 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
     }
 
-    /// <summary>The reply with which an injected fault refuses a SUBSCRIBE; null if no fault
-    /// applies.</summary>
-    private async ValueTask<CallReply?> FindFaultReplyAsync(HttpContext context, Call call)
+    /// <summary>The reply with which the gate or an injected fault refuses a SUBSCRIBE; null if
+    /// neither does.</summary>
+    private async ValueTask<CallReply?> FindRefusalAsync(HttpContext context, Call call)
     {
+        if (services.Options.SubscribeGate is { } gate)
+        {
+            var info = call.Subscribe!.FrameworkInfo; // validated
+            var isKnown = info.Id is { } id && await services.Loop.ReadAsync(
+                cluster => cluster.Simulator.FrameworkTable.Known.Contains(id));
+            if (!await gate(info, isKnown))
+            {
+                return RedirectEndpoint.NoLeader;
+            }
+        }
+
         if (!services.Hub.AsksBeforeSubscribe || services.IsAtDeposed(context))
         {
             return null;

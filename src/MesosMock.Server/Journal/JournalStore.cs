@@ -15,13 +15,13 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     private readonly Lock _lock = new();
     private readonly int _entriesMax;
     private readonly Action<string> _warn;
-    private readonly LineFile? _file;
     private readonly ITimer _flushes;
     private readonly List<JournalEntry> _entries = [];
     private readonly LargeEntries _large;
     private readonly ArrayBufferWriter<byte> _line = new();
     private readonly Utf8JsonWriter _json;
 
+    private LineFile? _file;
     private LineFile? _record;
     private bool _hasBrokenRecord;
     private bool _isClosed;
@@ -58,6 +58,12 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             _flushes.Dispose();
             throw new IOException($"[journal] file {path}: {error.Message}", error);
         }
+    }
+
+    /// <summary>The open file of an earlier cluster's journal, in place of a path.</summary>
+    public LineFile? InheritedFile
+    {
+        init => _file ??= value;
     }
 
     /// <summary>The callback for each new journal entry, called within the cluster loop's turn;
@@ -195,6 +201,22 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             }
 
             return true;
+        }
+    }
+
+    /// <summary>Stops writing to files, and completes the record.</summary>
+    /// <returns>The journal's open file, which the caller now owns; null for none.</returns>
+    public LineFile? HandOverFile()
+    {
+        lock (_lock)
+        {
+            var file = _file;
+            _file = null;
+            file?.Flush();
+            _record?.Dispose();
+            _hasBrokenRecord |= _record is { IsBroken: true };
+            _record = null;
+            return file;
         }
     }
 

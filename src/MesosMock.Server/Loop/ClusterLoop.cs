@@ -393,7 +393,10 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         Effect.ChangeScheduler(var change) when Scheduler is not null => Scheduler.Change(change),
         Effect.ReplayStory(var story) when Scheduler is not null => Scheduler.Replay(story),
-        Effect.ChangeScheduler or Effect.ReplayStory => SchedulerActions.NoProcess,
+        Effect.ResetCluster when Scheduler is not null => Scheduler.Reset(),
+        Effect.ChangeScheduler => SchedulerActions.NoProcess,
+        Effect.ReplayStory => SchedulerActions.NoReplay,
+        Effect.ResetCluster => ClusterActions.NoReset,
         _ => Files?.Apply(effect),
     };
 

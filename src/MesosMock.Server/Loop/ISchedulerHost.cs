@@ -9,6 +9,9 @@ internal interface ISchedulerHost
     /// <summary>The newest result of probing the framework; null if there is none.</summary>
     ProbeResult? NewestProbe { get; }
 
+    /// <inheritdoc cref="SchedulerWatch.PlayedByHand"/>
+    PlayedScenario? PlayedByHand { get; }
+
     /// <summary>Restarts a supervised process that has exited.</summary>
     /// <returns>The process as the observers are to see it; null for none.</returns>
     SchedulerView? BeginTurn(SchedulerWatch watch);
@@ -28,6 +31,9 @@ internal interface ISchedulerHost
     /// <param name="story">The story to replay; null for the story that failed.</param>
     /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, IClusterJournal journal, long? story);
+
+    /// <returns>Why a reset is not possible; null if a fresh cluster is about to start.</returns>
+    string? Reset();
 
     /// <summary>Waits until an action on the framework's process is done. Call this outside the
     /// loop's turn.</summary>

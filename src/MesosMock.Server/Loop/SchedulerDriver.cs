@@ -36,6 +36,7 @@ internal sealed class SchedulerDriver(
 
         Watch.Update(view);
         Watch.Flags = _flags;
+        Watch.PlayedByHand = host.PlayedByHand;
         Watch.ListProcesses = ListProcesses;
         simulator.Observers.Probe = host.NewestProbe;
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
@@ -61,4 +62,7 @@ internal sealed class SchedulerDriver(
 
     /// <returns>Why the replay is refused; null if it has begun.</returns>
     public string? Replay(long? story) => host.Replay(new ClusterView(simulator), journal, story);
+
+    /// <returns>Why the reset is refused; null if it has begun.</returns>
+    public string? Reset() => host.Reset();
 }

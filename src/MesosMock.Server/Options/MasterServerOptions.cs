@@ -137,8 +137,11 @@ public sealed record MasterServerOptions
     /// register.</summary>
     internal Func<IReadOnlyDictionary<string, string?>, StandInFlags>? ReadAgentFlags { get; init; }
 
-    /// <summary>Whether the server takes over the port of a server that has just stopped.</summary>
-    internal bool IsSuccessor { get; init; }
+    /// <summary>Null unless the server takes over the ports of one that has just stopped.</summary>
+    internal Predecessor? Predecessor { get; init; }
+
+    /// <summary>Null if every SUBSCRIBE reaches the cluster at once.</summary>
+    internal SubscribeGate? SubscribeGate { get; init; }
 
     /// <summary>An extra port on 127.0.0.1 for the control API, which stays open when a fault
     /// closes the master's port. 0 picks a free one; null for none.</summary>

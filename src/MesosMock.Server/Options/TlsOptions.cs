@@ -81,6 +81,17 @@ public sealed record TlsOptions
     /// certificates.</summary>
     internal bool IssuesClientCertificate =>
         IsEnabled && RequiresClientCertificate && ClientAuthorities is null;
+
+    /// <summary>Keeps the mock's own authority in a folder if it has no file, so that clients also
+    /// trust the server of a fresh cluster.</summary>
+    /// <exception cref="IOException">The folder cannot be made.</exception>
+    internal TlsOptions WithLastingAuthority(PrivateFolder folder)
+    {
+        var usesAuthority = IsEnabled && (Certificate is null || IssuesClientCertificate);
+        return usesAuthority && AuthorityFile is null
+            ? this with { AuthorityFile = folder.PathOf("ca.pem") }
+            : this;
+    }
 }
 
 /// <summary>A certificate and its private key.</summary>

@@ -38,12 +38,16 @@ internal sealed class ZooKeeperRelay : IAsyncDisposable
                 error);
         }
 
-        Url = url.At((IPEndPoint)_listener.LocalEndpoint);
+        var endPoint = (IPEndPoint)_listener.LocalEndpoint;
+        Port = endPoint.Port;
+        Url = url.At(endPoint);
         _accepting = AcceptAsync(new SocketErrors(_listener.LocalEndpoint, logger));
     }
 
     /// <summary>The URL that a framework is given instead of ZooKeeper's own.</summary>
     public ZooKeeperUrl Url { get; }
+
+    public int Port { get; }
 
     /// <summary>Starts or ends a simulated ZooKeeper outage, during which the relay closes all open
     /// and new connections.</summary>

@@ -33,8 +33,8 @@ internal enum ActionRole
     /// <summary>An action that writes a file, which a scenario must not do.</summary>
     File,
 
-    /// <summary>An action that replaces the cluster, and runs earlier actions again.</summary>
-    Replay,
+    /// <summary>An action that replaces the cluster, which a scenario must not do.</summary>
+    FreshCluster,
 
     /// <summary>An action that changes what the mock expects. Undo passes over it.</summary>
     Expectation,

@@ -12,7 +12,6 @@ internal sealed class IdGenerator
 {
     private readonly AgentCounter _agents;
     private readonly string _offerPrefix;
-    private long _nextFramework;
     private long _nextOffer;
 
     public IdGenerator(string masterId)
@@ -32,6 +31,19 @@ internal sealed class IdGenerator
     /// <summary>How many offers and inverse offers were made.</summary>
     public long OfferCount => _nextOffer;
 
+    /// <summary>The number in the next framework id.</summary>
+    public long NextFramework { get; set; }
+
+    /// <summary>Whether a framework id has the form that a master gives it, and so is not one that
+    /// the framework has chosen.</summary>
+    public static bool IsFromMaster(FrameworkId id)
+    {
+        var dash = id.Value.LastIndexOf('-');
+        return dash > 0
+            && Guid.TryParseExact(id.Value.AsSpan(0, dash), "D", out _)
+            && long.TryParse(id.Value.AsSpan(dash + 1), CultureInfo.InvariantCulture, out _);
+    }
+
     /// <summary>
     /// The generator of the next master. Differs from Mesos in agent ids: they keep the first
     /// master's id and count on, so that the number in an id is always the agent's index.
@@ -40,7 +52,7 @@ internal sealed class IdGenerator
 
     public FrameworkId NewFrameworkId()
     {
-        var number = _nextFramework++;
+        var number = NextFramework++;
         return new FrameworkId($"{MasterId}-{number:0000}");
     }
 

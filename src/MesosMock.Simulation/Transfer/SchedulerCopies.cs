@@ -26,15 +26,7 @@ internal static class SchedulerCopies
         Variables = codec.List(source?.Variables, (part, word) => part.Text(word, "word")),
     };
 
-    private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
-        codec.Number(source?.Number),
-        codec.Number(source?.Source),
-        codec.Text(source?.Text))
-    {
-        At = new(codec.Number(source?.At.Time), codec.Number(source?.At.LastEntry)),
-    };
-
-    private static PlayedScenario CopyPlayed(ViewCodec codec, PlayedScenario? source) =>
+    public static PlayedScenario CopyPlayed(ViewCodec codec, PlayedScenario? source) =>
         new(codec.Text(source?.Title), codec.Text(source?.Body))
         {
             FirstEntry = codec.Number(source?.FirstEntry),
@@ -45,6 +37,18 @@ internal static class SchedulerCopies
             LacksMessageChange = codec.Flag(source?.LacksMessageChange),
             Misses = codec.List(source?.Misses, CopyMiss),
         };
+
+    public static ClusterOrigin CopyOrigin(ViewCodec codec, ClusterOrigin? source) => new(
+        codec.Number(source?.Resets),
+        codec.List(source?.EarlierFrameworks, (part, id) => new(part.Name(id.Value, "id"))));
+
+    private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
+        codec.Number(source?.Number),
+        codec.Number(source?.Source),
+        codec.Text(source?.Text))
+    {
+        At = new(codec.Number(source?.At.Time), codec.Number(source?.At.LastEntry)),
+    };
 
     private static MissedAttempt CopyMiss(ViewCodec codec, MissedAttempt? source) => new(
         codec.Text(source?.Difference),

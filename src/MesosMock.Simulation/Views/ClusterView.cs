@@ -62,6 +62,8 @@ public sealed partial class ClusterView
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.View;
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
+        PlayedByHand = simulator.Observers.Scheduler.PlayedByHand;
+        Origin = simulator.Observers.Scheduler.Origin;
         ServiceRatios = [.. overrides.ServiceRatios];
         UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
         UnrecoveredFrameworks = ViewList<FrameworkView>.Of(
@@ -101,8 +103,21 @@ public sealed partial class ClusterView
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
         field ??= [.. Stories.Where(story => !story.IsHeal).OrderBy(story => story.Rank)];
 
+    /// <summary>Whether the master knows a framework that is not one of the mock's background.
+    /// </summary>
+    internal bool HasFramework => Frameworks.Any(framework => !framework.IsPhantom);
+
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
+
+    /// <inheritdoc cref="SchedulerView.Played"/>
+    internal PlayedScenario? Played => Scheduler?.Played ?? PlayedByHand;
+
+    /// <inheritdoc cref="SchedulerWatch.PlayedByHand"/>
+    internal PlayedScenario? PlayedByHand { get; }
+
+    /// <summary>What came before this cluster; null from an older mock.</summary>
+    internal ClusterOrigin? Origin { get; }
 
     /// <summary>The flags for running the framework, which the export of a scenario repeats; null
     /// if none is given.</summary>

@@ -50,6 +50,8 @@ public sealed partial class ClusterView
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
         Health = codec.List(source?.Health, HealthCopies.Of);
         MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id, "id"));
+        Origin = codec.PartOrNull(source?.Origin, SchedulerCopies.CopyOrigin);
+        PlayedByHand = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed);
     }
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(

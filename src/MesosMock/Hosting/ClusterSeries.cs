@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;
 
-/// <summary>The clusters of one mock process: the first one, and a fresh one for each replay of a
-/// story.</summary>
+/// <summary>The clusters of one mock process: the first one, and a fresh one for each reset and
+/// each replay.</summary>
 /// <param name="first">The first cluster, which this object ends.</param>
 /// <param name="settings">The configuration of the run.</param>
 /// <param name="console">Shows the current cluster; null in a headless run.</param>
@@ -19,15 +19,20 @@ internal sealed class ClusterSeries(
     : IAsyncDisposable
 {
     private ClusterSummary? _earlierSummary;
+    private IReadOnlyList<Finding> _findingsBeforeResets = [];
+    private bool _hadBrokenFiles;
 
     /// <summary>The totals of all clusters; only read them after the last command.</summary>
     public ClusterSummary Summary => RunSummary.Add(_earlierSummary, Current.Server.Summary);
 
     public HostedCluster Current { get; private set; } = first;
 
-    /// <summary>The first cluster, the only one that writes the file of <c>--record</c> and the
-    /// journal's file.</summary>
-    public HostedCluster First { get; } = first;
+    /// <summary>The findings that decide the exit code; only read them after the last command. A
+    /// replay takes the place of its cluster's findings, since it tests newer code.</summary>
+    public LintView Findings => RunResults.Join(_findingsBeforeResets, Current.Server.Findings);
+
+    /// <inheritdoc cref="MasterServer.HasBrokenFiles"/>
+    public bool HasBrokenFiles => _hadBrokenFiles || Current.Server.HasBrokenFiles;
 
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
@@ -40,32 +45,22 @@ internal sealed class ClusterSeries(
     /// <returns>The internal error that ended the run; null for none.</returns>
     public async Task<Exception?> ServeAsync(Task end, CancellationToken cancellationToken)
     {
-        await BeginAsync(replay: null);
+        await BeginAsync(replay: null, manual: null);
         while (true)
         {
-            Task?[] reasons = [end, Current.Server.Fault, Current.ReplayAsked];
+            Task?[] reasons = [end, Current.Server.Fault, Current.FreshClusterAsked];
             await FollowResultsAsync(Task.WhenAny(reasons.OfType<Task>()));
             if (Current.Server.Fault.IsCompleted)
             {
                 return await Current.Server.Fault;
             }
 
-            if (end.IsCompleted || Current.ReplayAsked is not { } replayAsked)
+            if (end.IsCompleted || Current.FreshClusterAsked is not { } asked)
             {
                 return null;
             }
 
-            await using var old = Current;
-            var replay = await replayAsked;
-            await ReplaceClusterAsync(new ReplayCluster(replay), cancellationToken);
-            _earlierSummary = RunSummary.Add(_earlierSummary, old.Server.Summary);
-            await BeginAsync(replay);
-
-            // Waits for the framework's process to start, since the action that follows a story's
-            // replay may act on it.
-            var start = Current.Supervisor.Process?.FirstStart ?? Task.CompletedTask;
-            await Task.WhenAny(start, Current.Checks.Playing, end);
-            old.ConfirmReplay();
+            await ReplaceClusterAsync(await asked, end, cancellationToken);
         }
     }
 
@@ -89,11 +84,11 @@ internal sealed class ClusterSeries(
         }
     }
 
-    private async Task BeginAsync(PlayedScenario? replay)
+    private async Task BeginAsync(PlayedScenario? replay, ManualStart? manual)
     {
         await Demo.PrepareAsync();
         var log = console is null ? new FrameworkLog(loggers.CreateLogger("MesosMock")) : null;
-        Current.StartFramework(replay, log);
+        Current.StartFramework(replay, manual, log);
 
         if (console is not null)
         {
@@ -102,15 +97,53 @@ internal sealed class ClusterSeries(
         }
     }
 
+    /// <param name="replay">Null for a reset.</param>
+    /// <param name="end">Completes when the user ends the run.</param>
+    /// <param name="cancellationToken">Ends the command of <c>--reset</c>.</param>
     private async Task ReplaceClusterAsync(
-        ReplayCluster replay, CancellationToken cancellationToken)
+        PlayedScenario? replay, Task end, CancellationToken cancellationToken)
     {
-        await Current.ReplaceAsync(() => console?.Detach(), StartAsync);
+        await using var old = Current;
+        var manual = replay is not null && old.Supervisor.Process is null
+            ? new ManualStart()
+            : null;
+        await old.ReplaceAsync(isReset: replay is null, () => console?.Detach(), StartAsync);
+        _earlierSummary = RunSummary.Add(_earlierSummary, old.Server.Summary);
+        _hadBrokenFiles |= old.Server.HasBrokenFiles;
+        if (replay is null)
+        {
+            _findingsBeforeResets =
+                RunResults.Join(_findingsBeforeResets, old.Server.Findings).Findings;
+        }
+
+        await BeginAsync(replay, manual);
+
+        // Waits for the framework's process to start, since the next action may act on it.
+        if (Current.Supervisor.Process is { } process)
+        {
+            var given = replay is null ? process.SettleAsync() : Current.Checks.Playing;
+            await Task.WhenAny(process.FirstStart, given, end);
+        }
+
+        old.ConfirmFreshCluster();
 
         async Task<HostedCluster> StartAsync(MasterServerOptions options)
         {
-            var live = replay.Adapt(Configuration.Configured);
-            options = options with { Cluster = options.Cluster.With(live) };
+            var live = Configuration.Configured;
+            if (replay is null)
+            {
+                Demo.Reset();
+            }
+            else
+            {
+                live = new ReplayCluster(replay).Adapt(live);
+            }
+
+            options = options with
+            {
+                Cluster = options.Cluster.With(live),
+                SubscribeGate = manual is null ? null : manual.AdmitAsync,
+            };
             Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
             await Configuration.MoveToAsync(Current.Server, live);
             return Current;

@@ -21,8 +21,7 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
 
     public bool IsFramework { get; private set; } = settings.IsDemo;
 
-    public BugChoice? Bug { get; private set; } =
-        DemoBugs.All.FirstOrDefault(bug => bug.Name == settings.DemoBug);
+    public BugChoice? Bug { get; private set; } = FindBugOfStart(settings);
 
     public Instant PlantedAt { get; private set; }
 
@@ -42,6 +41,15 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
         {
             Cluster.Supervisor.Use(CreatePlan());
         }
+    }
+
+    /// <summary>Goes back to the start of the run, before a reset's cluster begins: no planted bug,
+    /// and no demo framework that a key has started.</summary>
+    public void Reset()
+    {
+        IsFramework = settings.IsDemo;
+        Bug = FindBugOfStart(settings);
+        clusters.Configuration.ForgetAdditions();
     }
 
     public bool TryStart(bool isAlone)
@@ -75,6 +83,9 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
         Cluster.Supervisor.Use(CreatePlan());
         Cluster.Supervisor.Change(SchedulerChange.Restart);
     }
+
+    private static BugChoice? FindBugOfStart(Settings settings) =>
+        DemoBugs.All.FirstOrDefault(bug => bug.Name == settings.DemoBug);
 
     /// <summary>A mock that has started as a demo has the demo's task rules already.</summary>
     private Task ConfigureAsync()

@@ -53,6 +53,9 @@ internal sealed partial class FrameworkLog(ILogger logger)
         ReplayEnded(verdict, replay.Sentence);
     }
 
+    [LoggerMessage(Level = LogLevel.Information, Message = "replay: {Advice:l}")]
+    public partial void AskForStart(string advice);
+
     public void Write(StartTrouble trouble)
     {
         var cause = trouble.LikelyCause is null ? "" : $"; likely cause: {trouble.LikelyCause}";

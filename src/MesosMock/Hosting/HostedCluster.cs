@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Hosting;
 
 /// <summary>One cluster of the mock process, with its <c>grade</c> checks and the framework's
-/// process. Replaying a story replaces all of it.</summary>
+/// process. A reset or a replay replaces all of it.</summary>
 internal sealed partial class HostedCluster : IAsyncDisposable
 {
     // The delay before the framework is given work, so that its own API can start, as in grade.
@@ -13,7 +13,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly SupervisedMock _mock;
-    private readonly ReplayRequest? _replays;
+    private readonly FreshClusterRequest? _request;
     private readonly ILogger _logger;
     private readonly LiveChecks _live;
     private readonly BindingHost _tests;
@@ -22,17 +22,17 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private HostedCluster(
         SupervisedMock mock,
         FrameworkPlan plan,
-        ReplayRequest? replays,
+        FreshClusterRequest? request,
         TaskCompletionSource<ITestHost> testsReady,
         ILogger logger)
     {
         _mock = mock;
-        _replays = replays;
+        _request = request;
         _logger = logger;
         _live = new LiveChecks(Server, Options, TimeProvider.System)
         {
             Supervisor = mock.Supervisor,
-            Replays = replays,
+            Replays = request,
         };
         Checks = new ConsoleChecks(_live);
         Watched = new WatchedRun(_live, ShowFailure);
@@ -54,31 +54,15 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// begins.</summary>
     public WatchedRun Watched { get; }
 
-    /// <summary>Completes when a story replay needs a fresh cluster; null if this cluster
-    /// cannot be replaced.</summary>
-    public Task<PlayedScenario>? ReplayAsked => _replays?.Asked;
+    /// <summary>Like <see cref="FreshClusterRequest.Asked"/>; null if the caller replaces this
+    /// cluster by itself.</summary>
+    public Task<PlayedScenario?>? FreshClusterAsked => _request?.Asked;
 
     /// <summary>The cluster's stories, verdicts and findings.</summary>
     public ResultSource Results => new(
         async () => await Server.ReadAsync(ReadResults),
         async () => await Server.TakeConsoleViewAsync(),
         Server.Journal);
-
-    /// <summary>The options of a fresh cluster at the same addresses. It writes no <c>--record</c>
-    /// file and no journal file, which would overwrite those of the original failure.</summary>
-    private MasterServerOptions OptionsOfSuccessor => Options with
-    {
-        IsSuccessor = true,
-        Port = Server.EndPoint.Port,
-        ControlPort = Server.ControlEndPoint?.Port,
-        SpareControlPort = Server.SpareControlEndPoint?.Port,
-        Cluster = Options.Cluster with
-        {
-            FollowerPorts = [.. Server.EndPoints.Skip(1).Select(endPoint => endPoint.Port)],
-        },
-        RecordFile = null,
-        JournalFile = null,
-    };
 
     /// <param name="command">The words after <c>--</c>; null for none.</param>
     /// <param name="flags">How the framework is run.</param>
@@ -99,26 +83,26 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         ILoggerFactory loggers,
         CancellationToken cancellationToken)
     {
-        var replays = new ReplayRequest();
+        var request = new FreshClusterRequest();
         var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
         {
             Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
-            Replays = replays,
+            ClusterHost = request,
             OnStartTrouble = new FrameworkLog(loggers.CreateLogger("MesosMock")).Write,
         };
-        var cluster = await StartAsync(options, plan, replays, loggers, cancellationToken);
+        var cluster = await StartAsync(options, plan, request, loggers, cancellationToken);
         cluster._tests.Scenario = (Scenario?)settings.Scenario;
         await cluster._tests.SteerOffersAsync();
         return cluster;
     }
 
-    /// <summary>Starts a cluster with the given plan for running the framework. It can replay
-    /// stories only if given a ReplayRequest.</summary>
+    /// <summary>Starts a cluster with the given plan for running the framework. Without a
+    /// request, the plan says who replaces the cluster.</summary>
     public static async Task<HostedCluster> StartAsync(
         MasterServerOptions options,
         FrameworkPlan plan,
-        ReplayRequest? replays,
+        FreshClusterRequest? request,
         ILoggerFactory loggers,
         CancellationToken cancellationToken)
     {
@@ -134,40 +118,31 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         var mock = await SupervisedMock.StartAsync(
             options, plan, loggers, TimeProvider.System, cancellationToken);
         var cluster =
-            new HostedCluster(mock, plan, replays, testHost, loggers.CreateLogger("MesosMock"));
+            new HostedCluster(mock, plan, request, testHost, loggers.CreateLogger("MesosMock"));
         checkHost.SetResult(cluster.Checks);
         return cluster;
     }
 
-    /// <summary>Puts a fresh cluster in this one's place. It inherits the user's breakpoints and
-    /// changes of the expectation. The connection that waits for the response to its replay request
+    /// <summary>Puts a fresh cluster in this one's place. The connection that has asked for that
     /// stays open until this cluster is disposed.</summary>
+    /// <param name="isReset">False for a replay.</param>
     /// <param name="detach">Ends the use of this cluster.</param>
     /// <param name="start">Starts the fresh cluster, given options for the same addresses.</param>
     public async Task<HostedCluster> ReplaceAsync(
-        Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
+        bool isReset, Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
-        var options = OptionsOfSuccessor;
-        if (!Watched.HasSetExpectation)
+        // What a scenario has set is not the user's.
+        var handover = await Handover.BeginAsync(_mock, isReset);
+        handover.Breakpoints = [.. handover.Breakpoints.Except(Watched.OwnBreakpoints)];
+        if (Watched.HasSetExpectation)
         {
-            var changes = await Server.ReadAsync(cluster => cluster.Simulator.Options.Changes);
-            options = options with { Cluster = options.Cluster with { Changes = changes } };
+            handover.Changes = Options.Cluster.Changes;
         }
-
-        var breakpoints = await Server.ReadAsync(cluster =>
-            cluster.Simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text).ToArray());
 
         detach();
         await EndChecksAsync();
-        await Supervisor.DisposeAsync();
-        await Server.ReleasePortsAsync();
-
-        var fresh = await start(options);
-        foreach (var expression in breakpoints.Except(Watched.OwnBreakpoints))
-        {
-            await fresh.ActAsync($"{BreakActions.Noun} {expression}");
-        }
-
+        var fresh = await start(await handover.ReleaseAsync());
+        await handover.CompleteAsync(fresh.Server);
         return fresh;
     }
 
@@ -194,18 +169,22 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// that.</summary>
     /// <param name="replay">The scenario that starts the framework and gives it work; null for
     /// none.</param>
+    /// <param name="manual">Waits for the user to start the replay's framework; null if the mock
+    /// has its command.</param>
     /// <param name="log">Receives the framework's output; null if a console shows the
     /// output.</param>
-    public void StartFramework(PlayedScenario? replay, FrameworkLog? log)
+    public void StartFramework(PlayedScenario? replay, ManualStart? manual, FrameworkLog? log)
     {
         var supervisor = _mock.Supervisor;
         supervisor.OnLines = lines => log?.Write(lines);
-        if (replay is not null && supervisor.Process is { } process)
+        if (replay is not null)
         {
-            var player = new LiveReplay(replay, _live, Watched) { OnMiss = ShowMiss };
+            supervisor.Keep(replay);
             Checks.BeginReplay(
                 replay.Title,
-                token => player.PlayAsync(process, ShowReplay, token),
+                token => manual is null
+                    ? CreatePlayer(replay, onPrepared: () => { }).PlayAsync(ShowReplay, token)
+                    : ReplayByHandAsync(replay, manual, log, token),
                 run => log?.Write(run));
         }
         else if (!_tests.StartsFramework)
@@ -222,12 +201,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         _testsReady.TrySetResult(_tests);
     }
 
-    /// <summary>Tells the client that asked for a replay that the fresh cluster runs.</summary>
-    public void ConfirmReplay() => _replays?.Answer(problem: null);
+    /// <summary>Tells the client that asked for a fresh cluster that it runs.</summary>
+    public void ConfirmFreshCluster() => _request?.Answer(problem: null);
 
     public async ValueTask DisposeAsync()
     {
-        _replays?.Answer(IReplayHost.NotStarted);
+        _request?.Answer(IClusterHost.NotStarted);
         await EndChecksAsync();
         await _mock.DisposeAsync();
     }
@@ -248,11 +227,43 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         Server.EndJumps();
         await Checks.DisposeAsync();
 
-        // A replay must not wait for a framework that ignores SIGTERM, as one in a debugger does.
-        if (ReplayAsked is { IsCompleted: true } || Supervisor.Process?.View.Prompt is not null)
+        // A fresh cluster must not wait for a framework that ignores SIGTERM, as in a debugger.
+        var isReplaced = FreshClusterAsked is { IsCompleted: true };
+        if (isReplaced || Supervisor.Process?.View.Prompt is not null)
         {
             _mock.Supervisor.Change(SchedulerChange.Kill);
         }
+    }
+
+    private LiveReplay CreatePlayer(PlayedScenario replay, Action onPrepared) =>
+        new(replay, _live, Watched) { OnMiss = ShowMiss, OnPrepared = onPrepared };
+
+    private async Task<PlayOutcome> ReplayByHandAsync(
+        PlayedScenario replay,
+        ManualStart manual,
+        FrameworkLog? log,
+        CancellationToken cancellationToken)
+    {
+        try
+        {
+            await manual.WaitAsync(ScenarioRunner.DescribeAddress(Setup), Ask, cancellationToken);
+            return await CreatePlayer(replay, Admit).PlayAsync(ShowReplay, cancellationToken);
+        }
+        finally
+        {
+            manual.End();
+        }
+
+        void Ask(string advice)
+        {
+            var attempts = LiveReplay.Prepare(replay, _live.IsSupervised).Attempts;
+            var note = attempts.DescribeRepetition() is { } why ? $"{why}; {advice}" : advice;
+            Checks.ChangeFirst(run => run with { Note = note });
+            log?.AskForStart(note);
+        }
+
+        // The scenario's commands may still be queued, and this empty question follows them.
+        void Admit() => Server.Console.Check([], _ => manual.Admit());
     }
 
     private void ShowFailure(long story) => Checks.ChangeFirst(run =>

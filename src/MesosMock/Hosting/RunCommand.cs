@@ -134,7 +134,7 @@ internal static class RunCommand
         using var folder = new PrivateFolder();
         var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var hasConsole = console is not null;
-        var options = OptionsOf(settings, saved, production, folder, loggers, hasConsole) with
+        var options = OptionsOf(settings, saved, production, folder, loggers) with
         {
             RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
         };
@@ -195,8 +195,7 @@ internal static class RunCommand
         SavedSettings? saved,
         ProductionDemo? production,
         PrivateFolder folder,
-        RunLoggers loggers,
-        bool hasConsole)
+        RunLoggers loggers)
     {
         var options = settings.Server with
         {
@@ -207,17 +206,8 @@ internal static class RunCommand
             ServedLog = loggers.Served,
             BeginsRecordLater = true,
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
+            Tls = settings.Server.Tls.WithLastingAuthority(folder),
         };
-
-        // Clients must also trust the TLS certificate of the fresh cluster that a story replay
-        // starts. In a console, a key may start the demo framework later.
-        var mayReplay = settings.Framework is not null || settings.IsDemo || hasConsole;
-        if (mayReplay && options.Tls is { IsEnabled: true, AuthorityFile: null })
-        {
-            var tls = options.Tls with { AuthorityFile = folder.PathOf("ca.pem") };
-            options = options with { Tls = tls };
-        }
-
         return production is null ? options : production.Complete(options);
     }
 
@@ -257,8 +247,8 @@ internal static class RunCommand
         Settings settings,
         RunLoggers loggers)
     {
-        var ofLast = clusters.Current.Server.Findings;
-        List<Finding> failures = settings.FailOn is { } least ? [.. ofLast.From(least)] : [];
+        var findings = clusters.Findings;
+        List<Finding> failures = settings.FailOn is { } least ? [.. findings.From(least)] : [];
         var lines = keeper.Finish(listed: failures);
         foreach (var finding in failures)
         {
@@ -272,7 +262,7 @@ internal static class RunCommand
             summary += $"; lint: {lint.Summarize()}";
         }
 
-        var hasBrokenFile = clusters.First.Server.HasBrokenFiles || loggers.HasBrokenFile;
+        var hasBrokenFile = clusters.HasBrokenFiles || loggers.HasBrokenFile;
         if (hasBrokenFile)
         {
             summary += "; a file is incomplete, see the log";

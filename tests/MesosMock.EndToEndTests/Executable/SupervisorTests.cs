@@ -104,7 +104,7 @@ public sealed class SupervisorTests : IDisposable
             new() { Framework = Command, FrameworkFlags = Flags },
             NullLoggerFactory.Instance,
             _stop.Token);
-        cluster.StartFramework(replay: null, log: null);
+        cluster.StartFramework(replay: null, manual: null, log: null);
         await AssertSupervisedAsync(cluster.Server, LinesOf);
     }
 

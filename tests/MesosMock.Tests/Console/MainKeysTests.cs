@@ -8,13 +8,13 @@ public sealed class MainKeysTests
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
 
     [Fact]
-    public void Console_help_fits_the_38_main_shortcuts_on_a_small_screen()
+    public void Console_help_fits_the_39_main_shortcuts_on_a_small_screen()
     {
         var console = new PlayedConsole(80, 24).Press("?");
 
         var screen = console.Screen;
 
-        Assert.Equal(38, All.DistinctBy(key => key.Key).Count());
+        Assert.Equal(39, All.DistinctBy(key => key.Key).Count());
         var words = string.Join(' ', screen.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         Assert.All(All, key => Assert.Contains($"{key.Key} {key.Verb}", words));
         Assert.Contains("more: Enter", screen);

@@ -57,7 +57,7 @@ public sealed class VerdictListTests
         failed.Run.Act(Fail, 140);
         var verdicts = failed.Wait(0).Terminal.App.Context.Verdicts;
         var (first, second) = (failed.Run.Stories[0], failed.Run.Stories[1]);
-        var request = new ReplayRequest();
+        var request = new FreshClusterRequest();
         Assert.Null(request.Replay(failed.Run.Cluster.View, failed.Run.Journal, first.Sequence));
         var fresh = new HandRun().Cluster;
         fresh.Simulator.Observers.Scheduler.Update(

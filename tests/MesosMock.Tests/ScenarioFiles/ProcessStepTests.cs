@@ -73,7 +73,8 @@ public sealed class ProcessStepTests
 
     [Theory]
     [InlineData("{ crash = 'count(task(*)) > 1' }", "must be one call or event")]
-    [InlineData("{ do = 'scheduler replay' }", "needs a fresh cluster")]
+    [InlineData("{ do = 'scheduler replay' }", "would end the scenario's cluster")]
+    [InlineData("{ do = 'cluster reset' }", "would end the scenario's cluster")]
     [InlineData("{ do = 'pause' }", "pause needs its time")]
     [InlineData("{ crash = 'call(KILL)', trigger = 'pause' }", "needs a step of its own")]
     [InlineData("{ do = 'panic', down = '1s' }", "down needs restart or pause")]

@@ -94,7 +94,7 @@ public sealed class StoryExportTests
     {
         var run = Play($"break event(UPDATE)@0;{Fail}@0");
         run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
-        var host = new ReplayRequest();
+        var host = new FreshClusterRequest();
 
         var refusal = host.Replay(run.Cluster.View, run.Journal, run.Stories[0].Sequence);
 

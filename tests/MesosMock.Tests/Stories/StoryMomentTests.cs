@@ -117,9 +117,9 @@ public sealed class StoryMomentTests
             run.Act(further, 40);
         }
 
-        var request = new ReplayRequest();
+        var request = new FreshClusterRequest();
         Assert.Null(request.Replay(run.Cluster.View, run.Journal, story: null));
-        var played = await request.Asked;
+        var played = (await request.Asked)!;
         var scenario = LiveReplay.Prepare(played, isSupervised: false);
         var fresh = new SimulatedRunner(scenario.Server, new());
         await fresh.PlayAsync(scenario, default);

@@ -92,8 +92,7 @@ internal sealed class StoryKeys(ConsoleContext context, Func<StoryEntry?> findEn
         new(SchedulerKeys.Replay, ".", "play again", "plays the selected story again",
             _ => Replay())
         {
-            Applies = () =>
-                Story is { NeedsMessageChange: false } && HasProcess && !context.IsReadOnly,
+            Applies = () => Story is { NeedsMessageChange: false } && !context.IsReadOnly,
         },
     ];
 

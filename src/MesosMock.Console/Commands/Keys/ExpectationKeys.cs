@@ -84,13 +84,10 @@ internal static class ExpectationKeys
             : null;
     }
 
-    private static ToneText HintWithReplay(string text, ConsoleContext context)
-    {
-        var line = new TextLine().Add(SchedulerKeys.Hint(context, (Name, text)));
-        return context.View?.Scheduler is null
-            ? line.Finish()
-            : line.Add(SchedulerKeys.HintBeforeVerdict(context)).Finish();
-    }
+    private static ToneText HintWithReplay(string text, ConsoleContext context) => new TextLine()
+        .Add(SchedulerKeys.Hint(context, (Name, text)))
+        .Add(SchedulerKeys.HintBeforeVerdict(context))
+        .Finish();
 
     private static bool CanChange(ConsoleContext context) =>
         !context.IsReadOnly && context.View?.Tested?.Framework is not null;

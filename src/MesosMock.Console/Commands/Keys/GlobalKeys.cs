@@ -17,6 +17,7 @@ internal static class GlobalKeys
         .. ClusterKeys(app),
         .. app.Deck.Panes.SelectMany(pane => pane.CreateGlobalBindings(app.Deck)),
         .. SchedulerKeys.Create(),
+        ResetKeys.Create(),
         .. PaneKeys(app),
         .. TerminalKeys(app),
     ];
@@ -99,7 +100,7 @@ internal static class GlobalKeys
     {
         // Do not start the demo beside an existing framework: the key may have been pressed by
         // mistake.
-        if (context.View?.Frameworks.Count > 0)
+        if (context.View is { HasFramework: true })
         {
             var command = context.Hints.OfCommand("demo");
             context.Notify($"there is a framework already; {command} starts the demo beside it");

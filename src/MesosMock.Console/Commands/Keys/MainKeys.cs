@@ -32,6 +32,7 @@ internal static class MainKeys
         new("/", "filter", ["filter"], $"nothing to filter here; {InLists}"),
         new(":", "command", ["command"]),
         new("?", "help", [GlobalKeys.Help]),
+        new("Ctrl-R", "fresh cluster", [ResetKeys.Name]),
         new("q", "quit", ["quit"]),
     ]);
 

@@ -1,6 +1,6 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The key bindings for the framework process that the mock runs.</summary>
+/// <summary>The key bindings for the framework's process, and for a replay.</summary>
 internal static class SchedulerKeys
 {
     public const string Replay = "replay";
@@ -26,6 +26,13 @@ internal static class SchedulerKeys
             return HintBeforeVerdict(context);
         }
 
+        if (context.View?.Scheduler is null)
+        {
+            return new TextLine().Add(Tone.Dim, "fix your code, and ")
+                .Add(Hint(context, (Replay, "plays this again"), ResetKeys.Hint))
+                .Finish();
+        }
+
         return DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
             .Add(Tone.Key, context.KeyOf(ChooseOutputKey(context), context.Everywhere))
             .Add(Tone.Dim, " shows its output; fix your code, and ")
@@ -37,10 +44,18 @@ internal static class SchedulerKeys
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
     public static ToneText HintBeforeVerdict(ConsoleContext context)
     {
-        var output = (ChooseOutputKey(context), "shows its output");
-        return CanReplay(context)
-            ? Hint(context, output, (Replay, "plays this again"))
-            : Hint(context, output);
+        List<(string, string)> keys = [];
+        if (context.View?.Scheduler is not null)
+        {
+            keys.Add((ChooseOutputKey(context), "shows its output"));
+        }
+
+        if (CanReplay(context))
+        {
+            keys.Add((Replay, "plays this again"));
+        }
+
+        return Hint(context, [.. keys]);
     }
 
     /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
@@ -132,7 +147,7 @@ internal static class SchedulerKeys
     }
 
     private static bool HasOnlyGoodStories(ClusterView view) =>
-        view.Scheduler is { State: not SchedulerState.Exited }
+        view.Scheduler is not { State: SchedulerState.Exited }
         && view.Stories.Any(story => story.Source == StorySource.Action || story.FirstHit > 0)
         && StoryChoice.FindFailed(view) is null;
 

@@ -2,9 +2,12 @@ using System.Globalization;
 
 namespace MesosMock.Simulation.Actions;
 
-/// <summary>Actions on the master, the journal and time.</summary>
+/// <summary>Actions on the whole cluster, the master, the journal and time.</summary>
 internal static class ClusterActions
 {
+    public const string Reset = "cluster reset";
+    public const string NoReset = "the program that runs this mock cannot replace its cluster";
+
     private const string Gap = "gap";
     private const string To = "to";
     private const string Down = "down";
@@ -56,6 +59,20 @@ internal static class ClusterActions
 
     public static readonly PlainAction[] All =
     [
+        new(new ActionInfo(
+            Reset,
+            "reset cluster",
+            "Starts a fresh cluster on the same ports, as the configuration describes it. The "
+            + "expectation, the breakpoints and the results stay.")
+        {
+            Role = ActionRole.FreshCluster,
+            Danger = Danger.Lasting,
+            Keywords = "fresh cluster, clear, clean board, start over",
+            WhyNoUndo = "the earlier cluster is gone",
+        })
+        {
+            Act = context => ReplaceCluster(new Effect.ResetCluster(), context),
+        },
         new(new ActionInfo(
             "record start",
             "start a record",
@@ -173,6 +190,13 @@ internal static class ClusterActions
             Act = ChangeSpeed,
         },
     ];
+
+    /// <summary>Asks the program that hosts the mock for a fresh cluster.</summary>
+    public static ActionOutcome ReplaceCluster(Effect request, ActionContext context) =>
+        context.Simulator.AskHost(request) ?? ActionOutcome.Done("a fresh cluster starts") with
+        {
+            Facts = new ActionFacts { NeedsSupervisor = true, ReplacesCluster = true },
+        };
 
     private static ActionOutcome FailOver(ActionContext context)
     {

@@ -14,8 +14,7 @@ internal static class SchedulerActions
     public const string NoProcess =
         "the mock does not run the framework; start it as in: mesosmock -- ./my-framework {url}";
 
-    public const string NoReplay =
-        "scheduler replay needs a fresh cluster, which only mesosmock -- COMMAND can start";
+    public const string NoReplay = "only a mock that the command mesosmock runs can replay a story";
 
     private const string Story = "seq";
     private const string Signal = "signal";
@@ -78,10 +77,10 @@ internal static class SchedulerActions
         new(new ActionInfo(
             Replay,
             "play story again",
-            "Starts a fresh cluster and the framework's command, and plays the story that failed "
-            + "last, or else all actions.")
+            "Starts a fresh cluster, starts the framework or waits for it, and plays the story "
+            + "that failed last, or else all actions.")
         {
-            Role = ActionRole.Replay,
+            Role = ActionRole.FreshCluster,
             Parameters =
             [
                 new(Story, ParameterType.Integer, "the number of another story")
@@ -91,7 +90,6 @@ internal static class SchedulerActions
             ],
             Danger = Danger.Lasting,
             Key = '.',
-            Needs = RunFeature.FrameworkProcess,
         })
         {
             Act = ReplayStory,
@@ -122,11 +120,7 @@ internal static class SchedulerActions
     private static ActionOutcome ReplayStory(ActionContext context)
     {
         var story = context.Arguments.OptionalInteger(Story);
-        var refusal = context.Simulator.AskHost(new Effect.ReplayStory(story));
-        return refusal ?? ActionOutcome.Done("a fresh cluster starts") with
-        {
-            Facts = new ActionFacts { NeedsSupervisor = true, ReplacesCluster = true },
-        };
+        return ClusterActions.ReplaceCluster(new Effect.ReplayStory(story), context);
     }
 }
 

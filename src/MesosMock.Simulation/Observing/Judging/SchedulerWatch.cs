@@ -26,6 +26,12 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
+    /// <summary>Like <see cref="SchedulerView.Played"/>, for a framework that the user starts.
+    /// </summary>
+    public PlayedScenario? PlayedByHand { get; set; }
+
+    public ClusterOrigin Origin { get; set; } = ClusterOrigin.None;
+
     /// <summary>Lists the running processes of the framework with a name; null if they are unknown.
     /// That takes milliseconds.</summary>
     public Func<string, IReadOnlySet<string>?> ListProcesses { get; set; } = _ => null;

@@ -20,7 +20,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var wrong = view.StoriesByLastAction.Where(HasGoneWrong);
         var failed = wrong.LastOrDefault(story => !story.NeedsMessageChange)
             ?? wrong.LastOrDefault();
-        if (view.Scheduler?.Played is { } played)
+        if (view.Played is { } played)
         {
             // The configuration's story begins with the cluster, so before any scenario.
             var newer = view.StoriesByLastAction.Where(story => story.Rank > played.LastEntry

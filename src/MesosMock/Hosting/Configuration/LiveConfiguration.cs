@@ -53,6 +53,16 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
         }
     }
 
+    /// <summary>Leaves the demo's additions out of the next cluster.</summary>
+    public void ForgetAdditions()
+    {
+        lock (_lock)
+        {
+            _added = [];
+            _design = null;
+        }
+    }
+
     private Task SendAsync(LiveOptions options)
     {
         _sent = options;

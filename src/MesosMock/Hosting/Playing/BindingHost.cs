@@ -236,7 +236,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
             Checks = null,
             Tests = null,
         };
-        var run = new RunPlan { Framework = plan with { Replays = null } };
+        var run = new RunPlan { Framework = plan with { ClusterHost = null } };
         return await ScenarioRunner.StartAsync(options, run, live.Time, cancellationToken);
     }
 

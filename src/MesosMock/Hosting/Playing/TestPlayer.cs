@@ -12,7 +12,7 @@ namespace MesosMock.Hosting;
 /// <param name="loggers">Creates the loggers.</param>
 internal sealed class TestPlayer(
     IPlayable test, RunPlan plan, ConsoleHost console, ILoggerFactory loggers)
-    : IReplayHost, IAsyncDisposable
+    : IClusterHost, IAsyncDisposable
 {
     // A further request for a replay is refused while one waits.
     private readonly Channel<bool> _replays = Channel.CreateBounded<bool>(1);
@@ -80,7 +80,9 @@ internal sealed class TestPlayer(
         var cluster = old is null
             ? await StartClusterAsync(options)
             : await old.ReplaceAsync(
-                Detach, successor => StartClusterAsync(Inherit(successor, options)));
+                isReset: false,
+                Detach,
+                successor => StartClusterAsync(Inherit(successor, options)));
         console.ShowSeed(options.Cluster.Seed);
         cluster.ShowIn(console);
         _freshCluster?.TrySetResult(null);
@@ -95,9 +97,9 @@ internal sealed class TestPlayer(
 
         async Task<HostedCluster> StartClusterAsync(MasterServerOptions own)
         {
-            var framework = plan.Framework with { Replays = this };
+            var framework = plan.Framework with { ClusterHost = this };
             var started = await HostedCluster.StartAsync(
-                plan.Complete(own), framework, replays: null, loggers, cancellationToken);
+                plan.Complete(own), framework, request: null, loggers, cancellationToken);
             _cluster = started;
             started.Checks.BeginTest(test.Entry, () => _cancelAsked.TrySetResult());
             return started;
@@ -118,7 +120,7 @@ internal sealed class TestPlayer(
     {
         if (_cluster?.Checks.Runs is not [var first, ..] || FreshCluster?.IsCompleted == false)
         {
-            return "a fresh cluster is starting already";
+            return IClusterHost.IsStarting;
         }
 
         if (story is { } number && !(first.IsOfCommand && first.Owns(number)))
@@ -127,12 +129,15 @@ internal sealed class TestPlayer(
         }
 
         _freshCluster = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        return _replays.Writer.TryWrite(true) ? null : "a fresh cluster is starting already";
+        return _replays.Writer.TryWrite(true) ? null : IClusterHost.IsStarting;
     }
+
+    public string? Reset() =>
+        $"--console shows one test; {SchedulerActions.Replay} plays it on a fresh cluster";
 
     public async ValueTask DisposeAsync()
     {
-        _freshCluster?.TrySetResult(IReplayHost.NotStarted);
+        _freshCluster?.TrySetResult(IClusterHost.NotStarted);
         if (_cluster is { } cluster)
         {
             _cluster = null;
@@ -149,7 +154,7 @@ internal sealed class TestPlayer(
         var cluster = old.Cluster.Changes.ApplyTo(options.Cluster);
         return options with
         {
-            IsSuccessor = true,
+            Predecessor = old.Predecessor,
             Port = old.Port,
             Cluster = cluster with { FollowerPorts = [.. followers] },
         };

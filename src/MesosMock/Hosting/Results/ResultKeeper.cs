@@ -93,6 +93,13 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
             UpdatePage(view, source.Journal, isLast);
         }
 
+        // A fresh cluster must not wait for the file. Its first update writes that, or Finish does.
+        if (isLast)
+        {
+            _pause = hasNewFailure ? TimeSpan.Zero : _pause;
+            return;
+        }
+
         if (!UserFile.IsDevice(path))
         {
             Problem = UserFile.WriteReport(path, Page.Write);

@@ -79,9 +79,13 @@ internal sealed class RunResults
     public IReadOnlyDictionary<int, JobsView> Jobs => _jobs;
 
     /// <summary>The findings of all clusters, the worst first.</summary>
-    public LintView Lint => new(
+    public LintView Lint => Join(_earlierFindings, _cluster?.Lint ?? LintView.Off);
+
+    /// <summary>The worst findings of earlier clusters and of a later one, the worst first.
+    /// </summary>
+    public static LintView Join(IReadOnlyList<Finding> earlier, LintView later) => new(
         [
-            .. _earlierFindings.Concat(_cluster?.Lint.Findings ?? [])
+            .. earlier.Concat(later.Findings)
                 .OrderBy(finding => finding.IsIgnored)
                 .ThenByDescending(finding => finding.Severity)
                 .Take(LintView.FindingsMax),
@@ -145,7 +149,7 @@ internal sealed class RunResults
     {
         List<string> lines = All.Any() ? [Count()] : [];
         var shown = All.Where(one => one.HasGoneWrong || one.Verdict == Verdict.Unclear).ToList();
-        if (shown is not [] && Current.FirstOrDefault(result => result.IsReplay) is { } replay)
+        if (shown is not [] && All.LastOrDefault(result => result.IsReplay) is { } replay)
         {
             // The last replay tells whether the failures before it are mended.
             shown = [.. shown.Union([replay])];
@@ -186,7 +190,7 @@ internal sealed class RunResults
         _dropped.GetValueOrDefault(verdict) + All.Count(result => result.Verdict == verdict);
 
     /// <summary>The actions of a check or a replay have no verdicts of their own. That the
-    /// configuration has failed nothing counts once, and not again with each replay.</summary>
+    /// configuration has failed nothing counts once, and not again with each cluster.</summary>
     private IEnumerable<KeyValuePair<(bool, long), RunResult>> ResultsOf(ClusterResults cluster)
     {
         var stories = cluster.Stories

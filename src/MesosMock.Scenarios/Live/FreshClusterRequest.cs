@@ -1,22 +1,31 @@
 namespace MesosMock.Scenarios.Live;
 
-/// <summary>Prepares a replay as a scenario, for which <c>mesosmock -- COMMAND</c> replaces its
-/// cluster by a fresh one.</summary>
-internal sealed class ReplayRequest : IReplayHost
+/// <summary>Passes the one request for a fresh cluster from a mock to the program that hosts it. A
+/// reset asks for nothing more; a replay brings the export of its story, to be played there.
+/// </summary>
+internal sealed class FreshClusterRequest : IClusterHost
 {
-    private readonly TaskCompletionSource<PlayedScenario> _replay =
+    private readonly TaskCompletionSource<PlayedScenario?> _asked =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly TaskCompletionSource<string?> _freshCluster =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Completes when a scenario is to be played on a fresh cluster.</summary>
-    public Task<PlayedScenario> Asked => _replay.Task;
+    /// <summary>Completes with the scenario to play on the fresh cluster; with null for a reset.
+    /// </summary>
+    public Task<PlayedScenario?> Asked => _asked.Task;
 
     public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
 
     /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>
     public void Answer(string? problem) => _freshCluster.TrySetResult(problem);
+
+    /// <summary>Two resets at once share one fresh cluster.</summary>
+    public string? Reset()
+    {
+        _asked.TrySetResult(null);
+        return Asked.Result is null ? null : IClusterHost.IsStarting;
+    }
 
     public string? Replay(ClusterView view, IClusterJournal journal, long? story)
     {
@@ -34,7 +43,7 @@ internal sealed class ReplayRequest : IReplayHost
 
         if (scenario is not null)
         {
-            var played = view.Scheduler?.Played;
+            var played = view.Played;
             var isOfPlayed = source.Story is { } number && played?.HasMade(number) is true;
             var earlier = isOfPlayed ? played : null;
             var title = source.Story is null ? FindHeading(view) : null;
@@ -60,7 +69,7 @@ internal sealed class ReplayRequest : IReplayHost
             return problem;
         }
 
-        return _replay.TrySetResult(played) ? null : "a fresh cluster is starting already";
+        return _asked.TrySetResult(played) ? null : IClusterHost.IsStarting;
     }
 
     /// <summary>The heading of a replay of all actions: that of the first story, and the number of

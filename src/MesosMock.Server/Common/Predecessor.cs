@@ -1,0 +1,13 @@
+namespace MesosMock.Server.Common;
+
+/// <summary>What a server takes over from the one that had its ports before.</summary>
+/// <param name="Origin">What came before its cluster.</param>
+internal sealed record Predecessor(ClusterOrigin Origin)
+{
+    /// <summary>The number in the first framework id that the cluster gives.</summary>
+    public long NextFramework { get; init; }
+
+    /// <summary>The open file of the journal, which the server owns from now on; null for none. It
+    /// is not opened again, since the reader of a pipe would take the gap for its end.</summary>
+    public LineFile? JournalFile { get; init; }
+}

@@ -1,0 +1,25 @@
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>Ends the requests that wait for something in a cluster that is being replaced. The end
+/// of its streams and processes might otherwise satisfy them.</summary>
+internal sealed class ClusterEnd : IDisposable
+{
+    private readonly CancellationTokenSource _source = new();
+    private volatile string? _reason;
+
+    public ClusterEnd() => Token = _source.Token;
+
+    public CancellationToken Token { get; }
+
+    /// <summary>What the clients are told; null until <see cref="BeginAsync"/>.</summary>
+    public string? Reason => _reason;
+
+    /// <param name="action">The action that replaces the cluster.</param>
+    public Task BeginAsync(string action)
+    {
+        _reason = $"{action} has replaced the cluster before this request was answered";
+        return _source.CancelAsync();
+    }
+
+    public void Dispose() => _source.Dispose();
+}

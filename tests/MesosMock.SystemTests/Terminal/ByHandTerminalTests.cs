@@ -1,0 +1,76 @@
+namespace MesosMock.SystemTests.Terminal;
+
+/// <summary>Tests the loop with a framework that the user starts in a second terminal, and the key
+/// for a fresh cluster.</summary>
+[Trait(Tier.Name, Tier.System)]
+public sealed class ByHandTerminalTests
+{
+    private const string Start = "MESOSMOCK_STATE_DIR=state python3 framework.py";
+
+    private static readonly SampleBug CrashesAtDrop = new(
+        "crashed = state != \"TASK_FINISHED\" and",
+        "crashed = {\"TASK_FINISHED\": False, \"TASK_FAILED\": True}[state] and",
+        "KeyError: 'TASK_DROPPED'");
+
+    private static readonly string CommandOfManual =
+        Pages.Blocks.First(block => block.OtherTest == nameof(ByHandTerminalTests)).Text;
+
+    [FactWith("tmux", "python3")]
+    public async Task A_bug_is_found_mended_replayed_and_exported_without_a_restart_of_the_mock()
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        await using var second = await TmuxScreen.OpenAsync();
+        var framework = Path.Combine(second.Folder, "framework.py");
+        await File.WriteAllTextAsync(framework, CrashesAtDrop.BrokenSource);
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync(CommandOfManual.Trim().ReplaceOnce("mesosmock", "--seed 7"));
+        var start = $"{Start} {screen.Url.GetLeftPart(UriPartial.Authority)}";
+        await screen.WaitForAsync("Point your framework at");
+        await second.EnterAsync($"cd {second.Folder}; {start}");
+        await screen.WaitForMatchAsync("(?s)3 running.*▸● web");
+
+        await screen.PressAsync("f", "d");
+        await second.WaitForAsync(CrashesAtDrop.Symptom);
+        await screen.WaitForAsync(". plays this again");
+        await File.WriteAllTextAsync(framework, Recipe.TextOf(CrashesAtDrop.Sample));
+        await screen.PressAsync(".");
+        await screen.WaitForAsync("start your framework now");
+        await second.EnterAsync(start);
+        await screen.WaitForAsync("has come back");
+        await second.PressAsync("C-c");
+        await second.WaitForPromptAsync();
+        await second.EnterAsync($"rm -r state; {start}");
+        await screen.WaitForAsync("replay, pass");
+        await screen.PressAsync("E", "Enter");
+        await screen.WaitForAsync("Replace YOUR-FRAMEWORK by its command");
+
+        var file = Path.Combine(screen.Folder, "scenario.toml");
+        await File.WriteAllTextAsync($"{framework}.broken", CrashesAtDrop.BrokenSource);
+        var runs = await Task.WhenAll(new[] { $"{framework}.broken", framework }.Select(script =>
+            Programs.RunAsync(
+                new(MockProgram.Path, ["scenario", "run", file, "--", "python3", script]))));
+        Assert.Equal([1, 0], runs.Select(run => run.ExitCode));
+    }
+
+    [FactWith("tmux")]
+    public async Task One_key_of_a_remote_console_gives_the_demo_a_clean_board_without_its_bug()
+    {
+        const string Clean = @"(?s)\A(?!.*✖).*8 running.*";
+        await using var screen = await TmuxScreen.OpenMockAsync("demo");
+        await using var remote = await TmuxScreen.OpenAsync();
+        await remote.EnterAsync($"{MockProgram.Path} console {screen.Url}");
+        await screen.WaitForMatchAsync("(?s)8 running.*▸● (web|api|db)");
+        await screen.PressAsync("P", "1");
+        await screen.WaitForAsync("to trigger the bug");
+        await screen.PressAsync("f", "d");
+        await screen.WaitForAsync("✖ 1");
+        await remote.WaitForAsync("✖ 1");
+
+        await remote.PressAsync("C-r");
+
+        await screen.WaitForMatchAsync($"{Clean}to plant a bug");
+        await remote.WaitForMatchAsync($"{Clean}Break something");
+        await screen.PressAsync("q", "Enter");
+        await screen.WaitForMatchAsync(@"fail #\d+ .*exited with code 1");
+    }
+}
