@@ -17,7 +17,7 @@ internal sealed class RedirectEndpoint(EndpointServices services)
     // RFC 6761: names that end in .invalid never resolve.
     private const string UnknownHost = "leader.mesos.invalid";
 
-    public static readonly CallReply NoLeader =
+    private static readonly CallReply NoLeader =
         new(StatusCodes.Status503ServiceUnavailable, "No leader elected");
 
     public Task HandleAsync(HttpContext context) =>

@@ -15,6 +15,12 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     /// <summary>The header that ties calls to a subscription.</summary>
     public const string StreamIdHeader = "Mesos-Stream-Id";
 
+    // Differs from Mesos in the text, since the user may look only at the framework's own log. A
+    // framework answers this status with another try, and changes nothing.
+    private static readonly CallReply OfEarlierCluster = new(
+        StatusCodes.Status503ServiceUnavailable,
+        "MesosMock waits for a fresh framework, and this id is of an earlier cluster");
+
     private readonly CallReader _calls = new(services);
     private readonly SubscriptionHandler _subscriptions = new(services);
 
@@ -91,7 +97,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
                 cluster => cluster.Simulator.FrameworkTable.Known.Contains(id));
             if (!await gate(info, isKnown))
             {
-                return RedirectEndpoint.NoLeader;
+                return OfEarlierCluster;
             }
         }
 

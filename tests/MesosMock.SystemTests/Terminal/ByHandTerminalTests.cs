@@ -37,8 +37,9 @@ public sealed class ByHandTerminalTests
         await screen.WaitForAsync("start your framework now");
         await second.EnterAsync(start);
         await screen.WaitForAsync("has come back");
+        await second.WaitForAsync("this id is of an earlier cluster");
         await second.PressAsync("C-c");
-        await second.WaitForPromptAsync();
+        await second.WaitForMatchAsync(@"(?s)fresh framework.*\$\s*$");
         await second.EnterAsync($"rm -r state; {start}");
         await screen.WaitForAsync("replay, pass");
         await screen.PressAsync("E", "Enter");
@@ -55,11 +56,11 @@ public sealed class ByHandTerminalTests
     [FactWith("tmux")]
     public async Task One_key_of_a_remote_console_gives_the_demo_a_clean_board_without_its_bug()
     {
-        const string Clean = @"(?s)\A(?!.*✖).*8 running.*";
+        const string Clean = @"(?s)\A(?!.*✖ (1|fail)).*5/5 services.*";
         await using var screen = await TmuxScreen.OpenMockAsync("demo");
         await using var remote = await TmuxScreen.OpenAsync();
         await remote.EnterAsync($"{MockProgram.Path} console {screen.Url}");
-        await screen.WaitForMatchAsync("(?s)8 running.*▸● (web|api|db)");
+        await screen.WaitForMatchAsync("(?s)5/5 services.*▸● (web|api|db)");
         await screen.PressAsync("P", "1");
         await screen.WaitForAsync("to trigger the bug");
         await screen.PressAsync("f", "d");

@@ -4,7 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>How the console leads a user who starts the framework by hand, at 80x24.</summary>
-public sealed class ByHandConsoleTests
+public sealed class ByHandConsoleTests : IDisposable
 {
     private const string Url = "http://127.0.0.1:45678";
     private const string OffersReset = "stop your framework, press Ctrl-R, and start it again";
@@ -14,6 +14,8 @@ public sealed class ByHandConsoleTests
     private TestCluster _cluster = new(TestCluster.Options(agents: 2), new KeptJournal());
 
     public ByHandConsoleTests() => _console.App.Context.Sources.Url = Url;
+
+    public void Dispose() => _console.Dispose();
 
     [Theory]
     [InlineData("")]
