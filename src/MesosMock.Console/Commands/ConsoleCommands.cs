@@ -236,6 +236,11 @@ internal sealed class ConsoleCommands(
             && context.FindKey("chaos", context.PaneBindings()) is { } menu
                 ? $"{menu} {key}"
                 : "";
+        if (info.Name == ClusterActions.Reset)
+        {
+            keys = KeyOf(ResetKeys.Name);
+        }
+
         var appliesToPane = info.Targets is not null && info.Targets == deck.Focused.Targets;
         var selected = appliesToPane ? selector : null;
         var targets = selected ?? "all";

@@ -28,6 +28,7 @@ public sealed class FailureSearchTests
     [InlineData("spot", "agents gone")]
     [InlineData("preemption", "agents gone")]
     [InlineData("fault add skew", "fault add time.skew")]
+    [InlineData("reset", "cluster reset")]
     public void The_top_command_palette_result_for_a_common_failure_term_runs_successfully(
         string term, string part)
     {

@@ -67,7 +67,7 @@ internal static class ClusterActions
         {
             Role = ActionRole.FreshCluster,
             Danger = Danger.Lasting,
-            Keywords = "fresh cluster, clear, clean board, start over",
+            Keywords = "reset, fresh cluster, clear, clean board, start over",
             WhyNoUndo = "the earlier cluster is gone",
         })
         {
