@@ -35,4 +35,7 @@ public sealed record MockHealth
 
     /// <summary>The account of its jobs in words; null if it has had none.</summary>
     public string? Jobs { get; init; }
+
+    /// <summary>Says that it is silent or its process is stopped; null if neither is so.</summary>
+    public string? Silence { get; init; }
 }

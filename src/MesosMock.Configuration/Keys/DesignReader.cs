@@ -19,8 +19,11 @@ internal static class DesignReader
     private static readonly OptionType<TimeSpan?> Wait =
         Optional(OptionTypes.Between(TimeSpan.Zero, TimeoutMax));
 
-    private static readonly OptionType<TimeSpan?> Limit =
-        Optional(OptionTypes.Between(TimeoutMin, TimeoutMax));
+    private static readonly OptionType<TimeSpan?> Limit = Optional(OptionTypes.Duration with
+    {
+        Text = TimeoutType,
+        Format = limit => TomlText.Quote(FormatTimeout(limit)),
+    });
 
     private static readonly OptionType<TimeSpan> Calm =
         OptionTypes.Between(CalmTimeMin, CalmTimeMax);
@@ -41,8 +44,8 @@ internal static class DesignReader
             RepeatsJobs = section.Read(RepeatsJobsKey, defaults.RepeatsJobs, Fact),
             UnreachableWait = section.Read(UnreachableWaitKey, defaults.UnreachableWait, Wait),
             CalmTime = section.Read(CalmTimeKey, defaults.CalmTime, Calm),
-            Timeout = section.Read(TimeoutKey, defaults.Timeout, Limit),
         };
+        design = design.WithTimeout(section.Read(TimeoutKey, defaults.FindStatedTimeout(), Limit));
         if (design is { Replicas: not null, Kind: not (null or FrameworkKind.Service) })
         {
             section.Problem([KindKey, ReplicasKey], "only a service has replicas");

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>Services of the console for its panes and dialogs.</summary>
@@ -240,6 +242,10 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             Suggestion = null;
             RunSuggestedLine(ownSuggestion.Line, wasShown: false);
+        }
+        else if (ExpectationKeys.OffersLimitsOff(this))
+        {
+            SendAction(HealthText.LimitsOffLine);
         }
         else if (View?.Stories is [.., var newest] && newest.Sequence != _lastFollowedStory)
         {

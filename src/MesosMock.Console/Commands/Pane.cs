@@ -25,6 +25,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Finds the key that opens this pane; null for none.</summary>
     public Func<string?> FindOwnKey { get; set; } = () => null;
 
+    /// <summary>Tells whether the console may act, so that a pane may offer an action.</summary>
+    public Func<bool> MayAct { get; set; } = () => true;
+
     /// <summary>The title, after the key that opens the pane.</summary>
     public string Label => FindOwnKey() is { } key ? $"{key} {title}" : title;
 

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The first line of the screen. It sums up outages, faults and ratios; in a narrow
@@ -76,6 +78,14 @@ internal static class StatusLine
         parts.Add(new Part(Rank: 6, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
         parts.AddRange(ActiveChangesOf(view));
+
+        // A check keeps its limits.
+        if (view.Options.Design.HasNoTimeLimit
+            && context.Checks.Playing is null or { Entry.IsReplay: true })
+        {
+            parts.Add(new Part(Essential, ToneText.Of(Tone.Changing, ExpectationText.NoTimeLimit)));
+        }
+
         if (BreakKeys.FindStopped(context) is { } stopped)
         {
             var key = context.KeyOf(BreakKeys.Name, context.Everywhere);

@@ -130,7 +130,8 @@ internal static class ScenarioWriter
     {
         var document = TomlDocument.Read(body);
         var runTimePath = $"{ClusterTables.Root}.{RunTimes.Key}";
-        foreach (var (path, value) in ExpectationToml.KeysOf(changes, document, runTimePath))
+        var ofTest = changes.WithTimeLimit(Steadiness.RecoveryTimeout);
+        foreach (var (path, value) in ExpectationToml.KeysOf(ofTest, document, runTimePath))
         {
             document = document.WithValue(path.Split('.'), value);
         }

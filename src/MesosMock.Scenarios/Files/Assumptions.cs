@@ -32,6 +32,10 @@ internal sealed record Assumptions : JudgeSettings
     /// wait.</summary>
     public bool EndsAtFailure { get; init; }
 
+    /// <summary>Whether the user may turn the time limits off, as in a replay. Any other scenario
+    /// must end.</summary>
+    public bool AllowsDebugger { get; init; }
+
     /// <summary>Whether the scenario's own steps wait for its injected failures to end, as in a
     /// <c>grade</c> check.</summary>
     public bool KnowsEndOfFailure { get; init; }

@@ -222,7 +222,7 @@ internal static class ScenarioReader
         var section = new SectionReader(report, Name, root.Table(Name));
         var design = DesignReader.Read(section, defaults);
         section.Finish();
-        return design;
+        return design.WithTimeLimit();
     }
 
     private static Dictionary<string, TaskState[]> ReadTold(ScenarioFile file, TomlTable? given)

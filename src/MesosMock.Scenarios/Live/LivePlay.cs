@@ -103,7 +103,8 @@ internal sealed class LivePlay(
             return new(check, Verdicts.NotApplicable, "the framework has been removed");
         }
 
-        var design = await Server.ReadAsync(cluster => cluster.Simulator.Options.Design);
+        var stated = await Server.ReadAsync(cluster => cluster.Simulator.Options.Design);
+        var design = stated.WithTimeLimit();
         var options = live.Options with { Cluster = live.Options.Cluster with { Design = design } };
         var plan = new GradePlan(options, [check])
         {

@@ -67,7 +67,7 @@ internal sealed class ScenarioInterpreter
         }
 
         var isWaiting = _steps.MoveNext();
-        if (isWaiting && !_run.IsOver && _run.Now > _run.Scenario.Timeout)
+        if (isWaiting && !_run.IsOver && _run.TimedNow > _run.Scenario.Timeout)
         {
             AbortAtTimeout();
         }
@@ -172,6 +172,7 @@ internal sealed class ScenarioInterpreter
         }
 
         var waitBegan = _run.Now;
+        var limitBegan = _run.TimedNow;
         var time = _run.Cluster.Simulator.Observers.RealTime;
         while (_run.Subject.Name is null)
         {
@@ -184,7 +185,8 @@ internal sealed class ScenarioInterpreter
                 yield break;
             }
 
-            if (SubscribeTimeout is { } timeout && _run.Now - waitBegan - time.Starved > timeout)
+            var waited = _run.TimedNow - limitBegan - time.Starved;
+            if (SubscribeTimeout is { } timeout && waited > timeout)
             {
                 var limit = DurationText.Format(timeout);
                 _run.AbortWithoutFramework(

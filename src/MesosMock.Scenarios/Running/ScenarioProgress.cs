@@ -88,7 +88,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         var seconds = $"{(int)(run.Now - run.StepBegan).TotalSeconds}s";
         if (run.CurrentWatch is { } watch)
         {
-            var time = $"{seconds} of {DurationText.Format(step.Late ?? step.Within)}";
+            var time = run.TimeLimits.AreOff
+                ? seconds
+                : $"{seconds} of {DurationText.Format(step.Late ?? step.Within)}";
             var unmet = watch.Unmet is [] && WaitText.Of(run) is { } wait ? [wait] : watch.Unmet;
             return ShortId.Words(string.Join("; ", unmet.Prepend(time)));
         }

@@ -50,6 +50,15 @@ internal sealed class ScenarioRun(
     /// the cluster.</summary>
     public TimeSpan Now { get; private set; }
 
+    /// <summary>The part of <see cref="Now"/> in which the time limits were on.</summary>
+    public TimeSpan TimedNow { get; private set; }
+
+    /// <summary>The clock of the waits that give up by design: <see cref="Now"/> without the time
+    /// in which the limits were off, and the framework did not answer.</summary>
+    public TimeSpan PatientNow { get; private set; }
+
+    public TimeLimits TimeLimits => Cluster.Simulator.Observers.TimeLimits;
+
     /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
     public Instant? SubscribedAt { get; set; }
 
@@ -111,11 +120,13 @@ internal sealed class ScenarioRun(
             _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
             Subject.Begin(Scenario.Assumptions, cluster.Simulator);
             StartEntry = Journal.Last;
+            cluster.Simulator.Observers.TimeLimits.AreEnforced =
+                !Scenario.Assumptions.AllowsDebugger;
         }
 
         Cluster = cluster;
         PollForStop();
-        Now = now - _origin.Value - Stops.Total;
+        AdvanceClocks(now - _origin.Value - Stops.Total);
         Process.Advance(Now);
         Subject.Observe(Host.IsStopped, Stops.IsStopped);
         Steering.Advance();
@@ -145,6 +156,7 @@ internal sealed class ScenarioRun(
         {
             // An event that an earlier step waited for must not fail a later "never" step.
             SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? AwaitedUpTo : 0,
+            PatienceBegan = PatientNow,
         };
     }
 
@@ -216,6 +228,7 @@ internal sealed class ScenarioRun(
             return;
         }
 
+        TimeLimits.AreEnforced = false;
         var result = Results.Close(
             Scenario, _firstEntry, skip: step => ResultOf(step, Verdicts.Skipped, Now));
         var findings = Cluster.Simulator.Observers.Linter?.View.Findings ?? [];
@@ -230,6 +243,21 @@ internal sealed class ScenarioRun(
         Result = abortReason is null
             ? result.With(StoryComparison.Compare(Scenario, [.. Told], Hits, result.Steps))
             : result;
+    }
+
+    private void AdvanceClocks(TimeSpan now)
+    {
+        var passed = now - Now;
+        Now = now;
+        if (!TimeLimits.AreOff)
+        {
+            TimedNow += passed;
+        }
+
+        if (!TimeLimits.AreOff || !Subject.IsSilent)
+        {
+            PatientNow += passed;
+        }
     }
 
     private MissingWork? FindMostFailed(Problem? problem)

@@ -101,6 +101,14 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         Record is { Launches: 0 } && Problem is { Damage: not Damage.Dead, EndsByItself: false }
         && Doubt is null;
 
+    /// <summary>Whether the framework owes an answer or a SUBSCRIBE, and does not send it.
+    /// </summary>
+    public bool IsSilent => (Problem is { Damage: Damage.Dead, IsFinal: false } && Doubt is null)
+        || (Record is { } record && _simulator.Observers.Silences.Find(record) is not null);
+
+    /// <summary>Whether the framework has a problem that it must end itself.</summary>
+    public bool IsBlamed => Problem is { EndsByItself: false } && Doubt is null;
+
     /// <summary>Whether the judge's history can say if the framework is steady. It cannot if a
     /// failure came before the replicas were learned.</summary>
     public bool MayBeJudged => _judge is not null && !IsTooLateToLearn;

@@ -18,7 +18,7 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     /// of the run says whether they were enough.</summary>
     public IEnumerable<bool> Play()
     {
-        _until = run.Now + step.Within;
+        _until = run.PatientNow + step.Within;
         var line = step.Lines[0];
         if (ActionLines.Parse(run.Variables.Fill(line)) is { } action)
         {
@@ -131,7 +131,8 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     /// </summary>
     private IEnumerable<bool> AwaitAnswers(List<Agent> agents)
     {
-        var until = run.Now + (run.Steering.HoldsOffers ? QuickAnswer : SteeredOffers.AnswerTime);
+        var answerTime = run.Steering.HoldsOffers ? QuickAnswer : SteeredOffers.AnswerTime;
+        var until = run.PatientNow + answerTime;
         var offers = run.Subject.Offers.IntersectBy(agents, offer => offer.Agent).ToHashSet();
         while (offers.Overlaps(run.Subject.Offers) && MayWait(until))
         {
@@ -140,5 +141,5 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     }
 
     private bool MayWait(TimeSpan until) =>
-        run.Now < until && !run.IsOver && !run.Subject.HasExited;
+        run.PatientNow < until && !run.IsOver && !run.Subject.HasExited;
 }

@@ -105,10 +105,10 @@ internal sealed class WaitSteps(ScenarioRun run)
     /// <summary>Waits until the built-in variables of a step have values.</summary>
     public IEnumerable<bool> AwaitVariables(Step step, bool withLines)
     {
-        var began = run.Now;
+        var began = run.PatientNow;
         while (!run.Variables.TryResolveAll(step, withLines))
         {
-            if (run.Now - began > step.Within)
+            if (run.PatientNow - began > step.Within)
             {
                 var unresolved = run.Variables.FindUnresolved(step, withLines).First();
                 var detail = $"{{{unresolved}}} has no value: {ExplainMissingValue(unresolved)}";
@@ -126,11 +126,12 @@ internal sealed class WaitSteps(ScenarioRun run)
     private IEnumerable<bool> Decide(Watch watch, bool isWhole, bool judgesHit)
     {
         var step = watch.Step;
+        var excused = TimeSpan.Zero;
         var limits = FindLimits(watch);
-        var timeLeft = run.Scenario.Timeout - run.Now - limits.Timeout - step.Hold;
+        var timeLeft = run.Scenario.Timeout - run.TimedNow - limits.Timeout - step.Hold;
         var policy = isWhole && AwaitsEnd ? VerdictPolicy.WholeFailure : VerdictPolicy.Moment;
         var expectsRecovery = step is { Verb: Verb.Expect, IsOnlySteady: true } && !IsCheck;
-        var question = new RecoveryQuestion(watch.Start(run), limits, policy)
+        var question = new RecoveryQuestion(watch.Start(run), Adapt(limits), policy)
         {
             Horizon = Durations.Min(timeLeft, RecoveryQuestion.HorizonMax),
             FailuresAfter = judgesHit && !run.Subject.WasStopped ? run.StartEntry : null,
@@ -143,14 +144,29 @@ internal sealed class WaitSteps(ScenarioRun run)
         while (!watch.TryDecide(MayHitLater() ? SoFar() : question, run))
         {
             var stoppedBefore = run.Stops.Total;
+            var before = run.Now;
             yield return true;
             watch.Skip(run.Stops.Total - stoppedBefore);
+            if (step.IsOptional && run.TimeLimits.AreOff
+                && (run.Subject.IsSilent || run.Subject.IsBlamed))
+            {
+                excused += run.Now - before;
+            }
 
-            // A user who is watching may change the time limit.
-            question = question with { Limits = FindLimits(watch) };
+            // A user who is watching may change the time limit, or turn it on again.
+            var newest = Adapt(FindLimits(watch));
+            var since = question.Limits.AreOff && !newest.AreOff
+                ? watch.FindNow(run)
+                : question.Since;
+            question = question with { Since = since, Limits = newest };
         }
 
         run.CurrentWatch = null;
+
+        // An optional wait gives up by design, so it keeps a limit.
+        Limits Adapt(Limits usual) => run.TimeLimits.AreOff && !step.IsOptional
+            ? Limits.Off
+            : usual with { Prompt = usual.Prompt + excused, Timeout = usual.Timeout + excused };
 
         RecoveryQuestion SoFar() => question with { FailuresAfter = null };
 

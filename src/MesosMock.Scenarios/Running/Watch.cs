@@ -32,6 +32,9 @@ internal sealed class Watch(
 
     public TimeSpan Began => began;
 
+    /// <summary>The value of <see cref="ScenarioRun.PatientNow"/> at the start.</summary>
+    public TimeSpan PatienceBegan { get; init; }
+
     /// <summary>Up to this journal entry the expression ignores events and calls, and counts only
     /// lint findings.</summary>
     public long SkippedUpTo { get; init; }
@@ -114,8 +117,11 @@ internal sealed class Watch(
     {
         var isJudged = IsOnlySteady && run.Subject.MayBeJudged;
         _ownPolls = isJudged ? null : new PollSource(run.Cluster.Simulator);
-        return _ownPolls?.Now ?? run.Subject.JudgeTime;
+        return FindNow(run);
     }
+
+    /// <summary>The present on the time scale of the step's history.</summary>
+    public TimeSpan FindNow(ScenarioRun run) => _ownPolls?.Now ?? run.Subject.JudgeTime;
 
     /// <inheritdoc cref="PollSource.Skip"/>
     public void Skip(TimeSpan span) => _ownPolls?.Skip(span);
@@ -231,8 +237,8 @@ internal sealed class Watch(
             return true;
         }
 
-        if (run.Scenario.Told.Count == 0 || !subject.MayBeJudged
-            || subject is not { Problem.EndsByItself: false, Doubt: null })
+        if (run.Scenario.Told.Count == 0 || !subject.MayBeJudged || !subject.IsBlamed
+            || !run.TimeLimits.WereOnFor(run.Now - began))
         {
             return false;
         }

@@ -22,6 +22,9 @@ internal sealed class StarvationMeter(string root = "/proc")
     private TimeSpan _statesReadAt;
     private long _ticks;
 
+    /// <summary>Whether the framework's first process was suspended at the last sample.</summary>
+    public bool IsSuspended { get; private set; }
+
     /// <summary>The time that the framework lost waiting for a processor since the last call of
     /// this method. Thread-safe.</summary>
     public TimeSpan Take() => new(Interlocked.Exchange(ref _ticks, 0));
@@ -58,7 +61,8 @@ internal sealed class StarvationMeter(string root = "/proc")
         var status = process is not null && Directory.Exists(root)
             ? ProcessTable.ReadStatus($"{process}", root)
             : [];
-        if (status is ["T" or "t", ..])
+        IsSuspended = status is ["T" or "t", ..];
+        if (IsSuspended)
         {
             Interlocked.Add(ref _ticks, interval.Ticks);
         }

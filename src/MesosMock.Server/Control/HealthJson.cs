@@ -23,6 +23,7 @@ internal static class HealthJson
         json.WriteNumberOrNull("recovered_in", SecondsOf(health.RecoveredIn));
         json.WriteStrings("copies", health.Copies.Select(copy => copy.Task.Value));
         json.WriteString("jobs"u8, health.Jobs is { } jobs ? JobsText.Of(jobs) : null);
+        json.WriteString("silence"u8, HealthText.SilenceWithActionOf(health));
     }
 
     private static double? SecondsOf(TimeSpan? span) =>

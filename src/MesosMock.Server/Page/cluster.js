@@ -219,7 +219,7 @@ function healthRow() {
   return [element("li", "", badge, name, text, jobs), line => {
     setBadge(badge, toneOf(line.state), line.state);
     setText(name, line.name);
-    setText(text, shorten(line.text));
+    setText(text, shorten(line.silence ? `${line.text}; ${line.silence}` : line.text));
 
     // The jobs of a single framework have their own panel.
     setText(jobs, latest.health.length > 1 ? line.jobs : "");

@@ -36,6 +36,16 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
             ? this
             : new(Values.RemoveAll(pair => pair.Key == RunTimes.Key));
 
+    /// <summary>The same changes for a test, which has the default in place of <c>never</c>.
+    /// </summary>
+    public ExpectationChanges WithTimeLimit(TimeSpan usual) => this with
+    {
+        Values = ImmutableArray.CreateRange(Values, pair =>
+            pair is { Key: FrameworkDesign.TimeoutKey, Value: FrameworkDesign.Never }
+                ? KeyValuePair.Create(pair.Key, DurationText.Format(usual))
+                : pair),
+    };
+
     public FrameworkDesign ApplyTo(FrameworkDesign design) => Values.Aggregate(
         design, (known, pair) => ExpectationKey.Find(pair.Key)?.Write(known, pair.Value) ?? known);
 
@@ -94,9 +104,9 @@ internal sealed record ExpectationKey(
             FrameworkDesign.RepeatsJobsKey, (design, value) => design with { RepeatsJobs = value }),
         OfDesign(
             FrameworkDesign.TimeoutKey,
-            TextTypes.DurationBetween(FrameworkDesign.TimeoutMin, FrameworkDesign.TimeoutMax),
-            DurationText.Format,
-            (design, value) => design with { Timeout = value }),
+            FrameworkDesign.TimeoutType,
+            FrameworkDesign.FormatTimeout,
+            (design, value) => design.WithTimeout(value)),
         new(
             FrameworkDesign.HealthyKey,
             Condition,

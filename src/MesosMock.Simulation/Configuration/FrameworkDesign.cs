@@ -21,6 +21,9 @@ internal sealed record FrameworkDesign
     /// <summary>The value of a key that leaves the matter to the mock.</summary>
     public const string Unstated = "auto";
 
+    /// <summary>The value of <c>timeout</c> that turns the time limits off.</summary>
+    public const string Never = "never";
+
     public static readonly TimeSpan CalmTimeDefault = TimeSpan.FromSeconds(5);
     public static readonly TimeSpan CalmTimeMin = TimeSpan.FromMilliseconds(100);
     public static readonly TimeSpan CalmTimeMax = TimeSpan.FromMinutes(2);
@@ -57,8 +60,32 @@ internal sealed record FrameworkDesign
     public TimeSpan CalmTime { get; init; } = CalmTimeDefault;
 
     /// <summary>How long the framework may take to recover, excluding the time for which it must
-    /// then stay healthy.</summary>
+    /// then stay healthy. It is also null with <see cref="HasNoTimeLimit"/>, so that whatever must
+    /// end uses its default.</summary>
     public TimeSpan? Timeout { get; init; }
+
+    /// <summary>Whether <c>timeout</c> is <c>never</c>.</summary>
+    public bool HasNoTimeLimit { get; init; }
+
+    /// <summary>The values of <c>timeout</c>, in the form of <see cref="WithTimeout"/>.</summary>
+    public static TextType<TimeSpan> TimeoutType => field ??= TextTypes
+        .DurationBetween(TimeoutMin, TimeoutMax)
+        .Or(Never, limit => (TimeSpan?)limit)
+        .To(limit => limit ?? TimeSpan.MaxValue);
+
+    public static string FormatTimeout(TimeSpan limit) =>
+        limit == TimeSpan.MaxValue ? Never : DurationText.Format(limit);
+
+    /// <summary>The value of <c>timeout</c>, in the form of <see cref="WithTimeout"/>.</summary>
+    public TimeSpan? FindStatedTimeout() => HasNoTimeLimit ? TimeSpan.MaxValue : Timeout;
+
+    /// <param name="limit">Null for unstated, and the longest time for <c>never</c>.</param>
+    public FrameworkDesign WithTimeout(TimeSpan? limit) => limit == TimeSpan.MaxValue
+        ? this with { Timeout = null, HasNoTimeLimit = true }
+        : this with { Timeout = limit, HasNoTimeLimit = false };
+
+    /// <summary>The same for a test, which must end.</summary>
+    public FrameworkDesign WithTimeLimit() => this with { HasNoTimeLimit = false };
 
     /// <summary>Whether the framework's healthy state must be learned by observation, because none
     /// is configured.</summary>

@@ -21,6 +21,8 @@ internal sealed class Observers
     {
         _simulator = simulator;
         RealTime = new RealTime(simulator);
+        TimeLimits = new TimeLimits(simulator);
+        Silences = new Silences(simulator);
 
         FinishedWork = new FinishedWork(simulator);
         Jobs = new JobAccounts(simulator);
@@ -57,6 +59,10 @@ internal sealed class Observers
     public JobAccounts Jobs { get; }
 
     public RealTime RealTime { get; }
+
+    public TimeLimits TimeLimits { get; }
+
+    public Silences Silences { get; }
 
     public SchedulerWatch Scheduler { get; }
 
@@ -104,6 +110,7 @@ internal sealed class Observers
     public void OnCommand(Command command)
     {
         _commandEntry = _simulator.Journal.Last;
+        TimeLimits.BeforeChange();
         Linter?.Turn.Begin(command);
         History?.OnCommand(command);
         if (command is Command.ShortenOutages)
@@ -160,6 +167,7 @@ internal sealed class Observers
     /// all its effects, or time has passed.</summary>
     public void OnTurnEnded()
     {
+        Silences.Update();
         Stories.EndTurn();
         Awaited.OnTurnEnded();
         Timeline?.EndTurn();
@@ -254,6 +262,11 @@ internal sealed class Observers
     public void OnExpectationChanged()
     {
         Health = HealthCondition.Of(_simulator, Health);
+        if (TimeLimits.AreOff)
+        {
+            Linter?.WithdrawFindingsOfSilences();
+        }
+
         Jobs.OnExpectationChanged();
         Stories.OnExpectationChanged();
     }

@@ -29,6 +29,7 @@ internal static class ExpectationCopies
         CalmTime = codec.Number(source?.CalmTime),
         Timeout = codec.NumberOrNull(source?.Timeout),
         RepeatsJobs = codec.FlagOrNull(source?.RepeatsJobs),
+        HasNoTimeLimit = codec.Flag(source?.HasNoTimeLimit),
     };
 
     /// <summary>An older mock sends its statements only as keys of its configuration.</summary>

@@ -19,6 +19,9 @@ internal static class HealthCopies
         Jobs = codec.PartOrNull(source?.Jobs, JobCopies.CopyJobs),
         Failures = codec.Number(source?.Failures),
         IsHealthStated = codec.Flag(source?.IsHealthStated),
+        SilentFor = codec.NumberOrNull(source?.SilentFor),
+        IsProcessStopped = codec.Flag(source?.IsProcessStopped),
+        MayTurnLimitsOff = codec.Flag(source?.MayTurnLimitsOff),
     };
 
     private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(

@@ -14,6 +14,7 @@ internal static class SchedulerCopies
             Played = codec.PartOrNull(source?.Played, CopyPlayed),
             Prompt = codec.TextOrNull(source?.Prompt),
             LikelyCause = codec.TextOrNull(source?.LikelyCause),
+            IsSuspended = codec.Flag(source?.IsSuspended),
         };
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(

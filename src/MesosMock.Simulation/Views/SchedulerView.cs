@@ -28,6 +28,9 @@ internal sealed record SchedulerView(string Command)
     /// null for no guess.</summary>
     public string? LikelyCause { get; init; }
 
+    /// <summary>Whether a signal or a debugger has stopped the process, and not the mock.</summary>
+    public bool IsSuspended { get; init; }
+
     /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }

@@ -232,7 +232,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
             problems.Add($"{_timeout.Name}: is longer than {longest}");
         }
 
-        return stated with
+        return stated.WithTimeLimit() with
         {
             Kind = replicas is null ? kind ?? stated.Kind : FrameworkKind.Service,
             Replicas = isOtherKind ? null : replicas ?? stated.Replicas,

@@ -63,7 +63,7 @@ public sealed class SavedSettingsTests
     public void Each_key_of_the_expectation_is_saved_and_can_be_taken_back()
     {
         const string Values = "healthy='count(task(\"a b\")) >= 2' replaces_healthy_tasks=yes "
-            + "unreachable_wait=5m gang_size=2 calm_time=1s";
+            + "unreachable_wait=5m gang_size=2 calm_time=1s timeout=never";
         var keys = ExpectationKey.All.Where(key => key.Name != RunTimes.Key);
         using var file = new TemporaryFile("");
 
@@ -79,6 +79,7 @@ public sealed class SavedSettingsTests
             UnreachableWait = TimeSpan.FromMinutes(5),
             GangSize = 2,
             CalmTime = TimeSpan.FromSeconds(1),
+            HasNoTimeLimit = true,
         };
         Assert.Equal((expected, new FrameworkDesign()), (stated, unstated));
     }

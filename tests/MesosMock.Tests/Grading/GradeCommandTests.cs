@@ -83,6 +83,17 @@ public sealed class GradeCommandTests
     }
 
     [Fact]
+    public async Task Grade_has_its_default_limit_in_place_of_never()
+    {
+        using var file = new TemporaryFile("[framework]\ntimeout = 'never'\n");
+
+        var answer = await InvokeAsync($"--show task-lost --config {file.Path}");
+
+        Assert.Contains("variables.timeout = '125s'", answer.Output);
+        Assert.DoesNotContain("\"never\"", answer.Output);
+    }
+
+    [Fact]
     public async Task The_scenario_that_grade_shows_for_a_check_uses_the_given_timeout()
     {
         var answer = await InvokeAsync("--show task-lost --timeout 40s");

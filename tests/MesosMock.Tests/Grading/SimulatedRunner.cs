@@ -67,6 +67,9 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether the framework is paused without the mock knowing.</summary>
     public bool IsInDebugger { get; set; }
 
+    /// <summary>Runs before a call of the framework leaves its process; null for nothing.</summary>
+    public Action? BeforeCall { get; set; }
+
     public bool RefusesConnections => _cluster.HttpFaults.PortOutages > 0;
 
     /// <summary>An observer that sees the scenario after each time step; null for none.</summary>
@@ -113,6 +116,17 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             Pass();
         }
     }
+
+    /// <summary>Stops the framework as a debugger does, also in the middle of its work.</summary>
+    public void StopInDebugger(double seconds)
+    {
+        IsInDebugger = true;
+        Wait(seconds);
+        IsInDebugger = false;
+    }
+
+    /// <summary>Lets the framework's timers fire before it has read its stream.</summary>
+    public void RunTimers() => _framework?.Tick();
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
@@ -185,12 +199,16 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     }
 
     /// <returns>The status; 0 if no answer came.</returns>
-    public int Call(Call call) => Apply(new Command.Scheduler(SentStreamId, call)) switch
+    public int Call(Call call)
     {
-        { Content: ReplyContent.Spoilt { Spoil: not ReplySpoil.None } } => 0,
-        { Content: ReplyContent.Spoilt, Status: 202 } => 0,
-        var reply => reply.Status,
-    };
+        BeforeCall?.Invoke();
+        return Apply(new Command.Scheduler(SentStreamId, call)) switch
+        {
+            { Content: ReplyContent.Spoilt { Spoil: not ReplySpoil.None } } => 0,
+            { Content: ReplyContent.Spoilt, Status: 202 } => 0,
+            var reply => reply.Status,
+        };
+    }
 
     /// <summary>Closes the event stream from the framework's side.</summary>
     public void Close()

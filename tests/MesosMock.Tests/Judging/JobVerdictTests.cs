@@ -342,6 +342,25 @@ public sealed class JobVerdictTests
         Assert.Contains(story.Steps, step => step.Text.Contains(" launched map-"));
     }
 
+    [Theory]
+    [InlineData("a returned job is kept", true)]
+    [InlineData("a returned job is launched again just before its end", true)]
+    [InlineData("a job that has finished behind a partition is launched again", true)]
+    [InlineData("dropped", false)]
+    public void Without_a_time_limit_a_late_reaction_to_a_job_costs_no_verdict(
+        string name, bool isOver)
+    {
+        var row = Cases.GetValueOrDefault(name) ?? Lookalikes[name];
+        var run = row.Start();
+        run.Act(DebuggerTests.Off, 0);
+
+        var story = run.Act(row.Failure, 300);
+        var withLimits = run.Act("expect set timeout=auto", 10);
+
+        Assert.Equal(isOver ? Verdict.Pass : Verdict.Open, story.Verdict);
+        Assert.Equal(story.Verdict, withLimits.Verdict);
+    }
+
     [Fact]
     public void A_lost_job_does_not_count_against_the_next_test()
     {

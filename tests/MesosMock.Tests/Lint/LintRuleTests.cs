@@ -44,6 +44,21 @@ public partial class LintRuleTests
     }
 
     [Theory]
+    [MemberData(nameof(Rules))]
+    public void Without_time_limits_a_rule_fires_only_if_it_does_not_depend_on_time(string rule)
+    {
+        const string TurnOff = "\n> ctl expect set timeout=never";
+        var firing = StoriesOf(rule).Where(story => Title().Match(story).Groups["fires"].Success);
+
+        var findings = firing
+            .Select(text => text.Insert(text.IndexOf("\n> ", StringComparison.Ordinal), TurnOff))
+            .SelectMany(story => Play(story, new()).Story.Findings);
+
+        var dependsOnTime = LintCatalogue.All.Single(info => info.Id == rule).DependsOnTime;
+        Assert.Equal(!dependsOnTime, findings.Any(finding => finding.Rule == rule));
+    }
+
+    [Theory]
     [Trait(Tier.Name, Tier.Fuzz)]
     [MemberData(nameof(Rules))]
     public void The_linter_changes_neither_the_output_nor_the_journal_of_a_cluster(string rule) =>

@@ -24,9 +24,12 @@ public sealed class LintPageTests
     }
 
     private static string EntryOf(LintRuleInfo rule) =>
-        FaultPage.Wrap($"- **{rule.Id}** ({Severities.NameOf(rule.Severity)}): {rule.Fires} "
+        FaultPage.Wrap($"- **{rule.Id}** ({KindOf(rule)}): {rule.Fires} "
             + $"*Not a finding:* {rule.Spares}")
         + FaultPage.Wrap($"  - *Remedy:* {rule.Remedy} ({rule.Source})");
+
+    private static string KindOf(LintRuleInfo rule) =>
+        Severities.NameOf(rule.Severity) + (rule.DependsOnTime ? ", timed" : "");
 
     private static string FamilyOf(LintRuleInfo rule) => rule.Id.Split('-')[0] switch
     {

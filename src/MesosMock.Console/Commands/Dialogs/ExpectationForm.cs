@@ -46,7 +46,8 @@ internal static class ExpectationForm
         var hasOtherRules =
             rules.TakeWhile(rule => !RunTimes.CoversAll(rule)).Any(rule => rule.RunFor is not null);
         var label = view.Options.RunsTasks ? "tasks are ended after" : "tasks finish after";
-        var limit = DurationText.Format(expectation.Timeout);
+        var statedLimit = stated.FindStatedTimeout();
+        var limit = FrameworkDesign.FormatTimeout(statedLimit ?? expectation.Timeout);
         var runTimeHelp = view.Options.RunsTasks
             ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
             : "a time such as 5s, or never to keep them running; a task rule comes first";
@@ -74,8 +75,8 @@ internal static class ExpectationForm
                 WordOf(stated.RepeatsJobs))),
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit",
-                "such as 10s; a longer recovery fails; one above a quarter of it is weak",
-                Mark(limit, stated.Timeout is not null, Default))),
+                "such as 10s (weak above a quarter of it), or never for a debugger",
+                Mark(limit, statedLimit is not null, Default))),
         ];
     }
 

@@ -21,6 +21,11 @@ internal static class ExpectationKeys
         && problem.Length >= LongProblem * view.Clock.Speed
         && left > LongProblem;
 
+    /// <summary>Whether a framework's line offers to turn the time limits off.</summary>
+    public static bool OffersLimitsOff(ConsoleContext context) =>
+        !context.IsReadOnly && context.View is { } view
+        && view.Health.Any(health => health.MayTurnLimitsOff);
+
     /// <summary>The unstated key that would make the newest story a pass or a failure; null unless
     /// that story is weak for what may be a design.</summary>
     public static string? FindDecidingKey(ClusterView view)

@@ -29,8 +29,12 @@ internal sealed class BoardHead(ConsoleSources sources)
     /// <param name="picture">The board.</param>
     /// <param name="view">The cluster.</param>
     /// <param name="trendOf">The history that ends a framework's line; null for none.</param>
+    /// <param name="limitsKey">The key that turns the time limits off; null for none.</param>
     public void Draw(
-        BoardPicture picture, ClusterView view, Func<FrameworkHealth, Trend?> trendOf)
+        BoardPicture picture,
+        ClusterView view,
+        Func<FrameworkHealth, Trend?> trendOf,
+        string? limitsKey)
     {
         var rows = CountFrameworkRows(picture.Size);
 
@@ -48,7 +52,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         foreach (var line in shown)
         {
             var hasJobsRow = withJobsRow.Contains(line);
-            var room = line.Draw(picture, y, nameWidth, hasJobsRow);
+            var room = line.Draw(picture, y, nameWidth, hasJobsRow, limitsKey);
             if (!room.IsEmpty && line.Health is { } health && trendOf(health) is { } trend)
             {
                 var sparkline = TrendChart.Sparkline(trend, room.Width, sources.Theme.Symbols);

@@ -25,6 +25,7 @@ internal sealed class BoardPane : Pane
     private BoardCursor _cursor;
     private ClusterView? _view;
     private string _troubleKey = "";
+    private string? _limitsKey;
     private AgentCells? _cells;
     private Trend? _charted;
     private BoardPicture? _picture;
@@ -108,6 +109,7 @@ internal sealed class BoardPane : Pane
     {
         // Finding a key may need the picture, so it cannot be done while the picture is drawn.
         _troubleKey = FindKey(NextTrouble);
+        _limitsKey = MayAct() ? FindKey(GlobalKeys.Suggested) : null;
 
         // A remote mock may have restarted, and may use the same ids again.
         if (_view is not null && _view.StartedAt != view.StartedAt)
@@ -310,7 +312,8 @@ internal sealed class BoardPane : Pane
         var top = _head.CountRows(_size, view);
         var layout = _scope.Arrange(new Rectangle(0, top, _size.Width, _size.Height - top));
         var charted = layout.Chart.IsEmpty ? null : FindChartedTrend(view);
-        _head.Draw(picture, view, one => one.Id == charted?.Id ? null : _trends.Find(one.Id));
+        _head.Draw(
+            picture, view, one => one.Id == charted?.Id ? null : _trends.Find(one.Id), _limitsKey);
         if (charted is not null)
         {
             new TrendChart(charted, layout.Chart).Draw(picture, _trends.Marks);

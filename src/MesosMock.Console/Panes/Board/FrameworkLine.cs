@@ -79,8 +79,10 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     /// <param name="y">The row.</param>
     /// <param name="nameWidth">The width of the longest name of all lines.</param>
     /// <param name="hasJobsRow">Whether the jobs have the next row.</param>
+    /// <param name="limitsKey">The key that turns the time limits off; null for none.</param>
     /// <returns>The room that is left for a sparkline; empty if there is too little.</returns>
-    public Rectangle Draw(BoardPicture picture, int y, int nameWidth, bool hasJobsRow)
+    public Rectangle Draw(
+        BoardPicture picture, int y, int nameWidth, bool hasJobsRow, string? limitsKey)
     {
         var row = new Rectangle(0, y, picture.Size.Width - 1, 1);
         var textStart = BeforeName + nameWidth + Gap.Length;
@@ -88,11 +90,13 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         picture.Put(label, DescribeName(), isAlarm: State == HealthState.Failing);
 
         var beside = hasJobsRow ? null : Jobs;
-        var text = Health is { } health ? Describe(health, beside is not null) : DescribeUnjudged();
+        var usual = Health is { } known ? Describe(known, beside is not null) : DescribeUnjudged();
+        var withSilence = AddSilence(usual, limitsKey, row.Right - textStart);
+        var text = withSilence ?? usual;
 
         // A queue often waits for a retry, which must not move its account each time.
         var isRoutine = Health is { HasServices: false, Problem: not { Damage: Damage.Dead } }
-            && State != HealthState.Failing;
+            && State != HealthState.Failing && withSilence is null;
         var x = textStart - 1;
         if (beside is not null && isRoutine)
         {
@@ -163,6 +167,43 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             {
                 line.Add(partTone, line.Span.Length == 0 ? part : Gap + part);
             }
+        }
+    }
+
+    /// <summary>The silence and its key stay whole; the usual text makes room for them.</summary>
+    /// <returns>Null unless the framework is silent or stopped.</returns>
+    private ToneText? AddSilence(ToneText usual, string? limitsKey, int room)
+    {
+        if (Health is not { } health || HealthText.SilenceOf(health) is not { } silence)
+        {
+            return null;
+        }
+
+        var key = health.MayTurnLimitsOff ? limitsKey : null;
+        var count = ToneText.Of(HealthLook.ToneOf(health.State), HealthText.CountOf(health));
+        var none = ToneText.Of(Tone.Text, "");
+        var question = HealthText.QuestionOf(health);
+        var shortQuestion = health.IsProcessStopped ? question : "; debugger?";
+        ToneText[] longestFirst =
+        [
+            Join(usual, question, HealthText.TurnsLimitsOff),
+            Join(count, question, HealthText.TurnsLimitsOff),
+            Join(none, question, HealthText.TurnsLimitsOff),
+            Join(none, shortQuestion, "turns limits off"),
+        ];
+        return longestFirst.FirstOrDefault(
+            text => TextLine.ColumnsOf(text.Text) <= room, longestFirst[^1]);
+
+        ToneText Join(ToneText before, string asked, string effect)
+        {
+            var gap = before.Text.Length > 0 ? Gap : "";
+            var line = new TextLine().Add(before).Add(Tone.Changing, gap + silence);
+            if (key is not null)
+            {
+                line.Add($"{asked} ").Add(Tone.Key, key).Add(Tone.Changing, $" {effect}");
+            }
+
+            return line.Finish();
         }
     }
 

@@ -68,7 +68,7 @@ internal sealed record Expectation
     /// <summary>The table <c>[framework]</c> with which another run expects the same.</summary>
     public FrameworkDesign ToDesign()
     {
-        var design = Stated with { Timeout = Timeout };
+        var design = Stated.WithTimeout(Timeout);
         if (Kind == FrameworkKind.Queue && !IsKindStated && FindImpliedKind(Stated, Seen) == Kind)
         {
             return design;

@@ -3,12 +3,15 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>Says in a few words what the mock expects. No code parses them.</summary>
 internal static class ExpectationText
 {
+    public const string NoTimeLimit = "no time limit";
+
     public const string NoRunTime =
         $"no task can finish; give {RunTimes.Flag} 10s, or set {RunTimes.Key}";
 
     /// <summary>Such as <c>expects 3 services back within 2 min</c>.</summary>
-    public static string Of(Expectation expectation) =>
-        $"{WithoutLimit(expectation)} within {SpanText.Exact(expectation.Timeout)}";
+    public static string Of(Expectation expectation) => expectation.Stated.HasNoTimeLimit
+        ? $"{WithoutLimit(expectation)}, with {NoTimeLimit}"
+        : $"{WithoutLimit(expectation)} within {SpanText.Exact(expectation.Timeout)}";
 
     public static string WithoutLimit(Expectation expectation) => expectation switch
     {

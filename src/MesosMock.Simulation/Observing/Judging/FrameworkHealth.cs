@@ -42,6 +42,16 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>Whether a condition or a probe says when it is healthy.</summary>
     public bool IsHealthStated { get; init; }
 
+    /// <summary>For how many whole seconds of real time it has owed an answer and made no call;
+    /// null unless that is unusually long.</summary>
+    public TimeSpan? SilentFor { get; init; }
+
+    /// <inheritdoc cref="SchedulerView.IsSuspended"/>
+    public bool IsProcessStopped { get; init; }
+
+    /// <summary>Whether it may be in a debugger, and <c>timeout = "never"</c> would help.</summary>
+    public bool MayTurnLimitsOff { get; init; }
+
     public bool HasServices => Running > 0 || Expected > 0;
 }
 

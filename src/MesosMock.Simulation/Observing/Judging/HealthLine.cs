@@ -13,6 +13,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private static readonly TimeSpan RecoveryShownFor = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan RecoveryMin = TimeSpan.FromMilliseconds(100);
 
+    // After this time the line asks whether a silent framework is in a debugger.
+    private static readonly TimeSpan SilenceMin = TimeSpan.FromSeconds(5);
+
     // The stories give their next judge a new baseline, so only this one still misses what is lost.
     private Judge? _failed;
     private (Judge Judge, TimeSpan? TimeLeft)? _ofStories;
@@ -141,26 +144,46 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return health with { State = HealthState.Gone, Problem = end };
         }
 
+        health = WithSilence(health);
         if (problem is null)
         {
             var isRecent = RealNow - _recovery?.RealAt < RecoveryShownFor;
             return health with { RecoveredIn = isRecent ? _recovery?.Took : null };
         }
 
-        var isOfStories = judge == _ofStories?.Judge && judge != _failed;
+        var hasCountdown = judge == _ofStories?.Judge && judge != _failed
+            && simulator.Observers.Stories.HasUnfailedStory;
         return health with
         {
             State = IsFailing(judge, problem) ? HealthState.Failing : HealthState.Recovering,
             Problem = problem,
             Doubt = judge.Doubt,
             Since = _trouble?.ProblemSince ?? simulator.Now,
-            TimeLeft = isOfStories ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null,
+            TimeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null,
         };
     }
 
     /// <summary>Like a story, the line does not wait for the calm time.</summary>
     private static Problem? WithoutCalm(Problem? problem) =>
         problem is { Kind: ProblemKind.RecentChange } ? null : problem;
+
+    private FrameworkHealth WithSilence(FrameworkHealth health)
+    {
+        var observers = simulator.Observers;
+        var silence = RealNow - observers.Silences.Find(Framework)?.Since;
+        var silentFor = silence >= SilenceMin
+            ? TimeSpan.FromSeconds(Math.Floor(silence.Value.TotalSeconds))
+            : (TimeSpan?)null;
+        var isStopped = observers.Scheduler.View is { IsSuspended: true }
+            && observers.Scheduler.Name == Framework.Info.Name;
+        return health with
+        {
+            SilentFor = silentFor,
+            IsProcessStopped = isStopped,
+            MayTurnLimitsOff = (isStopped || silentFor is not null)
+                && observers.TimeLimits is { AreOff: false, AreEnforced: false },
+        };
+    }
 
     /// <summary>A reader comes more often than the judge of many tasks is polled.</summary>
     private TaskCopy[] FindCopies(Judge judge)
@@ -331,7 +354,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         var design = simulator.Options.Design;
         var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
-        return problem.AtWorst is null && RealNow - _trouble?.BlamedSince >= timeForPass;
+        return problem.AtWorst is null
+            && RealNow - _trouble?.BlamedSince >= timeForPass
+            && simulator.Observers.TimeLimits.WereOnFor(timeForPass);
     }
 
     /// <summary>An unbroken time in which the framework has had one problem or another.</summary>

@@ -5,6 +5,12 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The words of a framework's line of health. No code parses them.</summary>
 internal static class HealthText
 {
+    /// <summary>The action for a framework that is in a debugger.</summary>
+    public const string LimitsOffLine =
+        $"{SetExpectation.Name} {FrameworkDesign.TimeoutKey}={FrameworkDesign.Never}";
+
+    public const string TurnsLimitsOff = "turns the time limits off";
+
     private const int NamesMax = 2;
 
     /// <summary>Such as <c>4/5 services, web-2 missing for 32 s, fails in 1:28</c>.</summary>
@@ -13,6 +19,23 @@ internal static class HealthText
         string[] parts = [CountOf(health), NewsOf(health, view.Now) ?? AssumptionOf(health, view)];
         return string.Join(", ", parts.Where(part => part.Length > 0)) + OutlookOf(health);
     }
+
+    /// <summary>The silence, with the action for a reader who has no keys; null for none.</summary>
+    public static string? SilenceWithActionOf(FrameworkHealth health) => health.MayTurnLimitsOff
+        ? $"{SilenceOf(health)}{QuestionOf(health)} \"{LimitsOffLine}\" {TurnsLimitsOff}"
+        : SilenceOf(health);
+
+    /// <returns>Null unless the framework is silent or stopped.</returns>
+    public static string? SilenceOf(FrameworkHealth health) => health switch
+    {
+        { IsProcessStopped: true } => "process stopped",
+        { SilentFor: { } time } => $"silent for {SpanText.Rough(time)}",
+        _ => null,
+    };
+
+    /// <summary>What stands between a silence and the offer to turn the time limits off.</summary>
+    public static string QuestionOf(FrameworkHealth health) =>
+        health.IsProcessStopped ? ";" : "; in a debugger?";
 
     /// <returns>Empty for a framework without services, and for one that is gone.</returns>
     public static string CountOf(FrameworkHealth health) => health switch
@@ -66,9 +89,12 @@ internal static class HealthText
     /// <summary>What a verdict on the next failure would assume.</summary>
     public static string AssumptionOf(FrameworkHealth health, ClusterView view)
     {
-        var limit = view.Options.Design.Timeout ?? Steadiness.RecoveryTimeout;
+        var design = view.Options.Design;
+        var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
         var stated = health.IsHealthStated ? "healthy as stated, " : "";
-        return $"{stated}time limit {SpanText.Exact(limit)}";
+        return design.HasNoTimeLimit
+            ? stated + ExpectationText.NoTimeLimit
+            : $"{stated}time limit {SpanText.Exact(limit)}";
     }
 
     private static string Describe(Problem problem, IReadOnlyList<TaskCopy> copies)

@@ -94,8 +94,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private TimeSpan ExitWait =>
         Durations.Max(_design.CalmTime, Durations.Min(Timeout / 4, Steadiness.JobEndTime));
 
-    private JobRules Rules =>
-        new(Account, _design, _failedAt) { WasBusy = _wasBusy, Speed = simulator.Clock.Speed };
+    private JobRules Rules => new(Account, _design, _failedAt)
+    {
+        WasBusy = _wasBusy,
+        Speed = simulator.Clock.Speed,
+        LimitsOnAt = simulator.Observers.TimeLimits.OnAt,
+    };
 
     private IEnumerable<JobRepeat> RepeatsSince =>
         Account.Repeats.Where(repeat => repeat.At >= _since);
@@ -202,7 +206,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
         }
 
-        _waited += unhindered;
+        _waited = simulator.Observers.TimeLimits.AreOff ? TimeSpan.Zero : _waited + unhindered;
         _design = expectation.Stated;
         var hasLeft = absence is { IsExit: true };
         var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };

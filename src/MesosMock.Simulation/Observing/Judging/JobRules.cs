@@ -25,6 +25,9 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
     /// <inheritdoc cref="JobAccounts.Speed"/>
     public double Speed { get; init; } = 1;
 
+    /// <inheritdoc cref="TimeLimits.OnAt"/>
+    public Instant LimitsOnAt { get; init; }
+
     /// <summary>Whether the framework has retried a job, and so may have reached its limit.
     /// </summary>
     public static bool MayBeGivenUp(Job job) => job.Width == 1 && MayBeLimit(job.Failures);
@@ -75,7 +78,7 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
         if (repeat.First.WasLost)
         {
             // The lost run has finished after all, but the retry may have crossed that news.
-            var isNeedless = repeat is { FollowsReturn: true, Second.IsKillAsked: false };
+            var isNeedless = MayHaveSeenReturn(repeat) && !repeat.Second.IsKillAsked;
             return isNeedless && Design.RepeatsJobs is false ? Verdict.Weak : Verdict.Pass;
         }
 
@@ -113,6 +116,10 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
     private static bool HaveBothFinished(JobRepeat repeat) =>
         repeat is { First.Fate: JobFate.Finished, Second.Fate: JobFate.Finished };
 
+    /// <summary>A framework in a debugger reads of a return at any time after it.</summary>
+    private bool MayHaveSeenReturn(JobRepeat repeat) =>
+        repeat.FollowsReturn && repeat.Second.At > LimitsOnAt;
+
     private Verdict OfReturn(JobRepeat repeat)
     {
         var (_, first, second, bothSince) = repeat;
@@ -132,8 +139,9 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return Verdict.Pass;
         }
 
-        var hadTime = first.EndedAt - bothSince >= KillTime * Speed;
-        if (!hadTime && !repeat.FollowsReturn)
+        var timedSince = bothSince > LimitsOnAt ? bothSince : LimitsOnAt;
+        var hadTime = first.EndedAt - timedSince >= KillTime * Speed;
+        if (!hadTime && !MayHaveSeenReturn(repeat))
         {
             return Verdict.Pass;
         }

@@ -324,7 +324,7 @@ internal sealed partial class Judge
     /// some have turned out to be jobs. What was lost since the baseline stays lost.</summary>
     private void FollowExpectation()
     {
-        var statements = (Design with { Timeout = null }, _simulator.Options.Changes.RunTime);
+        var statements = (Design.WithTimeout(null), _simulator.Options.Changes.RunTime);
         var isRestated = statements != _countedBy;
         var hasNewJobs = _kinds.Basis != _countedOn && Steady is { HasJobs: true };
         _countedBy = statements;

@@ -254,8 +254,9 @@ internal sealed class Judges(Simulator simulator)
 
     private Judgement Decide(WatchedFramework watched)
     {
-        var limits = Limits.Of(simulator.Options.Design);
-        var question = new RecoveryQuestion(watched.Since, limits, VerdictPolicy.WholeFailure);
+        var limits = simulator.Observers.TimeLimits;
+        var since = limits.AreOff ? watched.Since : Durations.Max(watched.Since, limits.OnSince);
+        var question = new RecoveryQuestion(since, limits.OfStories, VerdictPolicy.WholeFailure);
         var decision = Recovery.Decide(watched.Judge.History, question);
 
         // A story shows a recovery at once, and is opened again by the failure's next step.

@@ -8,6 +8,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
+    private bool _mayHaveTimedOutInDebugger;
     private long _launchesAtLastPoll;
 
     /// <summary>The newest object that any master had for the framework; a new master may not know
@@ -31,7 +32,8 @@ internal sealed class Presence(Framework framework, Simulator simulator)
 
     /// <summary>
     /// Whether the framework was removed regardless of its behaviour, so that it needs a new id: by
-    /// an action, or because its failover timeout ran out while the mock was stalled.
+    /// an action, or because its failover timeout ran out while the mock was stalled or the time
+    /// limits were off.
     /// </summary>
     public bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
@@ -40,7 +42,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     private string Name => Framework.Info.Name;
 
     private bool HasTimedOutByItself =>
-        Framework.HasTimedOut && !HasMockStoodStillSincePresent;
+        Framework.HasTimedOut && !HasMockStoodStillSincePresent && !_mayHaveTimedOutInDebugger;
 
     private bool HasMockStoodStillSincePresent =>
         simulator.Observers.RealTime.Standstill > _standstillWhenPresent;
@@ -50,6 +52,10 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     public Problem? Poll(bool mayChangeId)
     {
         Follow(simulator.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
+
+        // Without a failover timeout, a framework is removed however fast it is.
+        _mayHaveTimedOutInDebugger = Framework is { HasTimedOut: true, Info.FailoverTimeout: > 0 }
+            && (_mayHaveTimedOutInDebugger || simulator.Observers.TimeLimits.AreOff);
         if (!IsListening() && FindSuccessor() is { } successor)
         {
             if (mayChangeId || IsRemovedByOthers || IsTakenOver)

@@ -185,13 +185,15 @@ internal sealed class Recovery
         // If most of an outage has passed in a stall, the framework had no time to react to it.
         var stood = _times.StoodInOutage;
         var hasMissedOutage = stood >= StandstillMin && stood > _times.RanInOutage;
-        if (isFailureOver && hasMissedOutage && !_times.HasRecoveredInOutage)
+        if (isFailureOver && hasMissedOutage && !_times.HasRecoveredInOutage && !Limits.AreOff)
         {
             return new(Verdict.Unclear, Doubt: Doubt.OfSlowComputer(stood));
         }
 
-        var hasWaitedLong = _times.Waited >= Limits.Prompt && _times.Waited > TimeSpan.Zero;
-        var hasNeverReplaced = hasWaitedLong && !_times.HasRecoveredInOutage;
+        var hasWaited = _times.Waited > TimeSpan.Zero;
+        var hasWaitedLong = hasWaited && _times.Waited >= Limits.Prompt;
+        var mayHaveWaitedLong = hasWaitedLong || (hasWaited && Limits.AreOff);
+        var hasNeverReplaced = mayHaveWaitedLong && !_times.HasRecoveredInOutage;
         string[] ofWaiting = hasNeverReplaced ? [JudgementText.ReplacesUnreachable] : [];
         var isWeak = _wasLate || hasWaitedLong || _weakness is not null;
         return new(isWeak ? Verdict.Weak : Verdict.Pass)
@@ -315,7 +317,8 @@ internal sealed class Recovery
         var excused = _times.Excused + _times.Lost;
         var wasNearlySteady = excused > TimeSpan.Zero && problem.EndsByItself;
         var isUsedUp = (excused > _times.Elapsed / 2 || wasNearlySteady) && !problem.IsExit;
-        return new(new(Verdict.Open, problem) { TimeLeft = timeLeft }, IsFinal: false)
+        var countdown = Limits.AreOff ? null : timeLeft;
+        return new(new(Verdict.Open, problem) { TimeLeft = countdown }, IsFinal: false)
         {
             Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
         };

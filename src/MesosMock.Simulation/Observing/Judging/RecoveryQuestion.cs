@@ -93,6 +93,11 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
     /// <summary>A time that is longer than any wait.</summary>
     public static readonly TimeSpan None = TimeSpan.FromDays(365);
 
+    /// <summary>The limits of a framework that may stop in a debugger.</summary>
+    public static Limits Off => new(None, None) { AreOff = true };
+
+    public bool AreOff { get; private init; }
+
     /// <summary>The further time of a framework that is healthy at the timeout, but not yet
     /// steady.</summary>
     public TimeSpan Grace { get; init; }

@@ -7,11 +7,12 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class Responsiveness(Presence presence, Simulator simulator)
 {
+    /// <summary>A framework that keeps an offer for this long without a failure does so by design.
+    /// </summary>
+    public static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(3);
+
     // A framework that is silent for this long has stood still.
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
-
-    // A framework that keeps an offer for this long without a failure does so by design.
-    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(3);
 
     private bool _holdsOffers;
     private bool _hasAnsweredLate;
@@ -33,6 +34,29 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     private FrameworkMetrics Metrics => Framework.Metrics;
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    public static bool HasUnansweredOffers(Framework framework) =>
+        framework.Metrics.HasOffersSinceLastCall && framework.Offers.Count > 0;
+
+    public static bool HasUnansweredUpdates(Framework framework, Simulator simulator) =>
+        framework.Metrics.HasUpdatesSinceLastCall
+        && simulator.PendingStatuses.Views.Any(wait => wait.FrameworkId == framework.Id);
+
+    /// <summary>Whether a fault may have kept a question from a framework, or its answer from the
+    /// master.</summary>
+    public static bool MayHaveSwallowedMessage(
+        FaultRule rule, Framework framework, Instant answeredAt)
+    {
+        if (!rule.IsOver && rule.Fault.BlocksNow(framework) != Blocks.Nothing)
+        {
+            return true;
+        }
+
+        return rule.Fault.BlocksWhenFiring != Blocks.Nothing
+            && rule.LastHitOf(framework) is { } hit
+            && hit >= answeredAt
+            && hit >= framework.ReregisteredAt;
+    }
 
     /// <summary>A failure has taken a step, or the framework has a new stream, so it must show
     /// again that it runs.</summary>
@@ -67,7 +91,8 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     /// <summary>Tracks the framework's silence; call it at each poll.</summary>
     public void Update()
     {
-        var isAsked = presence.IsListening() && (HasUnansweredOffers() || HasUnansweredUpdates());
+        var isAsked = presence.IsListening()
+            && (HasUnansweredOffers(Framework) || HasUnansweredUpdates(Framework, simulator));
         if (_silence is { } silence && (!isAsked || silence.Calls != Metrics.CallsButSubscribe))
         {
             // One late answer is enough, or a framework with a slow loop would never be calm.
@@ -114,33 +139,13 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         return new(ProblemKind.UpdateUnacknowledged, Framework.Info.Name) { Tasks = [subject] };
     }
 
-    private bool HasUnansweredOffers() =>
-        Metrics.HasOffersSinceLastCall && Framework.Offers.Count > 0;
-
-    private bool HasUnansweredUpdates() => Metrics.HasUpdatesSinceLastCall
-        && simulator.PendingStatuses.Views.Any(wait => wait.FrameworkId == Framework.Id);
-
     private bool MustAnswer()
     {
         // A framework that has just launched, or has never declined, may hold its next offers.
         var hasAnswered = Framework.Launches > _launchesAtStep
             || Metrics is { OffersDeclined: 0, HasCalledSinceSubscribe: true };
-        var mayHold = hasAnswered && !HasUnansweredUpdates();
-        return !mayHold && !simulator.Faults.Rules.Any(MayHaveSwallowedMessage);
-    }
-
-    /// <summary>Whether a fault may have kept the question from the framework, or its answer from
-    /// the master.</summary>
-    private bool MayHaveSwallowedMessage(FaultRule rule)
-    {
-        if (!rule.IsOver && rule.Fault.BlocksNow(Framework) != Blocks.Nothing)
-        {
-            return true;
-        }
-
-        return rule.Fault.BlocksWhenFiring != Blocks.Nothing
-            && rule.LastHitOf(Framework) is { } hit
-            && hit >= _answeredAt
-            && hit >= Framework.ReregisteredAt;
+        var mayHold = hasAnswered && !HasUnansweredUpdates(Framework, simulator);
+        return !mayHold && !simulator.Faults.Rules.Any(
+            rule => MayHaveSwallowedMessage(rule, Framework, _answeredAt));
     }
 }

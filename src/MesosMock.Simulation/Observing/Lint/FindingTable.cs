@@ -36,6 +36,11 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     /// <param name="claim">What the rule has seen.</param>
     public void Add(LintRuleInfo rule, string owner, string name, Claim claim)
     {
+        if (rule.DependsOnTime && simulator.Observers.TimeLimits.AreOff)
+        {
+            return;
+        }
+
         _view = null;
         var key = (rule.Id, owner, Truncate(claim.Subject));
         var existing = _kept.GetValueOrDefault(key);
@@ -72,6 +77,25 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         if (isWorthLogging && !finding.IsIgnored)
         {
             _news.Add(new LintNews(finding, IsRepetition: !isNews));
+        }
+    }
+
+    /// <summary>Drops a framework's findings that depend on time, and are new since a moment.
+    /// </summary>
+    public void WithdrawThoseOfTime(string owner, Instant since)
+    {
+        var rules = LintCatalogue.All.Where(rule => rule.DependsOnTime).Select(rule => rule.Id);
+        var withdrawn = _kept
+            .Where(entry => entry.Key.Owner == owner && entry.Value.First >= since)
+            .Where(entry => rules.Contains(entry.Key.Rule))
+            .ToList();
+        foreach (var (key, finding) in withdrawn)
+        {
+            Remove(key);
+            foreach (var story in simulator.Observers.Stories.Drafts)
+            {
+                story.Withdraw(finding);
+            }
         }
     }
 
@@ -169,6 +193,12 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             return false;
         }
 
+        Remove(key);
+        return true;
+    }
+
+    private void Remove((string Rule, string Owner, string Subject) key)
+    {
         var kind = (key.Rule, key.Owner);
         _countsByKind[kind]--;
         if (_countsByKind[kind] == 0)
@@ -177,7 +207,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         }
 
         _kept.Remove(key);
-        return true;
+        _view = null;
     }
 }
 

@@ -25,6 +25,10 @@ public sealed record LintRuleInfo
     /// <summary>Where Mesos requires the correct behaviour, or where the mistake has caused
     /// harm.</summary>
     public required string Source { get; init; }
+
+    /// <summary>Whether a stop in a debugger can break the rule, so that it reports nothing while
+    /// the time limits are off.</summary>
+    internal bool DependsOnTime { get; init; }
 }
 
 /// <summary>A rule of the linter. It reports only what it can prove from what it saw.</summary>
@@ -68,6 +72,8 @@ internal abstract class FrameworkRule : LintRule
 
     protected Simulator Simulator => Framework.Simulator;
 
+    protected bool AreLimitsOff => Simulator.Observers.TimeLimits.AreOff;
+
     public virtual void OnSubscribed(SeenStream stream)
     {
     }
@@ -102,8 +108,9 @@ internal abstract class FrameworkRule : LintRule
     public virtual TimeSpan? FindTimeToError(SeenStream stream) => null;
 
     /// <summary>How much of a time limit has passed, such as <c>40 s of 2 min</c>.</summary>
-    protected static string Progress(TimeSpan passed, TimeSpan limit) =>
-        $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";
+    protected string Progress(TimeSpan passed, TimeSpan limit) => AreLimitsOff
+        ? ExpectationText.NoTimeLimit
+        : $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";
 
     protected void Report(Claim claim) =>
         Framework.Findings.Add(Info, Framework.Id.Value, Name, claim);

@@ -58,6 +58,10 @@ public sealed class Linter
             if (wasProcessStalled)
             {
                 _lastTick = value;
+            }
+
+            if (wasProcessStalled || Simulator.Observers.TimeLimits.AreOff)
+            {
                 RestartLimits();
             }
         }
@@ -124,6 +128,19 @@ public sealed class Linter
         _frameworks.Values.Min(framework => framework.FindTimeToError());
 
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
+
+    /// <summary>The user has turned the time limits off. That also holds for the silences that go
+    /// on, since the user hardly sees the console before the debugger has stopped.</summary>
+    internal void WithdrawFindingsOfSilences()
+    {
+        foreach (var framework in _frameworks.Values)
+        {
+            if (Simulator.Observers.Silences.Find(framework.Record) is { } silence)
+            {
+                Findings.WithdrawThoseOfTime(framework.Id.Value, silence.Began);
+            }
+        }
+    }
 
     /// <summary>Tells the linter that a scenario has killed or suspended the process of the
     /// frameworks with this name.</summary>
@@ -337,7 +354,7 @@ public sealed class Linter
     }
 
     /// <summary>Restarts the linter's time limits after the mock's process did not run, since
-    /// frameworks' answers may have waited for it.</summary>
+    /// frameworks' answers may have waited for it, and all the time while they are off.</summary>
     private void RestartLimits()
     {
         foreach (var stream in _streams.Values)

@@ -30,7 +30,14 @@ internal static class Lapses
             return;
         }
 
+        // After a stop in a debugger, a framework's own timeout may close a stream at any moment.
         var now = simulator.Now;
+        var mayHaveStopped = now - framework.ReregisteredAt > ReactionTime;
+        if (mayHaveStopped && simulator.Observers.TimeLimits.AreOff)
+        {
+            return;
+        }
+
         foreach (var rule in simulator.Faults.Rules)
         {
             if (ForbidsClosing(rule, framework, now)

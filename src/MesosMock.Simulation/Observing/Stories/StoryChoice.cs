@@ -20,6 +20,13 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var wrong = view.StoriesByLastAction.Where(HasGoneWrong);
         var failed = wrong.LastOrDefault(story => !story.NeedsMessageChange)
             ?? wrong.LastOrDefault();
+        if (view.Options.Design.HasNoTimeLimit)
+        {
+            // No limit ends a story that waits for a call, such as a RECONCILE.
+            failed ??= view.StoriesByLastAction.LastOrDefault(
+                story => story is { Source: StorySource.Action, Verdict: Verdict.Open });
+        }
+
         if (view.Played is { } played)
         {
             // The configuration's story begins with the cluster, so before any scenario.

@@ -23,9 +23,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     private readonly Dictionary<string, (string? State, bool IsUnhealthy)> _states = [];
     private readonly SortedSet<long> _overlaps = [];
-    private readonly HashSet<string> _lintRules = [];
     private readonly SortedSet<long> _related = [];
-    private readonly List<StoryFinding> _findings = [];
+    private readonly List<(Finding Finding, Instant At)> _findings = [];
     private readonly List<StoryStep> _output = [];
 
     private IReadOnlyList<string> _openTasks = [];
@@ -35,7 +34,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private int? _jobsBefore;
     private bool _needsMessageChange = head.NeedsMessageChange;
     private bool _hasRepeatedJobs;
-    private Finding? _worst;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
     private CachedView? _view;
@@ -70,6 +68,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>The number of the last journal entry written while the story was being
     /// recorded.</summary>
     public long LastEntry { get; private set; }
+
+    /// <summary>Whether an error of the linter or a lapse has failed the story, whatever follows.
+    /// </summary>
+    public bool HasFailedByMistake => _lapse is not null || Worst?.Severity == Severity.Error;
+
+    /// <summary>The first of the worst lint findings; null without a warning or an error.</summary>
+    private Finding? Worst => _findings.Select(kept => kept.Finding)
+        .Where(finding => finding.Severity > Severity.Hint)
+        .MaxBy(finding => finding.Severity);
 
     /// <summary>Starts or resumes recording the story, because its action has had an effect, at
     /// once or much later.</summary>
@@ -152,19 +159,29 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public void Add(Finding finding, Instant now)
     {
-        if (!_lintRules.Add($"{finding.Rule} {finding.Severity}"))
+        if (_findings.Exists(
+            kept => kept.Finding.Rule == finding.Rule && kept.Finding.Severity == finding.Severity))
         {
             return;
         }
 
-        var step = new StepText(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}");
-        Add(now, step, isCaused: false);
-        _findings.Add(new StoryFinding(finding.Rule, now));
-        var worstSoFar = _worst?.Severity ?? Severity.Hint;
-        if (finding.Severity > worstSoFar)
+        Add(now, StepOf(finding), isCaused: false);
+        _findings.Add((finding, now));
+    }
+
+    public void Withdraw(Finding finding)
+    {
+        // A warning that has become an error has two steps.
+        var withdrawn = _findings.FindAll(kept => kept.Finding.Number == finding.Number);
+        if (withdrawn is [])
         {
-            _worst = finding;
+            return;
         }
+
+        _findings.RemoveAll(withdrawn.Contains);
+        withdrawn.ForEach(kept => Steps.Remove(StepOf(kept.Finding)));
+        var text = $"lint {finding.Rule} is withdrawn: the time limits are off";
+        Add(simulator.Now, new(StoryStepKind.Cluster, text), isCaused: false);
     }
 
     public void Add(Lapse lapse)
@@ -240,7 +257,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return sinceLastEffect >= design.CalmTime;
         }
 
-        return judgement.Doubt is { IsFinal: true } && sinceLastEffect >= Limits.Of(design).Prompt;
+        return judgement.Doubt is { IsFinal: true }
+            && sinceLastEffect >= simulator.Observers.TimeLimits.OfStories.Prompt;
     }
 
     /// <summary>Notes the framework's work before the failure, and its growth afterwards.</summary>
@@ -338,7 +356,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var facts = End.GatherFacts(IsFollowed, planned, hasResult, FindCalmLeft());
         var mistakes = new Circumstances
         {
-            Finding = _worst?.Severity,
+            Finding = Worst?.Severity,
             HasLapse = _lapse is not null,
         };
         var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
@@ -363,7 +381,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Lapse = _lapse,
             Judgement = Shorten(decision.Judgement),
             Related = [.. _related],
-            Findings = [.. _findings],
+            Findings = _findings.ConvertAll(kept => new StoryFinding(kept.Finding.Rule, kept.At)),
             Repair = End.Repair,
             FirstHit = Hits.First,
             Hits = Hits.Views,
@@ -451,6 +469,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
+    private static StepText StepOf(Finding finding) =>
+        new(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}");
+
     private static string TitleOf(Finding finding) =>
         $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
 
@@ -493,15 +514,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             Summary = recovery.Outcome == StoryOutcome.Failed
                 ? line.Summary
-                : _lapse?.Text ?? _worst?.Message ?? text,
+                : _lapse?.Text ?? Worst?.Message ?? text,
         };
     }
 
     private string? DescribeMistake()
     {
-        if (_worst is not null)
+        if (Worst is { } worst)
         {
-            return $"{TitleOf(_worst)} after {SpanText.Rough(_worst.Last - head.Time)}";
+            return $"{TitleOf(worst)} after {SpanText.Rough(worst.Last - head.Time)}";
         }
 
         return _lapse is null ? null : $"{_lapse.Text} after {SpanText.Rough(_lapse.After)}";

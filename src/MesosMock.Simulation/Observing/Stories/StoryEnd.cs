@@ -52,6 +52,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private TimeSpan _blamedFor;
     private LastingProblem? _unmendedBefore;
     private bool _hasNextAction;
+
+    // Whether the time limits were off before a next action, which then explains no recovery.
+    private bool _wasUntimed;
     private StoryRepair? _repair;
     private bool _isRepairNewest;
     private FrameworkEnd? _frameworkEnd;
@@ -110,6 +113,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         ? repair with { Unmended = FindUnmended(repair.Time) }
         : _repair;
 
+    private TimeSpan Prompt => Limits.Of(simulator.Options.Design).Prompt;
+
     /// <returns>Null without a framework.</returns>
     public static string? DescribeRunning(Judges judges)
     {
@@ -141,6 +146,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         _unmendedBefore = Unmended;
         _hasNextAction = true;
+        _wasUntimed |= !simulator.Observers.TimeLimits.WereOnFor(Prompt);
         _repair = Repair;
         _isRepairNewest = false;
         _isRecoveryOvertaken = _recovery is not null;
@@ -443,8 +449,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private LastingProblem? FindLeftToNextAction()
     {
-        var promptLimit = Limits.Of(simulator.Options.Design).Prompt * simulator.Clock.Speed;
-        LastingProblem?[] problems = [_unmendedBefore, _repair?.Unmended];
+        var promptLimit = Prompt * simulator.Clock.Speed;
+        LastingProblem?[] problems = _wasUntimed ? [] : [_unmendedBefore, _repair?.Unmended];
         return problems.FirstOrDefault(problem => problem?.Length >= promptLimit);
     }
 

@@ -45,6 +45,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
     public bool NeedsTurns => _stories.Undecided.Count > 0;
 
+    /// <summary>Whether a story may still fail by its time limit.</summary>
+    public bool HasUnfailedStory => _stories.Undecided.Exists(story => !story.HasFailedByMistake);
+
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
 

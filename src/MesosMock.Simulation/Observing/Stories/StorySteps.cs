@@ -61,6 +61,8 @@ internal sealed class StorySteps(Instant start)
         }
     }
 
+    public void Remove(StepText text) => _lines.RemoveAll(line => line.Text == text);
+
     public List<StoryStep> ToList()
     {
         var steps = _lines.ConvertAll(line =>

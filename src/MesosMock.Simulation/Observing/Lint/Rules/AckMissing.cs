@@ -12,6 +12,7 @@ internal sealed class AckMissing : AcknowledgementRule
         Spares = "require_acknowledgement is false; the stream is blocked.",
         Remedy = "Acknowledge each update that has a uuid.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Update | Traffic.Acknowledgement;

@@ -17,6 +17,7 @@ internal sealed class CallDeaf : FrameworkRule
         Spares = "Calls that were in flight when the stream ended.",
         Remedy = "Subscribe again at once after that 403.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Refusal;
@@ -36,7 +37,7 @@ internal sealed class CallDeaf : FrameworkRule
         }
 
         var hasTriedToSubscribe = Framework.Caller.LastAttemptAt >= _refused.First;
-        if (hasTriedToSubscribe)
+        if (hasTriedToSubscribe || !Simulator.Observers.TimeLimits.WereOnFor(Now - _refused.First))
         {
             _refused = default;
         }

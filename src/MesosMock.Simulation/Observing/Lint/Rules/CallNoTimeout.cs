@@ -12,6 +12,7 @@ internal sealed class CallNoTimeout : FrameworkRule
         Spares = "The framework closes the connection, or gets the answer, before that.",
         Remedy = "Time out calls, then reconcile the affected tasks.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override void OnRequest(SeenRequest request)

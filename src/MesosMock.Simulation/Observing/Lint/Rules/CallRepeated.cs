@@ -25,6 +25,7 @@ internal sealed class CallRepeated() : RepeatRule(CallsMin)
             + "pauses; MESSAGE; SUBSCRIBE, KILL and REVIVE, which have their own rules.",
         Remedy = "Remember that a call was sent. If it has to be repeated, use backoff.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Call | Traffic.Update | Traffic.OtherEvent;

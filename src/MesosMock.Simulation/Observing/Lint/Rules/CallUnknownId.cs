@@ -16,6 +16,7 @@ internal sealed class CallUnknownId : FrameworkRule
         Spares = "Calls within 10 s of a TEARDOWN, a removal, a failover or a SUBSCRIBE.",
         Remedy = "Subscribe first, and use the id from SUBSCRIBED.",
         Source = "src/master/http.cpp, Master::Http::scheduler",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Refusal;
@@ -50,6 +51,7 @@ internal sealed class CallUnknownId : FrameworkRule
 
         return Framework.LastStream.EndedAt is { } endedAt
             && Now - endedAt > Grace
-            && Now - Framework.Caller.LastAttemptAt > Grace;
+            && Now - Framework.Caller.LastAttemptAt > Grace
+            && Simulator.Observers.TimeLimits.WereOnFor(Grace);
     }
 }

@@ -20,6 +20,7 @@ internal sealed class EventFatal : FrameworkRule
             + "which a batch framework may exit.",
         Remedy = "Ignore unknown events and fields, and have a default for unknown states.",
         Source = "mesos/chronos#569",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Update | Traffic.OtherEvent;

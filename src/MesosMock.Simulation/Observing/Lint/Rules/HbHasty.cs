@@ -20,6 +20,7 @@ internal sealed class HbHasty : FrameworkRule
             + "tolerated a longer silence; a fault affected the stream.",
         Remedy = "Wait for 5 missed heartbeats before you close a stream.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override void OnSubscribed(SeenStream stream)

@@ -19,6 +19,7 @@ internal sealed class HbIgnored : FrameworkRule
         Remedy = "Subscribe again after 5 missed heartbeats; SUBSCRIBED has "
             + "heartbeat_interval_seconds.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     private TimeSpan Limit => (MissedHeartbeatsMax * Simulator.Options.HeartbeatInterval) + Grace;

@@ -21,6 +21,7 @@ internal sealed class KillEnded : FrameworkRule
         Remedy = "Stop repeating a KILL at every terminal state, and at TASK_UNKNOWN. An unknown "
             + "or lost task may be reported running later: KILL it again then.",
         Source = "d2iq-archive/marathon#4039",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Kill;

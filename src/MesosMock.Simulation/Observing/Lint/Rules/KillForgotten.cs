@@ -18,6 +18,7 @@ internal sealed class KillForgotten : FrameworkRule
         Remedy = "Retry a KILL with backoff until you get a terminal state. RECONCILE repeats no "
             + "KILL.",
         Source = "d2iq-archive/marathon#623",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Kill | Traffic.Reconcile;

@@ -32,6 +32,7 @@ internal sealed class KillReconnected : FrameworkRule
             + "limit; another task has just failed or was lost, as when a gang restarts.",
         Remedy = "Tasks keep running while you are disconnected: reconcile and adopt them.",
         Source = HighAvailability,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.Kill;

@@ -12,6 +12,7 @@ internal sealed class KillStorm() : RepeatRule(KillsMin)
         Spares = "The pauses have doubled twice, to 1 s or more; the KILLs were refused.",
         Remedy = "Wait for the update, and retry a KILL with backoff.",
         Source = "d2iq-archive/marathon#4039",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Kill;

@@ -22,6 +22,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         Remedy = "Reconcile such a task by its id: an implicit RECONCILE says nothing of a lost "
             + "launch. If the task is unknown or lost, launch it with a new id.",
         Source = Reconciliation,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches =>

@@ -36,6 +36,7 @@ internal sealed class OfferHeld : FrameworkRule
         Remedy = "DECLINE unneeded offers with a long refuse_seconds, and REVIVE when there is "
             + "work. SUPPRESS and a refused ACCEPT give no offer back.",
         Source = FrameworkGuide,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.Decline;

@@ -10,6 +10,7 @@ internal sealed class OfferOldMaster : FrameworkRule
         Spares = "The call was in flight; a DECLINE.",
         Remedy = "Drop all offers when SUBSCRIBED arrives.",
         Source = Reconciliation,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept;

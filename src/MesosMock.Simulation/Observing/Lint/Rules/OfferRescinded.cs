@@ -11,6 +11,7 @@ internal sealed class OfferRescinded : FrameworkRule
             + "refused; a DECLINE.",
         Remedy = "Forget an offer when its RESCIND arrives.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept;

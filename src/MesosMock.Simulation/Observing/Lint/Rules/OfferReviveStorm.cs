@@ -14,6 +14,7 @@ internal sealed class OfferReviveStorm() : RepeatRule(RevivesMin, sparesBackoff:
         Spares = "REVIVEs that are followed by a launch.",
         Remedy = "REVIVE once when work arrives, and then with backoff.",
         Source = FrameworkGuide,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.Revive;

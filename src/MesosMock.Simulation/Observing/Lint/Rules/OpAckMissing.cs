@@ -13,6 +13,7 @@ internal sealed class OpAckMissing : AcknowledgementRule
         Spares = "The status has no uuid; the stream is blocked.",
         Remedy = "Answer each such status with ACKNOWLEDGE_OPERATION_STATUS.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.OtherEvent | Traffic.OperationAcknowledgement;

@@ -16,6 +16,7 @@ internal sealed class ReconMissing : FrameworkRule
         Remedy = "After each SUBSCRIBED, send RECONCILE with the ids of your live tasks. An "
             + "implicit RECONCILE says nothing of tasks that have ended.",
         Source = Reconciliation,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Reconcile;

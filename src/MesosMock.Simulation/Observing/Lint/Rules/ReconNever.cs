@@ -16,6 +16,7 @@ internal sealed class ReconNever : FrameworkRule
         Spares = "No terminal update was lost.",
         Remedy = "Reconcile your live tasks by their ids at least every 15 min.",
         Source = Reconciliation,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Reconcile;

@@ -14,6 +14,7 @@ internal sealed class ReconStorm() : RepeatRule(CallsMin)
         Spares = "One call for each of many tasks; unanswered calls; growing pauses.",
         Remedy = "After an answer, wait some minutes before you reconcile that task again.",
         Source = Reconciliation,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Reconcile;

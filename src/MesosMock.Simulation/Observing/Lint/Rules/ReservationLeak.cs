@@ -30,6 +30,7 @@ internal sealed class ReservationLeak : FrameworkRule
         Remedy = "Look for your reservation in the offers before you RESERVE again, and UNRESERVE "
             + "what you no longer need. A reservation outlives its task and its framework.",
         Source = "docs/reservation.md",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept | Traffic.OtherEvent;

@@ -16,6 +16,7 @@ internal sealed class SlowReader : FrameworkRule
             + "no calls.",
         Remedy = "Read the stream in one thread or task, and handle the events in another.",
         Source = "HubSpot/Singularity#1622",
+        DependsOnTime = true,
     };
 
     public override void OnTick(SeenStream stream)

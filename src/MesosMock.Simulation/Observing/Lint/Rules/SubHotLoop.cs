@@ -28,6 +28,7 @@ internal sealed class SubHotLoop : AttemptRule
         Remedy = "Wait about 1 s, and double the pause after each failure, up to 15 s. Add "
             + "jitter.",
         Source = HttpApi,
+        DependsOnTime = true,
     };
 
     public override void OnAttempt(Attempt attempt)

@@ -23,6 +23,7 @@ internal sealed class TaskTwoCopies : FrameworkRule
         Remedy = "Keep one copy, and KILL the other. A KILL of an unreachable task has no effect, "
             + "so repeat it when the task returns.",
         Source = HighAvailability,
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Update | Traffic.Kill;

@@ -1,0 +1,116 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>An unbroken time in which a framework has owed an answer, and has made no call.
+/// </summary>
+/// <param name="Since">The real time of its start.</param>
+/// <param name="Began">The cluster's time then.</param>
+internal readonly record struct Silence(TimeSpan Since, Instant Began);
+
+/// <summary>Follows the silences of the subscribed frameworks, across stories and their judges. A
+/// debugger and a hang look the same, so no verdict depends on this.</summary>
+internal sealed class Silences(Simulator simulator)
+{
+    private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(250);
+
+    private Dictionary<FrameworkId, Caller> _callers = [];
+    private TimeSpan _nextPollAt;
+    private Instant _polledAt;
+
+    private TimeSpan Now => simulator.Observers.RealTime.Now;
+
+    /// <returns>Null unless the framework is silent.</returns>
+    public Silence? Find(Framework framework)
+    {
+        // No turn ends while the cluster's time stands still.
+        Update();
+        return _callers.TryGetValue(framework.Id, out var caller) && !caller.HasCalled(framework)
+            ? caller.Silence
+            : null;
+    }
+
+    public void Update()
+    {
+        if (Now < _nextPollAt)
+        {
+            return;
+        }
+
+        _nextPollAt = Now + PollPause;
+        var frameworks = simulator.FrameworkTable.Known.Where(known => !known.IsPhantom);
+        _callers = frameworks.Take(HealthLines.LinesMax).ToDictionary(known => known.Id, Poll);
+        _polledAt = simulator.Now;
+    }
+
+    private Caller Poll(Framework framework)
+    {
+        var caller = _callers.GetValueOrDefault(framework.Id) ?? new();
+        if (caller.HasCalled(framework))
+        {
+            caller.OnCall(framework, _polledAt);
+        }
+
+        caller.HoldsOffers |= HoldsOffer(framework);
+        if (!CanAnswer(framework, caller))
+        {
+            caller.Silence = null;
+        }
+        else if (caller.Silence is null && OwesAnswer(framework, caller))
+        {
+            caller.Silence = new(Now, simulator.Now);
+        }
+
+        return caller;
+    }
+
+    /// <summary>Whether a framework keeps an offer although it has gone on, or has never declined
+    /// one.</summary>
+    private bool HoldsOffer(Framework framework) =>
+        framework.Metrics is { HasOffersSinceLastCall: false } or { OffersDeclined: 0 }
+        && simulator.Now - framework.Offers.First?.MadeAt
+            >= Responsiveness.HoldTime * simulator.Clock.Speed;
+
+    private bool CanAnswer(Framework framework, Caller caller)
+    {
+        var process = simulator.Observers.Scheduler;
+        var isPaused = process.View is { IsStopped: true } && process.Name == framework.Info.Name;
+        return framework is { CanAnswer: true, StreamId: { } stream }
+            && !isPaused
+            && !simulator.Breakpoints.IsStopped
+            && !simulator.Faults.Shapes.IsSilent(stream)
+            && !simulator.Faults.Rules.Any(rule =>
+                Responsiveness.MayHaveSwallowedMessage(rule, framework, caller.CalledAfter));
+    }
+
+    private bool OwesAnswer(Framework framework, Caller caller)
+    {
+        var declinesAtOnce = framework.Metrics.OffersDeclined > 0 && !caller.HoldsOffers;
+        return (declinesAtOnce && Responsiveness.HasUnansweredOffers(framework))
+            || Responsiveness.HasUnansweredUpdates(framework, simulator);
+    }
+
+    private sealed class Caller
+    {
+        private (long Calls, string? Stream) _seen;
+
+        /// <summary>The time of the poll before the framework's last call.</summary>
+        public Instant CalledAfter { get; private set; }
+
+        public bool HoldsOffers { get; set; }
+
+        public Silence? Silence { get; set; }
+
+        public bool HasCalled(Framework framework) => _seen != StateOf(framework);
+
+        public void OnCall(Framework framework, Instant after)
+        {
+            _seen = StateOf(framework);
+            CalledAfter = after;
+            Silence = null;
+        }
+
+        private static (long Calls, string? Stream) StateOf(Framework framework) =>
+            (framework.Metrics.CallsButSubscribe, framework.StreamId);
+    }
+}
