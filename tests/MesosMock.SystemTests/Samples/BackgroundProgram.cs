@@ -57,6 +57,8 @@ internal sealed class BackgroundProgram : IAsyncDisposable
         Assert.True(_process.ExitCode == code, $"exit code {_process.ExitCode} after:\n{Output}");
     }
 
+    public Task TypeAsync(string line) => _process.StandardInput.WriteLineAsync(line);
+
     public Task SignalAsync(string signal) =>
         Programs.RunAsync(new("bash", ["-c", $"kill -s {signal} -- -{_process.Id}"]));
 
