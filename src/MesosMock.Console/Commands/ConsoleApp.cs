@@ -29,6 +29,7 @@ internal sealed class ConsoleApp
         foreach (var pane in Deck.Panes)
         {
             pane.FindKey = name => Context.KeyOf(name, BindingsOf(pane));
+            pane.MayAct = () => !Context.IsReadOnly;
             pane.FindOwnKey = () => Context.Hints.FindPaneKey(pane.Number);
         }
     }

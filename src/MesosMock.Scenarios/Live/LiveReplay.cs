@@ -32,6 +32,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         var assumptions = scenario.Assumptions with
         {
             EndsAtFailure = true,
+            AllowsDebugger = true,
             IsSupervised = isSupervised,
             Design = scenario.Server.Cluster.Design,
         };

@@ -395,11 +395,13 @@ internal sealed class SchedulerProcess(
     {
         var lines = _output.Lines;
         var prompt = _output.FindPrompt();
+        var isSuspended = Starvation.IsSuspended;
         lock (_lock)
         {
-            if (!ReferenceEquals(lines, _view.Output) || prompt != _view.Prompt)
+            if (!ReferenceEquals(lines, _view.Output) || prompt != _view.Prompt
+                || isSuspended != _view.IsSuspended)
             {
-                _view = _view with { Output = lines, Prompt = prompt };
+                _view = _view with { Output = lines, Prompt = prompt, IsSuspended = isSuspended };
             }
 
             return _view;

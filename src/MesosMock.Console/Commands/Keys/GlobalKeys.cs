@@ -39,7 +39,7 @@ internal static class GlobalKeys
         new("step", ";", "step time", BreakKeys.StepHelp, BreakKeys.Step),
         new("master", "m", "master failover", "opens the master menu: failover",
             context => context.Open(ChaosMenus.ForNoun("master", context))),
-        new(Suggested, "A", "", "runs the suggested action, after an action had no effect",
+        new(Suggested, "A", "", "runs the action that a story or a framework's line suggests",
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
         new(Trial, "X", "checks", "lists checks to play, with their verdicts", ChecksDialog.Open),
