@@ -179,7 +179,7 @@ public sealed class DebuggerTests
         Assert.Equal(earlier, run.Cluster.View.Lint.Findings.Select(finding => finding.Number));
         Assert.Equal(
             "lint ACK-MISSING is withdrawn: the time limits are off",
-            Assert.Single(run.Stories[1].Steps, step => step.Text.Contains("lint")).Text);
+            Assert.Single(run.Stories[1].Steps, step => step.Text.Contains("ACK-MISSING")).Text);
     }
 
     [Fact]
@@ -348,9 +348,10 @@ public sealed class DebuggerTests
     {
         var run = Start(new(Bug.IgnoresFailed));
         run.Act(Fail, 20);
-        var request = new ReplayRequest();
+        var request = new FreshClusterRequest();
         Assert.Null(request.Replay(run.Cluster.View, run.Journal, story: null));
-        return Prepare((await request.Asked).Body, statement, bug);
+        var played = await request.Asked;
+        return Prepare(played!.Body, statement, bug); // a replay was asked for
     }
 
     private static (Scenario, SimulatedRunner) Prepare(

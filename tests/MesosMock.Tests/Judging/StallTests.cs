@@ -56,6 +56,24 @@ public sealed class StallTests
     }
 
     [Theory]
+    [InlineData("T", true)]
+    [InlineData("t", true)]
+    [InlineData("S", false)]
+    public void A_process_that_a_signal_or_a_tracer_has_stopped_is_suspended(
+        string state, bool isSuspended)
+    {
+        using var proc = new TemporaryFolder();
+        Directory.CreateDirectory(proc.PathOf("1"));
+        var further = string.Join(' ', Enumerable.Repeat(0, 30));
+        File.WriteAllText(proc.PathOf("1/stat"), $"1 (web) {state} {further}");
+        var meter = new StarvationMeter(proc.Path);
+
+        meter.Sample(1, TimeSpan.FromSeconds(1));
+
+        Assert.Equal(isSuspended, meter.IsSuspended);
+    }
+
+    [Theory]
     [InlineData(1500, 1500)]
     [InlineData(500, 0)]
     public void A_child_process_that_mostly_waits_for_a_CPU_counts_as_starved(
