@@ -99,6 +99,7 @@ public sealed class SilenceLineTests
 
     [Theory]
     [InlineData("frameworks silence all")]
+    [InlineData("frameworks silence all --max 1")]
     [InlineData("time stop")]
     public void A_framework_that_the_mock_holds_up_is_not_called_silent(string action)
     {

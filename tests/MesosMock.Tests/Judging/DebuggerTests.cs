@@ -117,6 +117,33 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    public void A_story_outlasts_a_probe_that_a_stop_had_failed_before_the_action()
+    {
+        var run = Start(new()
+        {
+            Probe = runner => runner.IsInDebugger ? ProbeState.TimedOut : ProbeState.Healthy,
+        });
+        run.Runner.StopInDebugger(2);
+        run.Act(Fail, 0);
+
+        run.Runner.StopInDebugger(100);
+
+        Assert.Equal(Verdict.Pass, run.Wait(30).Verdict);
+    }
+
+    [Fact]
+    public void A_framework_that_has_never_declined_an_offer_is_not_silent_about_its_first()
+    {
+        var run = new HandRun(new(), seconds: 0.25);
+        var framework = run.Cluster.Simulator.FrameworkTable.Known.Single();
+
+        run.Runner.StopInDebugger(10);
+
+        Assert.True(Responsiveness.HasUnansweredOffers(framework));
+        Assert.Null(HealthOf(run).SilentFor);
+    }
+
+    [Fact]
     public void A_pass_says_that_no_unreachable_task_was_replaced()
     {
         var story = Start(new(Bug.WaitsForUnreachable)).Act(Cut, 60);
@@ -321,6 +348,50 @@ public sealed class DebuggerTests
         var result = await fresh.PlayAsync(scenario, default);
 
         Assert.Contains("it did not wait any longer for call(KILL)", result.Steps[1].Details);
+    }
+
+    [Fact]
+    public async Task A_replay_waits_for_the_value_of_a_variable_during_a_stop()
+    {
+        var (scenario, fresh) = Prepare("""
+            step = [
+              { wait = "steady" },
+              { do = "tasks force task(state=RUNNING) FAILED" },
+              { do = "agents restart agent({agent}) --down 1s" },
+              { expect = "steady" },
+            ]
+            """);
+        fresh.Watcher = _ => fresh.IsInDebugger =
+            fresh.Cluster.View.Stories is not [] && fresh.Now < TimeSpan.FromMinutes(5);
+
+        Assert.Equal(Verdict.Pass, (await fresh.PlayAsync(scenario, default)).Verdict);
+    }
+
+    [Fact]
+    public async Task An_optional_wait_does_not_fail_a_framework_for_the_time_without_limits()
+    {
+        var (scenario, fresh) = Prepare("""
+            step = [
+              { wait = "steady" },
+              { do = "tasks force task(name=work-0) FAILED" },
+              { do = "agents add", when = "call(KILL)", within = "5s", optional = true },
+              { expect = "steady" },
+            ]
+            [told]
+            work-0 = ["FAILED"]
+            """);
+        var onAt = TimeSpan.FromMinutes(5);
+        fresh.Watcher = _ =>
+        {
+            fresh.IsInDebugger = fresh.Cluster.View.Stories is not []
+                && fresh.Now < onAt + TimeSpan.FromSeconds(8);
+            if (fresh.Now == onAt)
+            {
+                fresh.Cluster.Apply(new Command.Act(On));
+            }
+        };
+
+        Assert.Equal(Verdict.Pass, (await fresh.PlayAsync(scenario, default)).Verdict);
     }
 
     [Fact]
