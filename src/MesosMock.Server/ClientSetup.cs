@@ -29,13 +29,8 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
     public string? CertFile => field ??= GetOrWriteCertFile();
 
     /// <summary>The URL of a listener. Loopback replaces a wildcard address.</summary>
-    public static string UrlOf(MasterServer server, IPEndPoint endPoint)
-    {
-        var isAny = endPoint.Address.Equals(IPAddress.Any)
-            || endPoint.Address.Equals(IPAddress.IPv6Any);
-        var reachable = isAny ? new IPEndPoint(IPAddress.Loopback, endPoint.Port) : endPoint;
-        return $"{server.Scheme}://{reachable}";
-    }
+    public static string UrlOf(MasterServer server, IPEndPoint endPoint) =>
+        $"{server.Scheme}://{UrlHost.Of(endPoint.Address)}:{endPoint.Port}";
 
     /// <summary>
     /// The credential of a principal, or else the first one, as <c>principal:secret</c>; null if
@@ -79,7 +74,8 @@ public sealed class ClientSetup(MasterServerOptions options, MasterServer server
 
     /// <summary>The settings that a framework's process gets.</summary>
     /// <exception cref="IOException">A temporary file is needed and cannot be written.</exception>
-    public FrameworkSettings ForFrameworks() => new(Masters, CaFile, CertFile);
+    public FrameworkSettings ForFrameworks() =>
+        new(Masters, CaFile, CertFile) { Hostname = options.Cluster.Hostname };
 
     /// <summary>Removes the temporary files.</summary>
     public void Dispose() => _folder.Dispose();

@@ -19,6 +19,13 @@ public sealed record FrameworkSettings(
     /// <c>state_dir</c>.</summary>
     internal (string Name, string? Value)[] More { get; init; } = [];
 
+    /// <summary>The host name that the masters advertise; null if it is not known.</summary>
+    internal string? Hostname { get; init; }
+
+    /// <summary>The names by which a client reaches the masters.</summary>
+    internal IEnumerable<string> Hosts =>
+        Masters.Select(url => new Uri(url).Host).Append(Hostname).OfType<string>();
+
     private (string Name, string? Value)[] Values =>
     [
         ("url", Masters[0]),

@@ -250,7 +250,8 @@ public sealed class MockCluster : IAsyncDisposable
         // A test may give each framework its own state folder.
         start.Environment.TryGetValue("MESOSMOCK_STATE_DIR", out var folder);
         folder = folder is null ? _supervisor.FindStateFolder() : settings.Fill(folder);
-        settings = settings with { More = [("state_dir", folder)] };
+        var hostname = Mock?.Options.Cluster.Hostname;
+        settings = settings with { More = [("state_dir", folder)], Hostname = hostname };
         start.Arguments = settings.Fill(start.Arguments);
         for (var i = 0; i < start.ArgumentList.Count; i++)
         {

@@ -40,7 +40,13 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             start.FileName = path;
         }
 
-        var options = new ChildOptions { MayHaveGroup = path is not null, HandlesSignals = false };
+        var options = new ChildOptions
+        {
+            MayHaveGroup = path is not null,
+            HandlesSignals = false,
+            KeepsNoProxy = start.Environment.Any(variable => ProxyVariables.IsNoProxy(variable.Key)
+                && variable.Value != Environment.GetEnvironmentVariable(variable.Key)),
+        };
         Process = Start(onOutput =>
         {
             _child = new ChildProcess(

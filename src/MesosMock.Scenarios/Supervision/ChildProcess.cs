@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 
@@ -50,6 +51,10 @@ internal sealed record ChildOptions
     /// <summary>A watchdog for programs that run one after the other; null to start one for this
     /// program alone.</summary>
     public Watchdog? SharedWatchdog { get; init; }
+
+    /// <summary>Whether the user has set <c>no_proxy</c> for this program, so that it must stay as
+    /// it is.</summary>
+    public bool KeepsNoProxy { get; init; }
 }
 
 /// <summary>A program of the user, with all processes that it starts.</summary>
@@ -130,14 +135,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
 
-        // Python would buffer its output, since it goes to a pipe.
-        start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
-        Watchdog.Mark(start);
-        foreach (var (name, value) in settings.Variables)
-        {
-            start.Environment[name] = value;
-        }
-
+        AddVariables(start, settings, options);
         try
         {
             // The watchdog starts first, so that the program never runs for long without it.
@@ -312,6 +310,21 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         start.FileName = SetsidPath;
+    }
+
+    private static void AddVariables(
+        ProcessStartInfo start, FrameworkSettings settings, ChildOptions options)
+    {
+        // Python would buffer its output, since it goes to a pipe.
+        start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
+        Watchdog.Mark(start);
+        var exemptions = options.KeepsNoProxy
+            ? []
+            : ProxyVariables.Exempt(ProxyVariables.ReaderOf(start), settings.Hosts);
+        foreach (var (name, value) in settings.Variables.Concat(exemptions))
+        {
+            start.Environment[name] = value;
+        }
     }
 
     private void WarnOfOrphans(Process process)

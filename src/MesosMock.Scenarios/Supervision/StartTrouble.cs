@@ -58,7 +58,7 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
             return trouble.HasCrashed ? trouble : null;
         }
 
-        return trouble with { LikelyCause = cause ?? Guess(plan, facts) };
+        return trouble with { LikelyCause = cause ?? facts.Diversion ?? Guess(plan, facts) };
     }
 
     private static string DescribePortInUse(FrameworkPlan plan) =>
@@ -119,6 +119,10 @@ internal sealed record StartFacts(int? ExitCode, TimeSpan Waited, IReadOnlyList<
 
     /// <inheritdoc cref="RefusalLog.Last"/>
     public string? Refusal { get; init; }
+
+    /// <summary>Names the proxy variable that the user's own <c>no_proxy</c> leaves in force; null
+    /// for none.</summary>
+    public string? Diversion { get; init; }
 }
 
 /// <summary>What all mocks of a run know about the framework's starts. Thread-safe.</summary>

@@ -18,6 +18,9 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
     /// <summary>Knows why the mock has refused a client; null if its log says so.</summary>
     public RefusalLog? Refusals { get; set; }
 
+    /// <inheritdoc cref="StartFacts.Diversion"/>
+    public string? Diversion { get; set; }
+
     public void NoteSubscription()
     {
         _hasSubscribed = true;
@@ -76,6 +79,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
             MayBeHeldUp = _mayBeHeldUp,
             MayCrashAtStarting = _mayCrashAtStarting,
             Refusal = Refusals?.Last,
+            Diversion = Diversion,
         };
         return StartTrouble.Find(plan, facts);
     }

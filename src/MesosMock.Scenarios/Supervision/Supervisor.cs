@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using MesosMock.Server.Common;
 using MesosMock.Server.Loop;
 using MesosMock.Simulation.Journal;
 
@@ -382,7 +383,16 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             setting => $"MESOSMOCK_{setting.Name.ToUpperInvariant()}");
         settings = settings with { More = [.. more] };
         onOutput += (text, _) => plan.OnOutput?.Invoke(text);
-        return new ChildProcess(start, settings, _time, new ChildOptions { OnOutput = onOutput });
+        var keepsNoProxy = plan.Variables.Any(variable => ProxyVariables.IsNoProxy(variable.Key));
+        var options = new ChildOptions { OnOutput = onOutput, KeepsNoProxy = keepsNoProxy };
+        var child = new ChildProcess(start, settings, _time, options);
+        if (StartWatch is { } watch && ReferenceEquals(plan, _plan))
+        {
+            watch.Diversion = ProxyVariables.FindDiversion(
+                ProxyVariables.ReaderOf(start), new Uri(settings.Masters[0]));
+        }
+
+        return child;
     }
 
     private void OnChange(SchedulerView view)

@@ -34,7 +34,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         _logger = logger;
         Directory = new(root);
         _directoryToDelete = options.SandboxFolder is null ? root : null;
-        _trees = new(options.TaskEnvironment, _directoryToDelete);
+        _trees = new(EnvironmentOf(options), _directoryToDelete);
         _fetcher = new(_trees);
         _checks = new(_trees);
     }
@@ -102,6 +102,17 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             _logger.MasterWarns(FolderRemoval.ExplainKept(_directoryToDelete));
         }
+    }
+
+    /// <summary>A proxy of <c>--task-env</c> must not take an executor's calls to its agent.
+    /// </summary>
+    private static IEnumerable<KeyValuePair<string, string>> EnvironmentOf(
+        MasterServerOptions options)
+    {
+        var given = options.TaskEnvironment;
+        string[] hosts = [UrlHost.Of(options.Address)];
+        return given.Concat(ProxyVariables.Exempt(
+            name => given.LastOrDefault(variable => variable.Key == name).Value, hosts));
     }
 
     private void Begin(long number, ClusterLoop loop, Func<Job, Task<Command>> startWork)

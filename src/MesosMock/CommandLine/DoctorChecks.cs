@@ -25,6 +25,7 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
             .. ExamineConfiguration(loaded, file),
             .. ExaminePorts(loaded.Settings?.Server),
             .. ExamineAccess(),
+            .. ExamineProxy(loaded.Settings),
             ExamineFiles(),
             .. new TerminalChecks(readVariable).Examine(),
         ];
@@ -74,6 +75,12 @@ internal sealed class DoctorChecks(Func<string, string?> readVariable)
     private static IEnumerable<DoctorFinding> ExamineAccess() =>
         AccessFlags.Read(valueOf: _ => null, isInsecure: false).FindProblems()
             .Select(problem => DoctorFinding.Warn("ctl, console", problem));
+
+    private IEnumerable<DoctorFinding> ExamineProxy(Settings? settings)
+    {
+        var warnings = settings is null ? [] : Announcement.DescribeProxy(settings, readVariable);
+        return warnings.Select(warning => DoctorFinding.Warn("proxy", warning));
+    }
 
     private static DoctorFinding ExaminePort(string subject, IPAddress ip, int port, string key)
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using MesosMock.Server.Common;
 using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 
@@ -42,6 +43,22 @@ internal sealed class Announcement(
         }
     }
 
+    /// <summary>A warning if a framework that the user starts in the mock's environment would call
+    /// a proxy. None if the mock starts the framework, since it then sets <c>no_proxy</c>.
+    /// </summary>
+    public static IEnumerable<string> DescribeProxy(
+        Settings settings, Func<string, string?> readVariable)
+    {
+        var server = settings.Server;
+        var scheme = server.Tls.IsEnabled ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
+        var master = new Uri($"{scheme}://{UrlHost.Of(server.Address)}");
+        if (settings is { Framework: null, IsDemo: false }
+            && ProxyVariables.FindDiversion(readVariable, master) is { } warning)
+        {
+            yield return warning;
+        }
+    }
+
     /// <summary>The lines that the mock prints at startup when it runs without a console.</summary>
     public IEnumerable<string> Lines()
     {
@@ -53,7 +70,8 @@ internal sealed class Announcement(
         }
 
         yield return $"frameworks subscribe at {Url}/api/v1/scheduler; a browser shows {Url}/";
-        foreach (var line in AccessLines().Concat(DescribeDifferences(settings)))
+        var proxy = DescribeProxy(settings, Environment.GetEnvironmentVariable);
+        foreach (var line in proxy.Concat(AccessLines()).Concat(DescribeDifferences(settings)))
         {
             yield return line;
         }

@@ -225,7 +225,8 @@ internal static class RunCommand
         }
 
         announcement.LogAccess(logger);
-        List<string> warnings = [.. settings.Warnings];
+        var proxy = Announcement.DescribeProxy(settings, Environment.GetEnvironmentVariable);
+        List<string> warnings = [.. settings.Warnings, .. proxy];
         if (settings.Cluster.RunsTasks)
         {
             warnings.Insert(0, RealTaskSetup.WarningOf(settings.Cluster.IgnoresImages));
