@@ -1,6 +1,7 @@
 // The buttons that break the cluster. Each sends a line of the action language.
 
 const REFUSAL_MS = 15_000;
+const RESET = "cluster reset";
 
 // A button is its label, its line and its look. @ stands for the target.
 const GROUPS = [
@@ -42,6 +43,7 @@ const GROUPS = [
       ["Pause time", "time pause"],
       ["Undo", "undo"],
       ["Heal everything", "heal", "mend"],
+      ["Reset cluster", RESET, "final"],
     ],
   },
 ];
@@ -161,11 +163,12 @@ async function act(line, warning = "", noTargetText = undefined) {
   }
 }
 
-/** Asks first if the action is final, or if the catalogue of actions is missing. */
+/** Asks first if the action is final or a reset, or if the catalogue of actions is missing. */
 async function mayRun(line, warning, noTargetText) {
   const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
   const action = catalogue.find(entry => words.startsWith(`${entry.name} `));
-  if (catalogue.length > 0 && action?.danger !== "final" && !warning) return true;
+  const isFinal = action?.danger === "final" || action?.name === RESET;
+  if (catalogue.length > 0 && !isFinal && !warning) return true;
 
   const { body, error } = await call("check", { lines: [line] });
   const refusal = error ?? body.reasons[0];
@@ -198,11 +201,20 @@ function showRefusal(line, reason, friendlyText) {
     showResult("bad", line, `Refused: ${reason}`);
   }
 
-  resultTimer = setTimeout(() => {
-    byId("result").removeAttribute("class");
-    setText(byId("result-line"), "");
-    setText(byId("result-text"), "");
-  }, REFUSAL_MS);
+  resultTimer = setTimeout(clearResult, REFUSAL_MS);
+}
+
+function clearResult() {
+  byId("result").removeAttribute("class");
+  setText(byId("result-line"), "");
+  setText(byId("result-text"), "");
+}
+
+/** A question or a result about an earlier cluster does not fit the fresh one. */
+function forgetActions() {
+  catalogue = [];
+  byId("ask").close();
+  if (byId("result-line").textContent !== RESET) clearResult();
 }
 
 function showResult(tone, line, text) {

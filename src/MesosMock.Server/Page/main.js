@@ -4,12 +4,19 @@ const PAUSE_MS = 1000;
 const PAUSE_MAX_MS = 5000;
 const PAUSE_PER_REQUEST_TIME = 5;
 
+// While a reset replaces the cluster, the mock refuses or does not answer for a moment.
+const GAP_MAX_MS = 2000;
+const PAUSE_IN_GAP_MS = 100;
+
 /** The last overview; null before the first. It stays visible while the mock is gone. */
 let latest = null;
 let isLive = false;
 let timer = 0;
 let isAsking = false;
 let isWantedAgain = false;
+
+/** When the first request began that a live mock has not answered; null after an answer. */
+let gapStart = null;
 
 /** Asks now, or as soon as the request that is under way has ended. */
 async function refresh() {
@@ -20,18 +27,19 @@ async function refresh() {
   isAsking = true;
   const start = performance.now();
   try {
-    await update();
+    await update(start);
   } finally {
     isAsking = false;
 
     // A mock that is slow to answer is asked less often.
     const elapsed = performance.now() - start;
     const pause = Math.min(Math.max(PAUSE_MS, PAUSE_PER_REQUEST_TIME * elapsed), PAUSE_MAX_MS);
-    timer = setTimeout(refresh, isWantedAgain ? 0 : pause);
+    const wait = isLive && gapStart !== null ? PAUSE_IN_GAP_MS : pause;
+    timer = setTimeout(refresh, isWantedAgain ? 0 : wait);
   }
 }
 
-async function update() {
+async function update(start) {
   const sentToken = token;
   const after = latest?.last_event ?? 0;
   const match = byId("find").value.trim();
@@ -39,16 +47,20 @@ async function update() {
   const answer = await call(`state?${query}`);
   const overview = answer.body?.overview;
   if (!overview) {
-    if (sentToken === token) showFailure(answer);
+    gapStart ??= start;
+    const mayBeReset = isLive && [0, 409].includes(answer.status)
+      && performance.now() - gapStart < GAP_MAX_MS;
+    if (sentToken === token && !mayBeReset) showFailure(answer);
     return;
   }
 
+  gapStart = null;
   if (latest && overview.run !== latest.run) {
-    // Another mock answers now, and its journal has other numbers.
+    // A fresh cluster or another mock answers now, and its journal has other numbers.
     forgetRun();
+    forgetActions();
     shownStory = 0;
     Object.assign(overview, { events: [], last_event: 0 });
-    catalogue = [];
     isWantedAgain = true;
   }
 

@@ -48,6 +48,40 @@ test("every button does what it says", async t => {
   assert.deepEqual(page.errors, []);
 });
 
+test("after a reset, by its button or from elsewhere, it shows only the fresh cluster", async t => {
+  const mock = await startMock(t);
+  await launch(mock, "shop", ["web-1"]);
+  const page = await open(t, mock.url);
+  await sees(page, "#tiles li", /^1tasks? running/);
+  await page.evaluate(() => {
+    const notice = document.getElementById("notice");
+    window.notices = "";
+    new MutationObserver(() => window.notices += notice.textContent)
+      .observe(notice, { childList: true, characterData: true, subtree: true });
+  });
+  await button(page, "Fail task").click();
+  await sees(page, "#stories > li", "web-1");
+
+  await button(page, "Reset cluster").click();
+  await button(page, "Run it").click();
+  await sees(page, "#welcome", "No framework yet");
+  await sees(page, "#result", /Done: .*cluster reset/);
+  assert.doesNotMatch(await page.locator("#live").innerText(), /web-1|shop/);
+
+  await button(page, "Pause time").click();
+  await sees(page, "#speed", "paused");
+  await button(page, "Kill agent").click();
+  await sees(page, "dialog", "kills");
+  await page.route("**/state?*", route => route.abort(), { times: 1 });
+  await mock.act("cluster reset");
+  await page.locator("dialog").waitFor({ state: "hidden" });
+
+  await button(page, "Pause time").waitFor();
+  assert.doesNotMatch(await page.locator("#live").innerText(), /time pause/);
+  assert.equal(await page.evaluate(() => window.notices), "");
+  assert.deepEqual(page.errors, []);
+});
+
 test("a button without a target says so in plain words, for a while", async t => {
   const mock = await startMock(t);
   const page = await open(t, "about:blank");

@@ -18,6 +18,7 @@ test("read-only: the buttons are off, and the server refuses all the same", asyn
   const group = page.getByRole("region", { name: "Break something" });
   assert.equal(await group.getByRole("button", { disabled: false }).count(), 0);
   assert.ok(await button(page, "Pause time").isDisabled());
+  assert.ok(await button(page, "Reset cluster").isDisabled());
   assert.equal(status, 403);
   assert.equal((await mock.state()).clock.paused, false);
 });
@@ -38,6 +39,9 @@ test("it asks for the token, and keeps it in the tab alone", async t => {
   await button(page, "Pause time").click();
 
   await sees(page, "#speed", "paused");
+  await button(page, "Reset cluster").click();
+  await button(page, "Run it").click();
+  await button(page, "Pause time").waitFor();
   assert.deepEqual(page.requests.filter(url => url.includes("sesame")), []);
   assert.deepEqual(await page.context().storageState(), { cookies: [], origins: [] });
 });
