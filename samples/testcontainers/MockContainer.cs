@@ -44,6 +44,15 @@ internal static class MockContainer
         await MockContainer.SurvivesFailoverAsync(cluster, within: TimeSpan.FromMinutes(2));
     }
 
+    /// <summary>How a test uses a container that the whole suite shares.</summary>
+    public static async Task SharedExampleAsync(Uri url)
+    {
+        await using var cluster = await MockContainer.ConnectAsync(url);
+        await cluster.ResetAsync();
+        cluster.StartDemoFramework(); // or StartFramework with your program
+        await MockContainer.SurvivesFailoverAsync(cluster, within: TimeSpan.FromMinutes(2));
+    }
+
     /// <summary>Fails the master over, and throws unless the framework recovers in time.</summary>
     public static Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within) =>
         cluster.ExpectRecoveryAsync("master failover --gap 1s", within);

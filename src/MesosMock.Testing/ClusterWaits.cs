@@ -25,10 +25,11 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     public string? JournalFolder { get; init; }
 
     /// <summary>Expectations count only the calls and events after this journal entry.</summary>
-    public long Start { get; init; }
+    public long Start { get; set; }
 
-    /// <summary>Completes on an internal error of the mock; null for a remote mock.</summary>
-    public Task<Exception>? InternalError { get; init; }
+    /// <summary>Gives a task that completes on an internal error of the mock's current cluster;
+    /// null for a remote mock.</summary>
+    public Func<Task<Exception>>? FindInternalError { get; init; }
 
     /// <summary>The test that made the cluster; null if none did, as in a fixture.</summary>
     public string? Test { get; init; }
@@ -36,6 +37,23 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     /// <summary>The frameworks that the cluster started. The report of a failed expectation shows
     /// their output.</summary>
     public ConcurrentQueue<RunningFramework> Frameworks { get; } = new();
+
+    public Task EndFrameworksAsync() =>
+        Task.WhenAll(Frameworks.Select(started => started.DisposeAsync().AsTask()));
+
+    /// <summary>Ends the frameworks, and leaves them out of the reports on a fresh cluster.
+    /// </summary>
+    public async Task EndClusterAsync()
+    {
+        try
+        {
+            await EndFrameworksAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            Frameworks.Clear();
+        }
+    }
 
     /// <summary>Waits until an expression holds.</summary>
     /// <returns>The number of the journal's newest entry when the expression held.</returns>
@@ -235,21 +253,21 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     private async Task<T> AskAsync<T>(
         Func<CancellationToken, Task<T>> ask, CancellationToken cancellationToken)
     {
-        if (InternalError is null)
+        if (FindInternalError?.Invoke() is not { } internalError)
         {
             return await ask(cancellationToken).ConfigureAwait(false);
         }
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var wait = ask(stop.Token);
-        var first = await Task.WhenAny(wait, InternalError).ConfigureAwait(false);
+        var first = await Task.WhenAny(wait, internalError).ConfigureAwait(false);
         if (first == wait)
         {
             return await wait.ConfigureAwait(false);
         }
 
         await stop.CancelAsync().ConfigureAwait(false);
-        var error = await InternalError.ConfigureAwait(false);
+        var error = await internalError.ConfigureAwait(false);
         throw new InvalidOperationException(
             $"internal error in the mock: {error.Message}", error);
     }
@@ -265,7 +283,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         var journal = await control.GetJournalAsync(
             limit: JournalFile.EntriesMax, cancellationToken: stop.Token).ConfigureAwait(false);
         var file = JournalFile.Write(JournalFolder, url.Port, journal);
-        var isRemote = InternalError is null;
+        var isRemote = FindInternalError is null;
         var command = TestRun.CommandFor(test ?? Test, isRemote ? null : state.Seed);
         failed = failed with
         {
@@ -336,8 +354,16 @@ internal static class JournalFile
         string? folder, int port, IReadOnlyList<MockJournalEntry> entries)
     {
         var last = entries.Count == 0 ? 0 : entries[^1].Sequence;
-        var name = $"mesosmock-{Environment.ProcessId}-{port}-{last}.jsonl";
-        var path = Path.Combine(folder ?? Path.GetTempPath(), name);
+        var name = $"mesosmock-{Environment.ProcessId}-{port}-{last}";
+        var stem = Path.Combine(folder ?? Path.GetTempPath(), name);
+
+        // After a reset, the journal of another test may end with the same number.
+        var path = $"{stem}.jsonl";
+        for (var copy = 2; File.Exists(path); copy++)
+        {
+            path = $"{stem}-{copy}.jsonl";
+        }
+
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path) ?? ".");

@@ -23,15 +23,14 @@ public sealed class MockCluster : IAsyncDisposable
 {
     internal static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly Supervisor _supervisor;
+    private readonly IMockHandle _handle;
 
     private MockCluster(
-        Uri url, SupervisedMock? mock, ControlClient control, ClusterWaits expectations)
+        Uri url, IMockHandle handle, ControlClient control, ClusterWaits expectations)
     {
         Url = url;
         MasterUrls = [url];
-        Mock = mock;
-        _supervisor = mock?.Supervisor ?? new Supervisor(new(), TimeProvider.System);
+        _handle = handle;
         Control = control;
         Waits = expectations;
         Faults = new(control);
@@ -90,7 +89,7 @@ public sealed class MockCluster : IAsyncDisposable
     internal ClusterWaits Waits { get; }
 
     /// <summary>The mock in this process; null for a mock in another process.</summary>
-    internal SupervisedMock? Mock { get; }
+    internal SupervisedMock? Mock => (_handle as OwnMock)?.Current;
 
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
@@ -124,9 +123,7 @@ public sealed class MockCluster : IAsyncDisposable
         Array.ForEach(ExpectationText.WarningsOf(settings.Cluster), System.Console.WriteLine);
         var loggers = options.Loggers ?? NullLoggerFactory.Instance;
         settings = settings with { SpareControlPort = 0 };
-        var mock = await SupervisedMock
-            .StartAsync(settings, plan, loggers, TimeProvider.System, CancellationToken.None)
-            .ConfigureAwait(false);
+        var mock = await OwnMock.StartAsync(settings, plan, loggers).ConfigureAwait(false);
         try
         {
             var cluster = ForMock(mock, options, test);
@@ -181,7 +178,7 @@ public sealed class MockCluster : IAsyncDisposable
                 Start = now.Sequence ?? 0,
                 Test = test,
             };
-            return new MockCluster(url, mock: null, control, expectations) { Access = access };
+            return new(url, new RemoteMock(), control, expectations) { Access = access };
         }
         catch
         {
@@ -245,29 +242,11 @@ public sealed class MockCluster : IAsyncDisposable
             [.. MasterUrls.Select(url => url.GetLeftPart(UriPartial.Authority))],
             Access.CaFile,
             Access.CertFile,
-            Access.KeyFile);
-
-        // A test may give each framework its own state folder.
-        start.Environment.TryGetValue("MESOSMOCK_STATE_DIR", out var folder);
-        folder = folder is null ? _supervisor.FindStateFolder() : settings.Fill(folder);
-        var hostname = Mock?.Options.Cluster.Hostname;
-        settings = settings with { More = [("state_dir", folder)], Hostname = hostname };
-        start.Arguments = settings.Fill(start.Arguments);
-        for (var i = 0; i < start.ArgumentList.Count; i++)
+            Access.KeyFile)
         {
-            // An argument with spaces may be an inline script, in which {port} is not the mock's
-            // placeholder.
-            var word = start.ArgumentList[i];
-            start.ArgumentList[i] =
-                word.Any(char.IsWhiteSpace) ? settings.Fill(word) : settings.FillWithAddress(word);
-        }
-
-        foreach (var (name, value) in start.Environment.ToArray())
-        {
-            start.Environment[name] = value is null ? null : settings.Fill(value);
-        }
-
-        return Keep(new RunningFramework(start, settings));
+            Hostname = Mock?.Options.Cluster.Hostname,
+        };
+        return Keep(RunningFramework.StartProgram(start, settings, _handle.Supervisor));
     }
 
     /// <summary>Selects agents.</summary>
@@ -353,7 +332,18 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The line is invalid or not possible now.</exception>
     public Task<ActionReport> ActAsync(
         string line, CancellationToken cancellationToken = default) =>
-        Control.ActAsync(line, cancellationToken);
+        ClusterReset.IsLine(line)
+            ? ResetAsync(cancellationToken)
+            : Control.ActAsync(line, cancellationToken);
+
+    /// <summary>
+    /// Replaces the cluster by a fresh one at the same addresses. The frameworks that this object
+    /// has started end with the old cluster. Expectations count from the start of the fresh one.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    /// <exception cref="ControlException">The mock is read-only, or older than 0.10.0.</exception>
+    public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
+        _handle.ResetAsync(Control, Waits, cancellationToken);
 
     /// <summary>Heals all faults, disarms rules, ends temporary ratios and resumes time.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
@@ -364,11 +354,6 @@ public sealed class MockCluster : IAsyncDisposable
     [EditorBrowsable(EditorBrowsableState.Never)]
     public Task<ActionReport> PanicAsync(CancellationToken cancellationToken = default) =>
         Control.ActAsync("panic", cancellationToken);
-
-    /// <summary>Replaces the cluster by a fresh one on the same ports.</summary>
-    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
-    public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
-        Control.ActAsync("cluster reset", cancellationToken);
 
     /// <summary>Undoes an action.</summary>
     /// <param name="sequence">Journal number of the action; null for the last one.</param>
@@ -535,7 +520,7 @@ public sealed class MockCluster : IAsyncDisposable
     internal static MockCluster Over(ControlClient control, Uri url)
     {
         var expectations = new ClusterWaits(control, url) { DefaultTimeout = DefaultTimeout };
-        return new MockCluster(url, mock: null, control, expectations);
+        return new MockCluster(url, new RemoteMock(), control, expectations);
     }
 
     /// <summary>Stops the frameworks that the cluster started. Then stops the cluster, or
@@ -544,53 +529,40 @@ public sealed class MockCluster : IAsyncDisposable
     {
         try
         {
-            var stops = Waits.Frameworks.Select(started => started.DisposeAsync().AsTask());
-            await Task.WhenAll(stops).ConfigureAwait(false);
+            await Waits.EndFrameworksAsync().ConfigureAwait(false);
         }
         finally
         {
             using (Control)
             {
-                IAsyncDisposable owned = Mock is null ? _supervisor : Mock;
-                await owned.DisposeAsync().ConfigureAwait(false);
+                await _handle.DisposeAsync().ConfigureAwait(false);
             }
         }
     }
 
-    private static MockCluster ForMock(
-        SupervisedMock mock, MockClusterOptions options, string? test)
+    private static MockCluster ForMock(OwnMock mock, MockClusterOptions options, string? test)
     {
-        var setup = mock.Setup;
-        var url = new Uri(setup.Masters[0]);
-        var access = new ClientAccess
-        {
-            Credential = setup.CredentialOf(DemoOptions.NameDefault),
-            CaFile = setup.CaFile,
-            CertFile = setup.CertFile,
-        };
-
-        // The control client must work even during a TLS certificate fault, so that a test can heal
-        // it. No other server can answer at this port, since this process holds it.
-        var endPoint = mock.Server.SpareControlEndPoint ?? mock.Server.EndPoint;
-        var controlUrl = new Uri(ClientSetup.UrlOf(mock.Server, endPoint));
-        var control = ControlClient.Create(controlUrl, access with { Insecure = true });
+        var access = mock.CreateAccess();
+        var control = mock.CreateControl(access);
+        var url = mock.MasterUrls[0];
         var expectations = new ClusterWaits(control, url)
         {
             DefaultTimeout = options.Timeout,
             JournalFolder = options.JournalFolder,
-            InternalError = mock.Server.Fault,
+            FindInternalError = () => mock.Current.Server.Fault,
             Test = test,
         };
-        return new MockCluster(url, mock, control, expectations)
+        mock.Serve(expectations.EndClusterAsync);
+        return new(url, mock, control, expectations)
         {
             Access = access,
-            MasterUrls = [.. setup.Masters.Select(master => new Uri(master))],
+            MasterUrls = mock.MasterUrls,
         };
     }
 
     internal RunningFramework Keep(RunningFramework framework)
     {
-        _supervisor.Supervise(framework.Process);
+        _handle.Supervisor.Supervise(framework.Process);
         Waits.Frameworks.Enqueue(framework);
         return framework;
     }

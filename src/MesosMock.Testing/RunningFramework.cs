@@ -150,6 +150,32 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         return DisposeAsync();
     }
 
+    /// <summary>Fills in the placeholders, and starts a framework's program.</summary>
+    internal static RunningFramework StartProgram(
+        ProcessStartInfo start, FrameworkSettings settings, Supervisor supervisor)
+    {
+        // A test may give each framework its own state folder.
+        start.Environment.TryGetValue("MESOSMOCK_STATE_DIR", out var folder);
+        folder = folder is null ? supervisor.FindStateFolder() : settings.Fill(folder);
+        settings = settings with { More = [("state_dir", folder)] };
+        start.Arguments = settings.Fill(start.Arguments);
+        for (var i = 0; i < start.ArgumentList.Count; i++)
+        {
+            // An argument with spaces may be an inline script, in which {port} is not the mock's
+            // placeholder.
+            var word = start.ArgumentList[i];
+            start.ArgumentList[i] =
+                word.Any(char.IsWhiteSpace) ? settings.Fill(word) : settings.FillWithAddress(word);
+        }
+
+        foreach (var (name, value) in start.Environment.ToArray())
+        {
+            start.Environment[name] = value is null ? null : settings.Fill(value);
+        }
+
+        return new(start, settings);
+    }
+
     private static string? FindExecutable(string name)
     {
         if (OperatingSystem.IsWindows())
