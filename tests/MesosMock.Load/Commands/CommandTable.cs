@@ -22,6 +22,7 @@ internal static class CommandTable
         ["compare"] = PairCommands.RunCompareAsync,
         ["keys"] = KeysCommand.RunAsync,
         ["replay"] = ReplayCommand.RunAsync,
+        ["resets"] = ResetsCommand.RunAsync,
         ["scale"] = ScaleCommand.RunAsync,
         ["churn"] = ChurnCommand.RunAsync,
         ["bytes"] = BytesCommand.RunAsync,

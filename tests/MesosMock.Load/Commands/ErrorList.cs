@@ -30,6 +30,8 @@ internal sealed class ErrorList
         }
     }
 
+    public void Add(string run, string error) => _lines.Add($"{run}: {error}");
+
     /// <returns>The program's exit code.</returns>
     public int Print()
     {

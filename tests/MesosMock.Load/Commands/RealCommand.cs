@@ -1,6 +1,4 @@
-using System.Diagnostics;
-using System.Text;
-using System.Text.Json;
+using MesosMock.Load.Clients;
 using MesosMock.Load.Rows;
 using MesosMock.Load.Targets;
 
@@ -23,7 +21,7 @@ internal static class RealCommand
         var arguments = new Arguments(words, "--server");
         await using var mock = await TargetProcess.StartWithFileAsync(
             arguments.Server, Configuration, ["--run-tasks", "--config"]);
-        using var framework = new Framework(new($"http://{mock.EndPoint}"), ending);
+        using var framework = new SequentialFramework(new($"http://{mock.EndPoint}"), ending);
         await framework.SubscribeAsync();
         var table = new MarkdownTable("real tasks", "ms: median (range)");
         List<double> single = [];
@@ -44,147 +42,5 @@ internal static class RealCommand
         table.Add($"{AtOnce} commands in one ACCEPT, until all run", $"{Spread.Of(starts)}");
         table.Add($"the same {AtOnce}, from the first KILL until all ended", $"{Spread.Of(kills)}");
         return 0;
-    }
-
-    /// <summary>A sequential scheduler for timing real tasks: it awaits one event at a time, and
-    /// acknowledges updates.</summary>
-    private sealed class Framework(Uri master, CancellationToken ending) : IDisposable
-    {
-        private const string Route = "/api/v1/scheduler";
-
-        private readonly HttpClient _http =
-            new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = master };
-
-        private readonly Queue<JsonElement> _offers = new();
-        private readonly List<string> _tasks = [];
-        private Stream _events = Stream.Null;
-        private string _id = "";
-        private int _launched;
-
-        public async Task SubscribeAsync()
-        {
-            var response = await PostAsync("""
-                {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"real"}}}
-                """);
-            _http.DefaultRequestHeaders.Add(
-                "Mesos-Stream-Id", response.Headers.GetValues("Mesos-Stream-Id"));
-            _events = new BufferedStream(await response.Content.ReadAsStreamAsync(ending));
-            _id = $"{(await ReadAsync()).GetProperty("subscribed").GetProperty("framework_id")}";
-        }
-
-        /// <returns>Milliseconds until all tasks are running.</returns>
-        public async Task<double> LaunchAsync(int count)
-        {
-            while (_offers.Count == 0)
-            {
-                await ReadAsync();
-            }
-
-            var offer = _offers.Dequeue();
-            _tasks.AddRange(Enumerable.Range(_launched, count).Select(number => $"t{number}"));
-            _launched += count;
-            var tasks = _tasks.Select(id => $$$"""
-                {"name":"t","task_id":{"value":"{{{id}}}"},"command":{"value":"sleep 600"},
-                "agent_id":{{{offer.GetProperty("agent_id")}}},
-                "resources":[{"name":"cpus","type":"SCALAR","scalar":{"value":0.01}}]}
-                """);
-            var start = Stopwatch.GetTimestamp();
-            await CallAsync("ACCEPT", $$$"""
-                {"offer_ids":[{{{offer.GetProperty("id")}}}],"filters":{"refuse_seconds":0},
-                "operations":[{"type":"LAUNCH",
-                "launch":{"task_infos":[{{{string.Join(',', tasks)}}}]}}]}
-                """);
-            return await WaitAsync("TASK_RUNNING", start);
-        }
-
-        /// <returns>Milliseconds until all tasks have ended.</returns>
-        public async Task<double> KillAsync()
-        {
-            var start = Stopwatch.GetTimestamp();
-            foreach (var id in _tasks)
-            {
-                await CallAsync("KILL", $$$"""{"task_id":{"value":"{{{id}}}"}}""");
-            }
-
-            var time = await WaitAsync("TASK_KILLED", start);
-            _tasks.Clear();
-            return time;
-        }
-
-        public void Dispose()
-        {
-            _events.Dispose();
-            _http.Dispose();
-        }
-
-        private async Task<double> WaitAsync(string wanted, long start)
-        {
-            for (var missing = _tasks.ToHashSet(); missing.Count > 0;)
-            {
-                if (!(await ReadAsync()).TryGetProperty("update", out var update))
-                {
-                    continue;
-                }
-
-                var status = update.GetProperty("status");
-                var (task, state) = (status.GetProperty("task_id"), status.GetProperty("state"));
-                if (state.ValueEquals(wanted))
-                {
-                    missing.Remove($"{task.GetProperty("value")}");
-                }
-                else if (!state.ValueEquals("TASK_STARTING"))
-                {
-                    throw new IOException($"a task went wrong: {status}");
-                }
-
-                await CallAsync("ACKNOWLEDGE", $$"""
-                    {"task_id":{{task}},"agent_id":{{status.GetProperty("agent_id")}},
-                    "uuid":"{{status.GetProperty("uuid")}}"}
-                    """);
-            }
-
-            return Stopwatch.GetElapsedTime(start).TotalMilliseconds;
-        }
-
-        private async Task<JsonElement> ReadAsync()
-        {
-            var (length, digit) = (0, new byte[1]);
-            await _events.ReadExactlyAsync(digit, ending);
-            while (digit[0] != '\n')
-            {
-                length = (length * 10) + (digit[0] - '0');
-                await _events.ReadExactlyAsync(digit, ending);
-            }
-
-            var record = new byte[length];
-            await _events.ReadExactlyAsync(record, ending);
-            var read = JsonElement.Parse(record);
-            if (read.TryGetProperty("offers", out var offers))
-            {
-                offers.GetProperty("offers").EnumerateArray().ToList().ForEach(_offers.Enqueue);
-            }
-
-            return read;
-        }
-
-        private async Task CallAsync(string type, string body) => (await PostAsync($$"""
-            {"framework_id":{{_id}},"type":"{{type}}","{{type.ToLowerInvariant()}}":{{body}} }
-            """)).Dispose();
-
-        private async Task<HttpResponseMessage> PostAsync(string json)
-        {
-            using var request = new HttpRequestMessage(HttpMethod.Post, Route)
-            {
-                Content = new ByteArrayContent(Encoding.UTF8.GetBytes(json))
-                {
-                    Headers = { ContentType = new("application/json") },
-                },
-            };
-            var response =
-                await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ending);
-            return response.IsSuccessStatusCode
-                ? response
-                : throw new IOException($"a call was refused with {response.StatusCode}");
-        }
     }
 }

@@ -16,6 +16,7 @@ internal sealed class TargetProcess : ITarget
 
     private readonly Process _process;
     private readonly string? _configuration;
+    private Task<string> _errors = Task.FromResult("");
 
     private TargetProcess(Process process, string? configuration)
     {
@@ -96,6 +97,15 @@ internal sealed class TargetProcess : ITarget
         return StartAsync(start, null);
     }
 
+    /// <summary>Ends the server in order, by SIGTERM.</summary>
+    /// <returns>Its standard error since it was ready.</returns>
+    public async Task<string> StopAsync()
+    {
+        using var kill = Start(new("sh", ["-c", $"kill {Id} 2>/dev/null"]));
+        await kill.WaitForExitAsync();
+        return await _errors.WaitAsync(WaitMax);
+    }
+
     public async ValueTask DisposeAsync()
     {
         AppDomain.CurrentDomain.ProcessExit -= Kill;
@@ -156,7 +166,7 @@ internal sealed class TargetProcess : ITarget
             if (line.StartsWith(Ready, StringComparison.Ordinal))
             {
                 EndPoint = new(IPAddress.Loopback, int.Parse(line[Ready.Length..]));
-                _ = _process.StandardError.BaseStream.CopyToAsync(Stream.Null);
+                _errors = _process.StandardError.ReadToEndAsync();
                 return;
             }
 
