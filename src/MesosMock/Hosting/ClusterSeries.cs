@@ -108,7 +108,10 @@ internal sealed class ClusterSeries(
             ? new ManualStart()
             : null;
         await old.ReplaceAsync(isReset: replay is null, () => console?.Detach(), StartAsync);
-        _earlierSummary = RunSummary.Add(_earlierSummary, old.Server.Summary);
+
+        // The old cluster's timers run until it is disposed, so only its loop may read it.
+        var summary = await old.Server.ReadAsync(cluster => cluster.Summary);
+        _earlierSummary = RunSummary.Add(_earlierSummary, summary);
         _hadBrokenFiles |= old.Server.HasBrokenFiles;
         if (replay is null)
         {
