@@ -97,6 +97,7 @@ internal sealed class ConsoleHost : IDisposable
     private volatile bool _hasStoppedItself;
     private bool _isSuspended;
     private bool _restartsLibrary;
+    private bool _replacesScreen;
     private IApplication? _gui;
     private ConsoleScreen? _screen;
     private Look _look;
@@ -152,8 +153,9 @@ internal sealed class ConsoleHost : IDisposable
         _views = null;
         _app = _app.CreateSuccessor(PaneTable.Create);
 
-        // Restart the UI loop, since its widgets belong to the old panes.
-        Leave(isSuspended: false);
+        // The widgets belong to the old panes. The UI library stays: each of its starts leaks an
+        // open file and some memory, and makes the terminal flicker.
+        _replacesScreen = true;
     });
 
     /// <summary>Enables the keyboard shortcuts for the demo framework.</summary>
@@ -257,16 +259,13 @@ internal sealed class ConsoleHost : IDisposable
             _terminal.Take();
             using var gui = Application.Create()
                 .Init(ConsoleDriver.Choose(OperatingSystem.IsWindows(), OperatingSystem.IsLinux()));
-            using var screen = new ConsoleScreen(
-                gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
             _gui = gui;
-            _screen = screen;
-            UseMouse(_app.IsMouseOn);
-            gui.Iteration += OnTurn;
-            gui.LayoutAndDrawComplete += OnDrawn;
-            gui.Run(screen.Window);
-            gui.Iteration -= OnTurn;
-            gui.LayoutAndDrawComplete -= OnDrawn;
+            do
+            {
+                _replacesScreen = false;
+                RunScreen(gui);
+            }
+            while (_replacesScreen && !_restartsLibrary && !_isStopped);
         }
         finally
         {
@@ -274,6 +273,19 @@ internal sealed class ConsoleHost : IDisposable
             _screen = null;
             _terminal.GiveBack();
         }
+    }
+
+    private void RunScreen(IApplication gui)
+    {
+        using var screen = new ConsoleScreen(
+            gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
+        _screen = screen;
+        UseMouse(_app.IsMouseOn);
+        gui.Iteration += OnTurn;
+        gui.LayoutAndDrawComplete += OnDrawn;
+        gui.Run(screen.Window);
+        gui.Iteration -= OnTurn;
+        gui.LayoutAndDrawComplete -= OnDrawn;
     }
 
     private void Post(Action call) => _calls.Enqueue(call);
@@ -301,7 +313,7 @@ internal sealed class ConsoleHost : IDisposable
         UpdateView(screen);
         ReloadTheme();
         RunIntents();
-        if (_isStopped || _restartsLibrary)
+        if (_isStopped || _restartsLibrary || _replacesScreen)
         {
             _gui?.RequestStop(screen.Window);
             return;

@@ -50,7 +50,7 @@ internal sealed class ConsoleScreen : IDisposable
         if (gui.Driver is { } driver)
         {
             EscapeSequences.Register(driver.GetInputProcessor());
-            driver.ClearedContents += (_, _) => Window.RedrawAll();
+            driver.ClearedContents += OnCleared;
         }
 
         UseLook(look);
@@ -92,9 +92,12 @@ internal sealed class ConsoleScreen : IDisposable
         _gui.Keyboard.KeyDown -= OnKey;
         _gui.Mouse.MouseEvent -= OnMouse;
         _gui.Paste -= OnPaste;
+        _gui.Driver?.ClearedContents -= OnCleared;
         CloseAfter(0);
         Window.Dispose();
     }
+
+    private void OnCleared(object? sender, EventArgs arguments) => Window.RedrawAll();
 
     /// <summary>Runs once a frame is complete, since the main window is drawn after all
     /// dialogs.</summary>

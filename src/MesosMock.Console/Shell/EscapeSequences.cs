@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Terminal.Gui.Drivers;
 using Terminal.Gui.Input;
 
@@ -17,8 +18,16 @@ internal static class EscapeSequences
     private static readonly int[] Known =
         [1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24];
 
+    // The screen of a fresh cluster has the input of the one before.
+    private static readonly ConditionalWeakTable<IInputProcessor, object> Registered = [];
+
     public static void Register(IInputProcessor input)
     {
+        if (!Registered.TryAdd(input, input))
+        {
+            return;
+        }
+
         input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
         foreach (var number in Enumerable.Range(0, 256).Except(Known))
         {
