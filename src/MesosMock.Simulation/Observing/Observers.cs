@@ -22,11 +22,11 @@ internal sealed class Observers
         _simulator = simulator;
         RealTime = new RealTime(simulator);
         TimeLimits = new TimeLimits(simulator);
-        Silences = new Silences(simulator);
 
         FinishedWork = new FinishedWork(simulator);
         Jobs = new JobAccounts(simulator);
         _judges = new Judges(simulator);
+        Silences = new Silences(simulator, _judges);
         Scheduler = new SchedulerWatch(simulator, _judges);
         Stories = new StoryRecorder(simulator, _judges);
         _related = new RelatedActions(simulator, Stories.Drafts);

@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class SilenceLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
+    private const string CutOff = "agents partition agent({agent}) --detect 1s";
     private const string Offer = "silent for 7 s; in a debugger? A turns the time limits off";
 
     [Fact]
@@ -95,6 +96,25 @@ public sealed class SilenceLineTests
         var console = new PlayedConsole(bug: bug);
 
         Assert.Equal(isSilent, Stop(console, 10, action).Contains("silent for"));
+    }
+
+    [Fact]
+    public void A_suppressed_framework_owes_a_call_while_a_story_waits_for_its_lost_task()
+    {
+        var console = new PlayedConsole(agents: 4, traits: new() { Suppresses = true });
+
+        Assert.Contains("in a debugger? A", Stop(console, 10, CutOff));
+        Assert.DoesNotContain("silent", console.Wait(200).Screen);
+        Assert.NotEqual(Verdict.Open, console.Run.Stories[0].Verdict);
+    }
+
+    [Fact]
+    public void A_framework_that_may_wait_for_an_unreachable_task_owes_no_call()
+    {
+        var console = new PlayedConsole(agents: 4, traits: new() { Suppresses = true });
+        console.Run.Act("expect set unreachable_wait=1m", 0);
+
+        Assert.DoesNotContain("silent", Stop(console, 20, CutOff));
     }
 
     [Theory]

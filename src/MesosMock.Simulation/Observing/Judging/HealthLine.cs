@@ -41,6 +41,11 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     /// <summary>Whether the master has removed the framework, and no story is about it.</summary>
     public bool IsOver => Framework.UnregisteredAt is not null && _ofStories is null;
 
+    /// <summary>Whether a story waits for the framework to mend something, and nothing keeps it
+    /// from that.</summary>
+    public bool OwesRecovery => _ofStories?.Judge is { Doubt: null } judge
+        && ProblemOf(judge) is { EndsByItself: false };
+
     private TimeSpan RealNow => simulator.Observers.RealTime.Now;
 
     public void OnStoryPoll(Judge judge, Judgement judgement)

@@ -58,6 +58,10 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
         _lines.ForEach(line => line.Follow(changedAt));
     }
 
+    /// <inheritdoc cref="HealthLine.OwesRecovery"/>
+    public bool OwesRecovery(Framework framework) =>
+        _lines.Exists(line => line.Framework.Id == framework.Id && line.OwesRecovery);
+
     public void OnStoriesOver() => _lines.ForEach(line => line.OnStoriesOver());
 
     public void OnTaskChanged(ClusterTask task)

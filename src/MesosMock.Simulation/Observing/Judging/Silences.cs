@@ -10,7 +10,7 @@ internal readonly record struct Silence(TimeSpan Since, Instant Began);
 
 /// <summary>Follows the silences of the subscribed frameworks, across stories and their judges. A
 /// debugger and a hang look the same, so no verdict depends on this.</summary>
-internal sealed class Silences(Simulator simulator)
+internal sealed class Silences(Simulator simulator, Judges judges)
 {
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(250);
 
@@ -52,15 +52,17 @@ internal sealed class Silences(Simulator simulator)
         }
 
         caller.HoldsOffers |= HoldsOffer(framework);
-        if (!CanAnswer(framework, caller))
-        {
-            caller.Silence = null;
-        }
-        else if (caller.Silence is null && OwesAnswer(framework, caller))
-        {
-            caller.Silence = new(Now, simulator.Now);
-        }
+        var canAnswer = CanAnswer(framework, caller);
+        caller.IsAsked = canAnswer && (caller.IsAsked || OwesAnswer(framework, caller));
 
+        // The master's own updates need no acknowledgement, and a suppressed framework gets no
+        // offer. Then only the missing recovery shows a silence.
+        var owesRecovery = canAnswer
+            && framework.Metrics.HasUpdatesSinceLastCall
+            && judges.Lines.OwesRecovery(framework);
+        caller.Silence = caller.IsAsked || owesRecovery
+            ? caller.Silence ?? new(Now, simulator.Now)
+            : null;
         return caller;
     }
 
@@ -99,6 +101,10 @@ internal sealed class Silences(Simulator simulator)
 
         public bool HoldsOffers { get; set; }
 
+        /// <summary>Whether an offer or an update has waited for an answer since the last call.
+        /// </summary>
+        public bool IsAsked { get; set; }
+
         public Silence? Silence { get; set; }
 
         public bool HasCalled(Framework framework) => _seen != StateOf(framework);
@@ -107,6 +113,7 @@ internal sealed class Silences(Simulator simulator)
         {
             _seen = StateOf(framework);
             CalledAfter = after;
+            IsAsked = false;
             Silence = null;
         }
 
