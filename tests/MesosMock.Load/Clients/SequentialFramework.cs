@@ -68,6 +68,15 @@ internal sealed class SequentialFramework(Uri master, CancellationToken ending) 
         return time;
     }
 
+    /// <summary>Sends a KILL without a task, which the linter reports as an error.</summary>
+    public async Task SendMalformedCallAsync()
+    {
+        using var body = new StringContent(
+            $$"""{"framework_id":{{_id}},"type":"KILL"}""", Encoding.UTF8, "application/json");
+        body.Headers.ContentType = new("application/json");
+        using var refusal = await _http.PostAsync(new Uri(Route, UriKind.Relative), body, ending);
+    }
+
     public void Dispose()
     {
         _events.Dispose();

@@ -50,7 +50,7 @@ internal static class ResetsCommand
         Row[] rows =
         [
             new("idle", HasFramework: false, HasPage: false),
-            new("ten tasks, and a failure", HasFramework: true, HasPage: false),
+            new("ten tasks, and a failed story", HasFramework: true, HasPage: false),
             new("the same with `--html`", HasFramework: true, HasPage: true),
         ];
         foreach (var row in rows)
@@ -116,6 +116,9 @@ internal static class ResetsCommand
             await framework.SubscribeAsync();
             await framework.LaunchAsync(Tasks);
             await ActAsync(master, "tasks force task(t0) FAILED", ending);
+
+            // The summary lists only the stories that have failed.
+            await framework.SendMalformedCallAsync();
         }
 
         var start = Stopwatch.GetTimestamp();
