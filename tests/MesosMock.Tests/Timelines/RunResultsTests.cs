@@ -54,6 +54,25 @@ public sealed class RunResultsTests
     }
 
     [Fact]
+    public void The_last_replay_of_each_story_is_listed_after_the_failures()
+    {
+        var first = new HandRun(Bug.IgnoresFailed);
+        first.Act(Fail, 130);
+        Update(first);
+
+        foreach (var (index, title) in Enumerable.Index(["kill S0", "kill S0", "kill S1"]))
+        {
+            var replay =
+                new CheckRun(new(CheckEntry.ReplayId, title), "shop") { State = CheckState.Pass };
+            _results.Update(new(new Instant(index + 2), Stories: [], [replay], LintView.Off));
+        }
+
+        Assert.Equal(
+            ["pass replay of kill S0 (cluster 3)", "pass replay of kill S1 (cluster 4)"],
+            _results.Describe(listed: []).Skip(2).Select(line => line.Split(':')[0]));
+    }
+
+    [Fact]
     public void A_problem_that_has_no_verdict_yet_is_listed_as_open()
     {
         var run = new HandRun(Bug.IgnoresFailed);

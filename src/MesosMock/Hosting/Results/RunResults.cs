@@ -26,7 +26,8 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
     /// <summary>Whether the framework has failed, was weak, or had a problem at the end.</summary>
     public bool HasGoneWrong { get; init; }
 
-    public bool IsReplay { get; init; }
+    /// <summary>The title of the story that it plays again; null unless it is a replay.</summary>
+    public string? Replayed { get; init; }
 
     /// <inheritdoc cref="ActionStory.Summary"/>
     public string Summary { get; init; } = Sentence;
@@ -149,10 +150,12 @@ internal sealed class RunResults
     {
         List<string> lines = All.Any() ? [Count()] : [];
         var shown = All.Where(one => one.HasGoneWrong || one.Verdict == Verdict.Unclear).ToList();
-        if (shown is not [] && All.LastOrDefault(result => result.IsReplay) is { } replay)
+        if (shown is not [])
         {
-            // The last replay tells whether the failures before it are mended.
-            shown = [.. shown.Union([replay])];
+            // The last replay of a story tells whether its failure is mended.
+            var lastReplays = All.Where(one => one.Replayed is not null)
+                .GroupBy(one => one.Replayed, (_, replays) => replays.Last());
+            shown = [.. shown.Union(lastReplays)];
         }
 
         lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Summary}"));
@@ -231,7 +234,7 @@ internal sealed class RunResults
         return new(InCluster(title), verdict, sentence)
         {
             HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem,
-            IsReplay = run.Entry.IsReplay,
+            Replayed = run.Entry.IsReplay ? run.Entry.Description : null,
             Summary = verdict == Verdict.Pass
                 ? CheckText.FindReasonOfPass(run) ?? CheckText.Survived
                 : sentence,
