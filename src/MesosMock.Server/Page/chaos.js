@@ -51,6 +51,7 @@ const GROUPS = [
 const groupUpdates = [];
 let catalogue = [];
 let isActing = false;
+let shownLine = "";
 let resultTimer = 0;
 
 /** Why the buttons are off; empty while they work. */
@@ -214,11 +215,12 @@ function clearResult() {
 function forgetActions() {
   catalogue = [];
   byId("ask").close();
-  if (byId("result-line").textContent !== RESET) clearResult();
+  if (shownLine !== RESET) clearResult();
 }
 
 function showResult(tone, line, text) {
   clearTimeout(resultTimer);
+  shownLine = line;
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
   setText(byId("result-text"), shorten(text));
