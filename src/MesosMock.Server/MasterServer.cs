@@ -211,11 +211,19 @@ public sealed class MasterServer : IAsyncDisposable
         await ReleasePortsAsync().ConfigureAwait(false);
         var ofJournal =
             await ReadAsync(cluster => cluster.Simulator.JournalRecord).ConfigureAwait(false);
+        var last = _services.Journal.Last;
         _log?.Dispose();
         var journalFile = _services.Journal.HandOverFile();
-        foreach (var record in new[] { given.RecordFile, ofJournal }.OfType<string>())
+
+        // The log has said already where a broken file ends.
+        string?[] records =
+        [
+            _log is { IsBroken: true } ? null : given.RecordFile,
+            _services.Journal.IsFileBroken ? null : ofJournal,
+        ];
+        foreach (var record in records.OfType<string>())
         {
-            _services.Logger.RecordIsComplete(record, _services.Journal.Last);
+            _services.Logger.RecordIsComplete(record, last);
         }
 
         return given with
@@ -322,6 +330,12 @@ public sealed class MasterServer : IAsyncDisposable
         foreach (var part in options.Inherited)
         {
             await loop.PostAsync(new Command.Inherit(part)).ConfigureAwait(false);
+        }
+
+        foreach (var expression in options.Predecessor?.Breakpoints ?? [])
+        {
+            await loop.PostAsync(new Command.Act($"{BreakActions.Noun} {expression}"))
+                .ConfigureAwait(false);
         }
 
         foreach (var (index, socket) in sockets.Index())

@@ -341,7 +341,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// has started end with the old cluster. Expectations count from the start of the fresh one.
     /// </summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
-    /// <exception cref="ControlException">The mock is read-only, or older than 0.10.0.</exception>
+    /// <exception cref="ControlException">The mock is read-only, or older than 0.10.0. The
+    /// frameworks have ended all the same.</exception>
     public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
         _handle.ResetAsync(Control, Waits, cancellationToken);
 

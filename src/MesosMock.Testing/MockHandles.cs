@@ -33,8 +33,16 @@ internal sealed class RemoteMock : IMockHandle
 {
     public Supervisor Supervisor { get; private set; } = CreateSupervisor();
 
-    public async Task<ActionReport> ResetAsync(
-        ControlClient control, ClusterWaits waits, CancellationToken cancellationToken)
+    /// <summary>The reset goes on after a cancellation, so the waits must follow it.</summary>
+    public Task<ActionReport> ResetAsync(
+        ControlClient control, ClusterWaits waits, CancellationToken cancellationToken) =>
+        ReplaceClusterAsync(control, waits).WaitAsync(cancellationToken);
+
+    public ValueTask DisposeAsync() => Supervisor.DisposeAsync();
+
+    private static Supervisor CreateSupervisor() => new(new(), TimeProvider.System);
+
+    private async Task<ActionReport> ReplaceClusterAsync(ControlClient control, ClusterWaits waits)
     {
         // The frameworks end first, or they would subscribe to the fresh cluster.
         await waits.EndClusterAsync().ConfigureAwait(false);
@@ -42,7 +50,7 @@ internal sealed class RemoteMock : IMockHandle
         Supervisor = CreateSupervisor();
         try
         {
-            var report = await control.ActAsync(ClusterReset.Line, cancellationToken)
+            var report = await control.ActAsync(ClusterReset.Line, CancellationToken.None)
                 .ConfigureAwait(false);
             waits.Start = 0;
             return report;
@@ -52,10 +60,6 @@ internal sealed class RemoteMock : IMockHandle
             throw new ControlException(error.Status, "a reset needs mesosmock 0.10.0 or later", []);
         }
     }
-
-    public ValueTask DisposeAsync() => Supervisor.DisposeAsync();
-
-    private static Supervisor CreateSupervisor() => new(new(), TimeProvider.System);
 }
 
 /// <summary>A mock in this process, through all its resets. Any client may ask for one.</summary>
@@ -171,7 +175,6 @@ internal sealed class OwnMock : IMockHandle
             await endFrameworks().ConfigureAwait(false);
             var options = await handover.ReleaseAsync().ConfigureAwait(false);
             await StartClusterAsync(options).ConfigureAwait(false);
-            await handover.CompleteAsync(_current.Server).ConfigureAwait(false);
             request.Answer(problem: null);
         }
         catch (Exception error)

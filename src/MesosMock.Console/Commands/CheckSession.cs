@@ -186,7 +186,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return SchedulerKeys.HintForTest(test, context);
         }
 
-        var hint = ResetKeys.Suggest(context)
+        var hint = RestartHints.Suggest(context)
             ?? ExpectationKeys.SuggestUrgently(context)
             ?? SuggestForScheduler();
         if (hint is not null)

@@ -286,7 +286,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         LastShownMessage = null;
         Facts = Facts with { Seed = seed };
         Checks.BeginRun();
-        Notify("the cluster is a fresh one; earlier actions are gone", Tone.Lost);
+        Notify("a fresh cluster has started; earlier actions are gone", Tone.Lost);
     }
 
     /// <summary>Briefly ignores typed characters after a key press was refused.</summary>

@@ -127,7 +127,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         var summaryRows = view switch
         {
             null or { StoriesByLastAction.Count: 0 } => 0,
-            { Scheduler: null } when StoryChoice.FindFailed(view) is null => 1,
+            { Scheduler: null } when StoryChoice.FindToReplay(view) is null => 1,
             _ => 2,
         };
         summaryRows += hasOlderFailure ? 1 : 0;

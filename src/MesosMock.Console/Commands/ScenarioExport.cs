@@ -31,7 +31,7 @@ internal static class ScenarioExport
 
     public static Form FormOf(IReadOnlySet<long> marked, ConsoleContext context)
     {
-        var failed = context.View is { } view ? StoryChoice.FindFailed(view) : null;
+        var failed = context.View is { } view ? StoryChoice.FindToReplay(view) : null;
         if (marked.Count == 0 && failed is not null)
         {
             return FormOf(failed, context);

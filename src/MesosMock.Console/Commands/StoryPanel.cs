@@ -126,7 +126,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         // While a story goes on, its steps matter more than a hint.
-        var urgent = ResetKeys.Suggest(Context) ?? ExpectationKeys.SuggestUrgently(Context);
+        var urgent = RestartHints.Suggest(Context) ?? ExpectationKeys.SuggestUrgently(Context);
         var hint = ChooseHint(view);
         StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
         var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
@@ -164,7 +164,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     {
         if (FindSuggesting() is not null)
         {
-            return ResetKeys.Suggest(Context);
+            return RestartHints.Suggest(Context);
         }
 
         // The ratios of a configuration have a story before the user has done anything.
@@ -191,6 +191,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         && story is { Suggestion: not null, Verdict: not Verdict.Weak }
         && story.Sequence == Context.View.StoriesByLastAction[^1].Sequence
         && !Context.IsReadOnly
+        && !ExpectationKeys.OffersLimitsOff(Context) // that offer has the same key
         && story.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed)
             ? story
             : null;
@@ -407,7 +408,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// their overdue calls.</summary>
     private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
     {
-        var ofEarlierId = ResetKeys.WarnOfEarlierId(Context)?.Wrap(width, wrap) ?? [];
+        var ofEarlierId = RestartHints.WarnOfEarlierId(Context)?.Wrap(width, wrap) ?? [];
         foreach (var line in ofEarlierId.Concat(WriteLaunchReasons(view, width)))
         {
             yield return line;

@@ -26,7 +26,7 @@ internal static class ExportCommand
         List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
         if (view.Scheduler is null)
         {
-            notes.Add($"Replace {UnknownCommand} by its command; {{url}} stands for the master.");
+            notes.Add($"Replace {UnknownCommand} with your command; {{url}} is the master.");
         }
 
         var keys = ChangedKeys.OfRunningCluster(view, view.Options)

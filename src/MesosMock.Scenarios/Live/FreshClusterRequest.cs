@@ -31,7 +31,7 @@ internal sealed class FreshClusterRequest : IClusterHost
     {
         var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>())
         {
-            Story = story ?? StoryChoice.FindFailed(view)?.Sequence,
+            Story = story ?? StoryChoice.FindToReplay(view)?.Sequence,
         };
         var (scenario, problem) = ScenarioWriter.Write(source);
         var chosen = view.Stories.FirstOrDefault(known => known.Sequence == source.Story);

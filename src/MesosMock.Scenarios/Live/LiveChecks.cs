@@ -22,7 +22,7 @@ internal sealed record LiveChecks(
 
     /// <summary>Takes requests to replay on a fresh cluster; null if this cluster cannot be
     /// replaced.</summary>
-    public FreshClusterRequest? Replays { get; init; }
+    public FreshClusterRequest? FreshClusters { get; init; }
 
     /// <summary>The supervisor of the framework's process; null for a bare server.</summary>
     public Supervisor? Supervisor { get; init; }
@@ -44,7 +44,7 @@ internal sealed record LiveChecks(
             return "it stops the framework's process; start that with mesosmock -- COMMAND";
         }
 
-        if (check.IsFromStart && (Replays is null || Supervisor?.Process is null))
+        if (check.IsFromStart && (FreshClusters is null || Supervisor?.Process is null))
         {
             return "it needs a fresh cluster; play it with mesosmock grade --console";
         }

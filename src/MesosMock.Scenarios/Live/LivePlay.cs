@@ -163,9 +163,9 @@ internal sealed class LivePlay(
         }
 
         var file = new CheckFile(check, facts, plan);
-        if (check.IsFromStart && live.Replays is { } replays)
+        if (check.IsFromStart && live.FreshClusters is { } request)
         {
-            var refusal = replays.Replay(ScenarioOf(file, result: null, before));
+            var refusal = request.Replay(ScenarioOf(file, result: null, before));
             return new(check, Verdicts.Skipped, refusal ?? "it goes on in a fresh cluster");
         }
 

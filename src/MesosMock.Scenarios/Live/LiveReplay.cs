@@ -14,6 +14,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     private const string OnlyStarted =
         "the framework has started, but the configuration had injected no failure to play again";
 
+    private const string HadNoFailure = "there was no failure to play, so only the start is tested";
+
     private const string WithoutMessageChange = "; the edit or drop of a message was left out";
 
     /// <summary>Receives why the run does not count, before the next attempt begins.</summary>
@@ -76,6 +78,12 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         }
 
         var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
+        if (outcome.Verdict == Verdict.Pass && HasNoFailure(scenario))
+        {
+            var sentence = $"{outcome.Sentence}; {HadNoFailure}";
+            outcome = outcome with { Sentence = sentence, Summary = HadNoFailure };
+        }
+
         var caveat = played.LacksMessageChange ? WithoutMessageChange : "";
         return outcome with
         {
@@ -111,7 +119,8 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     private async Task<PlayOutcome?> TryAgainAsync(
         ScenarioResult result, CancellationToken cancellationToken)
     {
-        if (result is not { NextAttempt: { } next, Miss: { } miss } || live.Replays is not { } host)
+        if (result is not { NextAttempt: { } next, Miss: { } miss }
+            || live.FreshClusters is not { } host)
         {
             return null;
         }
@@ -146,8 +155,10 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     /// <summary>Whether the cluster injects failures, and no step causes or awaits one.</summary>
     private static bool LeavesFailuresToChance(Scenario scenario) =>
         ConfiguredFailures.HasAny(LiveOptions.Of(scenario.Server.Cluster))
-        && scenario.AllSteps.All(step =>
-            step is { Verb: Verb.Never } or { IsOnlySteady: true } or { Lines: [Step.Work] });
+        && HasNoFailure(scenario);
+
+    private static bool HasNoFailure(Scenario scenario) => scenario.AllSteps.All(step =>
+        step is { Verb: Verb.Never } or { IsOnlySteady: true } or { Lines: [Step.Work] });
 
     private static string Explain(ScenarioResult result)
     {

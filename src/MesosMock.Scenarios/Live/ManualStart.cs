@@ -9,13 +9,14 @@ namespace MesosMock.Scenarios.Live;
 /// an id that the fresh cluster does not know. It is kept out, since it would test the old code, or
 /// leave its tasks behind.
 /// </summary>
-internal sealed class ManualStart
+/// <param name="earlier">The frameworks of the earlier clusters.</param>
+internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
 {
     // More ids than this are still refused before the start, but not after it.
-    private const int RefusedMax = 64;
+    private const int RefusedMax = ClusterOrigin.EarlierFrameworksMax + 64;
 
     private readonly Lock _lock = new();
-    private readonly HashSet<FrameworkId> _refused = [];
+    private readonly HashSet<FrameworkId> _refused = [.. earlier];
     private readonly TaskCompletionSource _arrived =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -54,8 +55,8 @@ internal sealed class ManualStart
         if (await WaitForAsync(Task.WhenAny(_arrived.Task, _refusal.Task))
             && !_arrived.Task.IsCompleted)
         {
-            advise($"{start}; but {await _refusal.Task} has come back with its id of an earlier "
-                + "cluster, so stop it first, and delete the id if it saves one");
+            advise($"{await _refusal.Task} has come back with its id of an earlier cluster; stop "
+                + $"it first, delete the id if it saves one, and {start}");
             await WaitForAsync(_arrived.Task);
         }
 

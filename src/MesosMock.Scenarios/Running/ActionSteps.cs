@@ -67,11 +67,11 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         // The crash step's action lines run while the crash point is awaited: each MoveNext
         // advances them by one turn of the cluster's loop.
         using var trigger = RunLines(step, step.Lines).GetEnumerator();
-        var until = run.PatientNow + step.Within - (run.Now - run.StepBegan);
+        var until = run.AnsweringNow + step.Within - (run.Now - run.StepBegan);
         trigger.MoveNext();
         while (!watch.AdvanceToCrash(run.Facts, run.Cluster.Now))
         {
-            var isTooLate = run.PatientNow > until || run.Subject.HasExited;
+            var isTooLate = run.AnsweringNow > until || run.Subject.HasExited;
             if (isTooLate && !watch.AwaitsReaction)
             {
                 var missed = StepVerdict.OfMissedCrashPoint(step);

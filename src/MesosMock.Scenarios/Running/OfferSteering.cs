@@ -47,7 +47,7 @@ internal sealed class OfferSteering
     private bool HasOffersToRescind => Simulator.Allocator.Steering.FindOffersToRescind().Any();
 
     private bool IsWaitRunningOut => _run.CurrentWatch is { Step.Within: var limit } watch
-        && _run.PatientNow - watch.PatienceBegan > limit - Durations.Min(LastChance, limit / 4);
+        && _run.AnsweringNow - watch.AnsweringBegan > limit - Durations.Min(LastChance, limit / 4);
 
     /// <summary>The steering for a framework that starts before its scenario; null for none.
     /// </summary>

@@ -55,7 +55,7 @@ internal sealed class ScenarioRun(
 
     /// <summary>The clock of the waits that give up by design: <see cref="Now"/> without the time
     /// in which the limits were off, and the framework did not answer.</summary>
-    public TimeSpan PatientNow { get; private set; }
+    public TimeSpan AnsweringNow { get; private set; }
 
     public TimeLimits TimeLimits => Cluster.Simulator.Observers.TimeLimits;
 
@@ -156,7 +156,7 @@ internal sealed class ScenarioRun(
         {
             // An event that an earlier step waited for must not fail a later "never" step.
             SkippedUpTo = step is { Verb: Verb.Never, Since: null } ? AwaitedUpTo : 0,
-            PatienceBegan = PatientNow,
+            AnsweringBegan = AnsweringNow,
         };
     }
 
@@ -256,7 +256,7 @@ internal sealed class ScenarioRun(
 
         if (!TimeLimits.AreOff || !Subject.IsSilent)
         {
-            PatientNow += passed;
+            AnsweringNow += passed;
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     /// of the run says whether they were enough.</summary>
     public IEnumerable<bool> Play()
     {
-        _until = run.PatientNow + step.Within;
+        _until = run.AnsweringNow + step.Within;
         var line = step.Lines[0];
         if (ActionLines.Parse(run.Variables.Fill(line)) is { } action)
         {
@@ -132,7 +132,7 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     private IEnumerable<bool> AwaitAnswers(List<Agent> agents)
     {
         var answerTime = run.Steering.HoldsOffers ? QuickAnswer : SteeredOffers.AnswerTime;
-        var until = run.PatientNow + answerTime;
+        var until = run.AnsweringNow + answerTime;
         var offers = run.Subject.Offers.IntersectBy(agents, offer => offer.Agent).ToHashSet();
         while (offers.Overlaps(run.Subject.Offers) && MayWait(until))
         {
@@ -141,5 +141,5 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
     }
 
     private bool MayWait(TimeSpan until) =>
-        run.PatientNow < until && !run.IsOver && !run.Subject.HasExited;
+        run.AnsweringNow < until && !run.IsOver && !run.Subject.HasExited;
 }

@@ -105,10 +105,10 @@ internal sealed class WaitSteps(ScenarioRun run)
     /// <summary>Waits until the built-in variables of a step have values.</summary>
     public IEnumerable<bool> AwaitVariables(Step step, bool withLines)
     {
-        var began = run.PatientNow;
+        var began = run.AnsweringNow;
         while (!run.Variables.TryResolveAll(step, withLines))
         {
-            if (run.PatientNow - began > step.Within)
+            if (run.AnsweringNow - began > step.Within)
             {
                 var unresolved = run.Variables.FindUnresolved(step, withLines).First();
                 var detail = $"{{{unresolved}}} has no value: {ExplainMissingValue(unresolved)}";

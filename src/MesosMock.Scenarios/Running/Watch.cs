@@ -32,8 +32,8 @@ internal sealed class Watch(
 
     public TimeSpan Began => began;
 
-    /// <summary>The value of <see cref="ScenarioRun.PatientNow"/> at the start.</summary>
-    public TimeSpan PatienceBegan { get; init; }
+    /// <summary>The value of <see cref="ScenarioRun.AnsweringNow"/> at the start.</summary>
+    public TimeSpan AnsweringBegan { get; init; }
 
     /// <summary>Up to this journal entry the expression ignores events and calls, and counts only
     /// lint findings.</summary>

@@ -58,18 +58,9 @@ internal sealed class Handover
     public async Task<MasterServerOptions> ReleaseAsync()
     {
         await _old.Supervisor.DisposeAsync().ConfigureAwait(false);
-        var options =
-            await _old.Server.HandOverAsync(_old.Options, _predecessor).ConfigureAwait(false);
+        var options = await _old.Server
+            .HandOverAsync(_old.Options, _predecessor with { Breakpoints = Breakpoints })
+            .ConfigureAwait(false);
         return options with { Cluster = Changes.ApplyTo(options.Cluster) };
-    }
-
-    /// <summary>Sets the breakpoints in the fresh mock.</summary>
-    public async Task CompleteAsync(MasterServer fresh)
-    {
-        foreach (var expression in Breakpoints)
-        {
-            var done = fresh.ApplyAsync(new Command.Act($"{BreakActions.Noun} {expression}"));
-            await Task.WhenAny(done, fresh.Fault).ConfigureAwait(false);
-        }
     }
 }

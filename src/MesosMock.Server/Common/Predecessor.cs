@@ -7,6 +7,10 @@ internal sealed record Predecessor(ClusterOrigin Origin)
     /// <summary>The number in the first framework id that the cluster gives.</summary>
     public long NextFramework { get; init; }
 
+    /// <summary>The expressions of the breakpoints. The server sets them before it listens, since
+    /// a framework may be trying to subscribe already.</summary>
+    public IReadOnlyList<string> Breakpoints { get; init; } = [];
+
     /// <summary>The open file of the journal, which the server owns from now on; null for none. It
     /// is not opened again, since the reader of a pipe would take the gap for its end.</summary>
     public LineFile? JournalFile { get; init; }

@@ -104,9 +104,8 @@ internal sealed class ClusterSeries(
         PlayedScenario? replay, Task end, CancellationToken cancellationToken)
     {
         await using var old = Current;
-        var manual = replay is not null && old.Supervisor.Process is null
-            ? new ManualStart()
-            : null;
+        var isByHand = replay is not null && old.Supervisor.Process is null;
+        ManualStart? manual = null;
         await old.ReplaceAsync(isReset: replay is null, () => console?.Detach(), StartAsync);
 
         // The old cluster's timers run until it is disposed, so only its loop may read it.
@@ -142,6 +141,7 @@ internal sealed class ClusterSeries(
                 live = new ReplayCluster(replay).Adapt(live);
             }
 
+            manual = isByHand ? new(options.Predecessor?.Origin.EarlierFrameworks ?? []) : null;
             options = options with
             {
                 Cluster = options.Cluster.With(live),

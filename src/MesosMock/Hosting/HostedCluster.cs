@@ -32,7 +32,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         _live = new LiveChecks(Server, Options, TimeProvider.System)
         {
             Supervisor = mock.Supervisor,
-            Replays = request,
+            FreshClusters = request,
         };
         Checks = new ConsoleChecks(_live);
         Watched = new WatchedRun(_live, ShowFailure);
@@ -131,8 +131,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     public async Task<HostedCluster> ReplaceAsync(
         bool isReset, Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
     {
-        // What a scenario has set is not the user's.
         var handover = await Handover.BeginAsync(_mock, isReset);
+
+        // What a scenario has set is not the user's.
         handover.Breakpoints = [.. handover.Breakpoints.Except(Watched.OwnBreakpoints)];
         if (Watched.HasSetExpectation)
         {
@@ -141,9 +142,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
         detach();
         await EndChecksAsync();
-        var fresh = await start(await handover.ReleaseAsync());
-        await handover.CompleteAsync(fresh.Server);
-        return fresh;
+        return await start(await handover.ReleaseAsync());
     }
 
     /// <summary>Shows this cluster in the console, and lets the user type at the framework's

@@ -53,6 +53,19 @@ public sealed class ManualReplayTests
         await UntilLoggedAsync(mock, $"attempt 2 of 5.*{Asked}");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_replay_without_a_failure_does_not_claim_that_the_framework_survived_one()
+    {
+        using var config = new TemporaryFile(Stated);
+        await using var mock = await MockProcess.StartAsync("--like-mesos", "-c", config.Path);
+        await mock.Control.DoAsync("scheduler replay");
+
+        using var fresh = new Demo(mock);
+        await UntilLoggedAsync(mock, "replay, ");
+
+        Assert.Matches("replay, pass: .*only the start is tested", mock.Errors);
+    }
+
     private static Task UntilLoggedAsync(MockProcess mock, string pattern) =>
         Patience.UntilAsync(() => Task.FromResult(
             Regex.IsMatch(mock.Errors, pattern) ? null : $"no {pattern} in {mock.Errors}"));

@@ -149,8 +149,11 @@ public sealed class ResetTests
         using var config = new TemporaryFile("[tls]\nenabled = true\nauthority_file = ''\n");
         using var folder = new TemporaryFolder();
         const string Script = """
-            "$0" --headless --port 0 --json -c "$1" >json & mock=$!
-            until [ -s json ]; do kill -0 $mock || exit 2; sleep 0.1; done
+            mkfifo output
+            "$0" --headless --port 0 --json -c "$1" >output & mock=$!
+            exec 3<output
+            head -n 1 <&3 >json
+            [ -s json ] || exit 2
             field() { sed "s/.*\"$1\":\"\([^\"]*\)\".*/\1/" json; }
             cp "$(field ca_file)" trusted.pem
             ctl() { "$0" ctl --url "$(field url)" --ca-file trusted.pem "$@"; }

@@ -43,7 +43,7 @@ public sealed class ByHandTerminalTests
         await second.EnterAsync($"rm -r state; {start}");
         await screen.WaitForAsync("replay, pass");
         await screen.PressAsync("E", "Enter");
-        await screen.WaitForAsync("Replace YOUR-FRAMEWORK by its command");
+        await screen.WaitForAsync("Replace YOUR-FRAMEWORK with your command");
 
         var file = Path.Combine(screen.Folder, "scenario.toml");
         await File.WriteAllTextAsync($"{framework}.broken", CrashesAtDrop.BrokenSource);
@@ -73,5 +73,31 @@ public sealed class ByHandTerminalTests
         await remote.WaitForMatchAsync($"{Clean}Break something");
         await screen.PressAsync("q", "Enter");
         await screen.WaitForMatchAsync(@"fail #\d+ .*exited with code 1");
+    }
+
+    [FactWith("tmux")]
+    public async Task The_console_keeps_no_open_file_of_a_replaced_cluster()
+    {
+        const int Resets = 30;
+        await using var screen = await TmuxScreen.OpenMockAsync("--agents 2");
+        await ResetAsync();
+        var before = CountOpenFiles();
+
+        for (var i = 0; i < Resets; i++)
+        {
+            await ResetAsync();
+        }
+
+        Assert.InRange(CountOpenFiles(), 0, before + (Resets / 2));
+
+        int CountOpenFiles() => Directory.GetFiles($"/proc/{screen.MockId}/fd").Length;
+
+        async Task ResetAsync()
+        {
+            await screen.TypeAsync(":agents add\r");
+            await screen.WaitForAsync("3 agents ·");
+            await screen.PressAsync("C-r");
+            await screen.WaitForAsync("2 agents ·");
+        }
     }
 }

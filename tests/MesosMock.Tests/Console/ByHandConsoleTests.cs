@@ -117,10 +117,34 @@ public sealed class ByHandConsoleTests : IDisposable
         var console = new PlayedConsole(bug: (Bug)bug);
         console.Run.Act("tasks force task({task}) FAILED", 140);
 
-        Assert.Contains(". plays this again  Ctrl-R gives a fresh", console.Wait(0).Screen);
+        Assert.Contains(". plays this again  Ctrl-R starts over without it", console.Wait(0).Screen);
         Assert.Contains(". plays this again", console.Press("4").Screen);
         Assert.DoesNotContain("shows its output", console.Screen);
         Assert.Equal(["scheduler replay", "cluster reset"], console.Press(". Ctrl-R").Lines);
+    }
+
+    [Fact]
+    public void A_replay_after_a_reset_first_says_that_the_failure_is_gone()
+    {
+        _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
+        Show(after: 1);
+
+        _console.Press(".");
+
+        Assert.Contains("there is no failure to play again", Show(after: 0));
+    }
+
+    [Fact]
+    public void Without_a_time_limit_a_lasting_problem_says_how_to_get_a_verdict()
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        console.Run.Act("expect set timeout=never", 0);
+        console.Run.Act("tasks force task({task}) FAILED", 200);
+        Assert.Contains("V sets a time limit, for a verdict", console.Wait(0).Screen);
+
+        console.Press("V Ctrl-U 5 s Enter").Wait(20);
+
+        Assert.Equal(Verdict.Fail, console.Run.Stories[^1].Verdict);
     }
 
     [Theory]

@@ -73,7 +73,7 @@ public sealed class SchedulerConsoleTests
         _console.Wait(1);
         Show(Crashed);
 
-        Assert.Null(StoryChoice.FindFailed(_console.Run.Cluster.View));
+        Assert.Null(StoryChoice.FindToReplay(_console.Run.Cluster.View));
         Assert.Matches("after = \"12[0-9]s\", expect", _console.Run.Export());
     }
 
@@ -153,11 +153,11 @@ public sealed class SchedulerConsoleTests
     public void The_console_replays_a_new_unresolved_failure_instead_of_the_previous_one()
     {
         Show(Running with { Played = new("old", "") { LastEntry = 1 } });
-        Assert.Equal("old", StoryChoice.FindFailed(_console.Run.Cluster.View)?.Title);
+        Assert.Equal("old", StoryChoice.FindToReplay(_console.Run.Cluster.View)?.Title);
 
         var open = _console.Run.Act(Fail, 1);
 
-        Assert.Equal(open.Sequence, StoryChoice.FindFailed(_console.Run.Cluster.View)?.Sequence);
+        Assert.Equal(open.Sequence, StoryChoice.FindToReplay(_console.Run.Cluster.View)?.Sequence);
     }
 
     [Fact]

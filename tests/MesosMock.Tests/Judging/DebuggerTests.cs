@@ -60,7 +60,7 @@ public sealed class DebuggerTests
         var story = run.Act("master failover", 600);
 
         Assert.Equal("no RECONCILE yet, no time limit", story.Summary);
-        Assert.Equal(story.Sequence, StoryChoice.FindFailed(run.Cluster.View)?.Sequence);
+        Assert.Equal(story.Sequence, StoryChoice.FindToReplay(run.Cluster.View)?.Sequence);
     }
 
     [Fact]

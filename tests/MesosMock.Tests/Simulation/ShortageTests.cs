@@ -151,7 +151,7 @@ public sealed class ShortageTests
 
         Assert.Matches("^unclear: no agent has room .* shortage", run.Act(Fail, 240).End);
         Assert.StartsWith("recovered", run.Wait(120).End);
-        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+        Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
     }
 
     [Theory]
@@ -164,7 +164,7 @@ public sealed class ShortageTests
         var run = StartRun(Bug.IgnoresFailed);
         run.Act(begin, 5);
         run.Act(Fail, 30);
-        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+        Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
         run.Act(end, 240);
 
         var text = run.ExportFailed();

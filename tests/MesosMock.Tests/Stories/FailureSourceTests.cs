@@ -218,7 +218,7 @@ public sealed class FailureSourceTests
 
         var story = run.Act("tasks force task:work-1 FAILED", 30);
 
-        Assert.Equal(story.Sequence, StoryChoice.FindFailed(run.Cluster.View)?.Sequence);
+        Assert.Equal(story.Sequence, StoryChoice.FindToReplay(run.Cluster.View)?.Sequence);
     }
 
     [Fact]

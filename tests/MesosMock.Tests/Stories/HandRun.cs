@@ -118,7 +118,7 @@ internal sealed class HandRun
     /// <summary>Exports the story that failed as a scenario, as the console's export key
     /// does.</summary>
     public string ExportFailed() =>
-        Export(Assert.IsType<StoryChoice>(StoryChoice.FindFailed(Cluster.View)).Sequence);
+        Export(Assert.IsType<StoryChoice>(StoryChoice.FindToReplay(Cluster.View)).Sequence);
 
     public string Export(long? story = null)
     {

@@ -9,7 +9,7 @@ public sealed class ManualStartTests
     private const string OldId = "7a5e1b9c-0d0f-4a56-9d1e-2f5b8c3a4d6e-0000";
     private const string NewId = "7a5e1b9c-0d0f-4a56-9d1e-2f5b8c3a4d6e-0001";
 
-    private readonly ManualStart _start = new();
+    private readonly ManualStart _start = new([]);
 
     [Theory]
     [InlineData(null, false)]
@@ -58,6 +58,17 @@ public sealed class ManualStartTests
         Assert.True(await AdmitAsync(id: null));
 
         Assert.True(await AdmitAsync(NewId));
+    }
+
+    [Fact]
+    public async Task The_old_process_stays_out_although_it_comes_after_the_fresh_one()
+    {
+        var start = new ManualStart([new(OldId)]);
+        start.Admit();
+        var info = new FrameworkInfo { User = "u", Name = "shop" };
+        Assert.True(await start.AdmitAsync(info, isKnown: false));
+
+        Assert.False(await start.AdmitAsync(info with { Id = new(OldId) }, isKnown: false));
     }
 
     private Task<bool> AdmitAsync(string? id, bool isKnown = false) => _start.AdmitAsync(

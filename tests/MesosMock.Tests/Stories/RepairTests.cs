@@ -52,7 +52,7 @@ public sealed class RepairTests
 
         Assert.Equal(Verdict.Open, story.Judgement?.Verdict);
         Assert.Equal(Verdict.Fail, run.Wait(30).Judgement?.Verdict);
-        Assert.Equal(story.Sequence, StoryChoice.FindFailed(run.Cluster.View)?.Sequence);
+        Assert.Equal(story.Sequence, StoryChoice.FindToReplay(run.Cluster.View)?.Sequence);
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class ServiceRatioTests
     public void A_correct_framework_passes_a_periodic_failure_ratio_and_recovers_on_undo()
     {
         var run = RepairTests.Play(Bug.None, "ratio set task_failed=0.6 --every 2s@200");
-        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+        Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
 
         Assert.Matches(@"^recovered .*; (\d+) failures, \1 mended", run.Act("undo", 90).End);
     }

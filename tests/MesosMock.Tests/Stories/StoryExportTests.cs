@@ -86,7 +86,7 @@ public sealed class StoryExportTests
         var run = Play($"{Fail}@20");
 
         Assert.Equal(StoryOutcome.Recovered, Assert.Single(run.Stories).Outcome);
-        Assert.Null(StoryChoice.FindFailed(run.Cluster.View));
+        Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
     }
 
     [Fact]

@@ -13,13 +13,14 @@ internal static class ExpectationKeys
     public static KeyBinding Create() =>
         new(Name, "V", "", "shows what the mock expects, and changes it", ExpectationForm.Open);
 
-    /// <summary>Whether the newest story, or that of a replay, only waits for its time limit.
-    /// </summary>
+    /// <summary>Whether the newest story, or that of a replay, only waits for its time limit,
+    /// or for ever without one.</summary>
     public static bool HasLastingProblem(ConsoleContext context) =>
         context.View is { StoriesByLastAction: [.., var story] } view
-        && story is { Outcome: StoryOutcome.Disturbed, TimeLeft: { } left, Unmended: { } problem }
+        && story is { Outcome: StoryOutcome.Disturbed, Unmended: { } problem }
         && problem.Length >= LongProblem * view.Clock.Speed
-        && left > LongProblem;
+        && (story.TimeLeft > LongProblem
+            || (view.Options.Design.HasNoTimeLimit && story.Verdict == Verdict.Open));
 
     /// <summary>Whether a framework's line offers to turn the time limits off.</summary>
     public static bool OffersLimitsOff(ConsoleContext context) =>
@@ -77,7 +78,10 @@ internal static class ExpectationKeys
         var followsLimit = context.Checks.Playing is null or { Entry.IsReplay: true };
         if (followsLimit && HasLastingProblem(context))
         {
-            return HintWithReplay("shortens the time limit", context);
+            var text = view.Options.Design.HasNoTimeLimit
+                ? "sets a time limit, for a verdict"
+                : "shortens the time limit";
+            return HintWithReplay(text, context);
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;

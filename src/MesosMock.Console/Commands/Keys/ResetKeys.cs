@@ -1,9 +1,6 @@
-using MesosMock.Simulation.Judging;
-
 namespace MesosMock.Console.Commands;
 
-/// <summary>The key for a fresh cluster, and the hints for a framework that the user stops and
-/// starts by hand.</summary>
+/// <summary>The key for a fresh cluster.</summary>
 internal static class ResetKeys
 {
     public const string Name = "reset-cluster";
@@ -17,102 +14,4 @@ internal static class ResetKeys
         "",
         "starts a fresh cluster; the expectation and the breakpoints stay",
         context => context.Act(ClusterActions.Reset));
-
-    /// <summary>The next step after the user has stopped or restarted the framework; null if
-    /// neither has happened since the last action.</summary>
-    public static ToneText? Suggest(ConsoleContext context)
-    {
-        if (context.IsReadOnly || context.Checks.Playing is not null
-            || context.View is not { Scheduler: null } view)
-        {
-            return null;
-        }
-
-        var isStopped = IsStopped(view);
-        if (!isStopped && !HasRestarted(view))
-        {
-            return null;
-        }
-
-        // A fresh cluster has no story, so the key that needs the story comes first.
-        if (context.Checks.Current is { Entry.IsReplay: true, State: CheckState.Pass })
-        {
-            return SchedulerKeys.Hint(context, (GlobalKeys.Export, "keeps it as a test"), Hint);
-        }
-
-        if (HasFailureToReplay(view))
-        {
-            return SchedulerKeys.HintAfterFailure(context);
-        }
-
-        if (isStopped)
-        {
-            return new TextLine().Add(Tone.Text, $"Start it again at {context.Sources.Url}  ")
-                .Add(SchedulerKeys.Hint(context, Hint))
-                .Finish();
-        }
-
-        return new TextLine().Add(Tone.Text, "For a fresh cluster, stop your framework, press ")
-            .Add(Tone.Key, KeyIn(context))
-            .Add(Tone.Text, ", and start it again")
-            .Finish();
-    }
-
-    /// <summary>Says that a fresh cluster has no fresh framework, until the user goes on with it
-    /// all the same.</summary>
-    /// <returns>Null if no framework of an earlier cluster is connected.</returns>
-    public static ToneText? WarnOfEarlierId(ConsoleContext context)
-    {
-        if (context.IsReadOnly || context.View is not { Origin: { } origin } view
-            || view.Stories.Any(story => story.Source == StorySource.Action))
-        {
-            return null;
-        }
-
-        var old = view.Frameworks.FirstOrDefault(
-            one => one.IsConnected && origin.EarlierFrameworks.Contains(one.Id));
-        if (old is null)
-        {
-            return null;
-        }
-
-        return new TextLine()
-            .Add(Tone.Changing, $"{SafeText.Of(old.Info.Name)} has come back with its id of an ")
-            .Add(Tone.Changing, "earlier cluster")
-            .Add(Tone.Text, "; for a fresh start, stop it, delete the id if it saves one, press ")
-            .Add(Tone.Key, KeyIn(context))
-            .Add(Tone.Text, ", and start it again")
-            .Finish();
-    }
-
-    private static string KeyIn(ConsoleContext context) => context.KeyOf(Name, context.Everywhere);
-
-    /// <summary>Whether every framework is gone, and no failure that goes on explains that.
-    /// </summary>
-    private static bool IsStopped(ClusterView view) => view.Health is not []
-        && view.Health.All(health => health is { Doubt: null, Problem: { } problem }
-            && (problem.IsExit || problem.Kind is ProblemKind.Removed
-                || (problem.Kind is ProblemKind.NotSubscribed && HasLasted(health, view))))
-        && !view.Frameworks.Any(framework => framework is { IsConnected: true, IsPhantom: false });
-
-    /// <summary>A running framework subscribes again within its usual delay.</summary>
-    private static bool HasLasted(FrameworkHealth health, ClusterView view) =>
-        view.Now - health.Since >= StoryVerdict.UsualDelay * view.Clock.Speed;
-
-    /// <summary>Whether a framework has taken the place of one with its name.</summary>
-    private static bool HasRestarted(ClusterView view)
-    {
-        var lastAction = view.Stories.LastOrDefault(story => story.Source == StorySource.Action);
-        var gone = view.Frameworks.Concat(view.CompletedFrameworks).Where(one => !one.IsConnected);
-        return view.Frameworks.Any(framework => framework is { IsConnected: true, IsPhantom: false }
-            && (lastAction is null || framework.RegisteredAt > lastAction.Time)
-            && gone.Any(old => old.Info.Name == framework.Info.Name));
-    }
-
-    /// <summary>The story of the configuration is left out, since the restart itself fails it.
-    /// </summary>
-    private static bool HasFailureToReplay(ClusterView view) =>
-        StoryChoice.FindFailed(view) is { } failed
-        && view.Stories.All(story =>
-            story.Sequence != failed.Sequence || story.Source != StorySource.Configuration);
 }

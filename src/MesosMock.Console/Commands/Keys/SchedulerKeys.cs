@@ -28,8 +28,9 @@ internal static class SchedulerKeys
 
         if (context.View?.Scheduler is null)
         {
+            var startOver = (ResetKeys.Name, "starts over without it");
             return new TextLine().Add(Tone.Dim, "fix your code, and ")
-                .Add(Hint(context, (Replay, "plays this again"), ResetKeys.Hint))
+                .Add(Hint(context, (Replay, "plays this again"), startOver))
                 .Finish();
         }
 
@@ -112,7 +113,7 @@ internal static class SchedulerKeys
             return false;
         }
 
-        var chosen = StoryChoice.FindFailed(view)?.Sequence;
+        var chosen = StoryChoice.FindToReplay(view)?.Sequence;
         var played = view.Stories.Where(story => chosen is null || story.Sequence == chosen);
         return !played.Any(story => story.NeedsMessageChange);
     }
@@ -143,13 +144,20 @@ internal static class SchedulerKeys
             return;
         }
 
+        if (context.View is { Origin.Resets: > 0, Stories: [], Played: null, Scheduler: null })
+        {
+            var detail = "The reset has dropped the stories, so there is no failure to play again.";
+            context.Open(new Question("test only the framework's start", detail, Play));
+            return;
+        }
+
         Play();
     }
 
     private static bool HasOnlyGoodStories(ClusterView view) =>
         view.Scheduler is not { State: SchedulerState.Exited }
         && view.Stories.Any(story => story.Source == StorySource.Action || story.FirstHit > 0)
-        && StoryChoice.FindFailed(view) is null;
+        && StoryChoice.FindToReplay(view) is null;
 
     private static void OpenMenu(ConsoleContext context)
     {

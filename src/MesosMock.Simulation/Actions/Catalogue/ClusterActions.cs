@@ -63,7 +63,8 @@ internal static class ClusterActions
             Reset,
             "reset cluster",
             "Starts a fresh cluster on the same ports, as the configuration describes it. The "
-            + "expectation, the breakpoints and the results stay.")
+            + "expectation and the breakpoints stay; verdicts stay only in the closing summary "
+            + "and in --html.")
         {
             Role = ActionRole.FreshCluster,
             Danger = Danger.Lasting,

@@ -5,11 +5,10 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="Title">A few words that name the story.</param>
 internal sealed record StoryChoice(long Sequence, string Title)
 {
-    /// <summary>Chooses the newest story in which the framework failed, or else the story that was
-    /// replayed.</summary>
-    /// <returns>Null if no story went wrong or was played again, or if only the whole run can
-    /// explain a crash.</returns>
-    public static StoryChoice? FindFailed(ClusterView view)
+    /// <summary>Chooses the newest story in which the framework failed, or else an open one if no
+    /// time limit ends it, or else the story that was replayed.</summary>
+    /// <returns>Null for none, and if only the whole run can explain a crash.</returns>
+    public static StoryChoice? FindToReplay(ClusterView view)
     {
         if (HasCrashedOutsideStories(view))
         {
