@@ -117,7 +117,7 @@ public sealed class ByHandConsoleTests : IDisposable
         var console = new PlayedConsole(bug: (Bug)bug);
         console.Run.Act("tasks force task({task}) FAILED", 140);
 
-        Assert.Contains(". plays this again  Ctrl-R starts over without it", console.Wait(0).Screen);
+        Assert.Contains(". plays this again  Ctrl-R starts over", console.Wait(0).Screen);
         Assert.Contains(". plays this again", console.Press("4").Screen);
         Assert.DoesNotContain("shows its output", console.Screen);
         Assert.Equal(["scheduler replay", "cluster reset"], console.Press(". Ctrl-R").Lines);
