@@ -210,7 +210,7 @@ public sealed class HostedFrameworkTests
     {
         await using var mock = await MockProcess.StartAsync();
 
-        var (status, body) = await mock.Control.ActAsync("scheduler replay");
+        var (status, body) = await mock.Control.ActAsync("scheduler restart");
 
         Assert.Equal(409, status);
         Assert.Contains("mesosmock -- ", body.GetProperty("error").GetString());
