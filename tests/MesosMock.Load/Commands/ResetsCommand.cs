@@ -173,7 +173,9 @@ internal static class ResetsCommand
             Page is null ? "" : $"{Page.Length / 1000} kB, {Kept} results, {Pictures} pictures",
         ];
 
-        private int SummaryLines => Summary.Count('\n');
+        // The log comes before the count of verdicts, and has a line for each lint error.
+        private int SummaryLines =>
+            Summary.AsSpan(Regex.Match(Summary, @"(?m)^[\d,]+ verdicts: ").Index).Count('\n');
 
         // Each cluster has one result, whose name ends with the cluster's number.
         private int Kept =>
