@@ -222,8 +222,7 @@ internal static partial class FailureText
         // Leave the framework's output out of the story, since the failure report shows it
         // separately.
         var steps = story.Steps.Where(step => step.Kind != JournalJson.NameOf(StoryStepKind.Output))
-            .Select(step => string.Create(
-                CultureInfo.InvariantCulture, $"{step.After,7:+0.0s}  {step.Text}"));
+            .Select(step => $"{SpanText.Offset(TimeSpan.FromSeconds(step.After)),8}  {step.Text}");
         AddLines(text, "story", [story.Title, .. steps, story.End]);
     }
 

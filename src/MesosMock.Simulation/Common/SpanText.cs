@@ -50,9 +50,23 @@ internal static class SpanText
             : Number(span.TotalSeconds, "s");
     }
 
-    /// <summary>A measured duration, such as <c>0.6 s</c>.</summary>
-    public static string Tenths(TimeSpan span) => string.Create(
-        CultureInfo.InvariantCulture, $"{Math.Max(0, span.TotalSeconds):0.0} s");
+    /// <summary>A measured duration, such as <c>0.6 s</c>, <c>2 min 29 s</c> or <c>6 h 41 min</c>.
+    /// </summary>
+    public static string Tenths(TimeSpan span) => span switch
+    {
+        { TotalHours: >= 1 } => $"{(long)span.TotalHours:N0} h {span.Minutes} min",
+        { TotalMinutes: >= 2 } => $"{span.Minutes} min {span.Seconds} s",
+        _ => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, span.TotalSeconds):0.0} s"),
+    };
+
+    /// <summary>The time of a story's step, such as <c>+0.6s</c>, <c>+2:29</c> or <c>+6:41:06</c>.
+    /// </summary>
+    public static string Offset(TimeSpan span) => span switch
+    {
+        { TotalHours: >= 1 } => $"+{(long)span.TotalHours}:{span.Minutes:00}:{span.Seconds:00}",
+        { TotalMinutes: >= 2 } => $"+{span.Minutes}:{span.Seconds:00}",
+        _ => string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:+0.0}s"),
+    };
 
     /// <summary>The time that is left, as <c>4:57</c>; rounded up.</summary>
     public static string Countdown(TimeSpan left)
