@@ -267,10 +267,9 @@ internal sealed class CheckSession(ConsoleContext context)
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
-        var outcome = newest?.Outcome;
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
-            : outcome == StoryOutcome.Failed || newest?.Verdict == Verdict.Weak;
+            : newest is { Outcome: StoryOutcome.Failed } or { ShownVerdict: Verdict.Weak };
         var hasCrashed = view.Scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
             && newest is not { HasAllowedExit: true };
         if (hasFailed || hasCrashed)
@@ -278,7 +277,7 @@ internal sealed class CheckSession(ConsoleContext context)
             return SchedulerKeys.HintAfterFailure(context);
         }
 
-        var mayStillRecover = Current is null && outcome == StoryOutcome.Disturbed;
+        var mayStillRecover = Current is null && newest is { IsDisturbed: true };
         return mayStillRecover ? SchedulerKeys.HintBeforeVerdict(context) : null;
     }
 

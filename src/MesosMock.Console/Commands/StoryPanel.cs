@@ -18,7 +18,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);
 
     // Each frame replaces it, since the width and the names change.
-    private PanelLines _fitter = new(Width: 0, StoriesKey: "", wrap);
+    private PanelLines _fitter = new(Width: 0, wrap);
 
     /// <summary>Whether the panel needs a row for a failure beside the newest story.</summary>
     public bool HasOlderFailure => FindOlderFailures() is not [];
@@ -32,7 +32,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return [];
         }
 
-        _fitter = new PanelLines(size.Width, app.KeyOf(GlobalKeys.Stories), wrap).WithNamesOf(view);
+        _fitter = new PanelLines(size.Width, wrap).WithNamesOf(view);
         var failures = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
         var room = size with { Height = size.Height - failures.Count };
         return room.Height > 0 ? [.. failures, .. WriteNews(view, room)] : failures;
@@ -128,9 +128,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         // While a story goes on, its steps matter more than a hint.
         var urgent = RestartHints.Suggest(Context) ?? ExpectationKeys.SuggestUrgently(Context);
         var hint = ChooseHint(view);
-        StoryOutcome? outcome = hasStories ? view.StoriesByLastAction[^1].Outcome : null;
-        var isOver = outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed;
-        var mayReplay = outcome is StoryOutcome.Failed or StoryOutcome.Disturbed;
+        var last = hasStories ? view.StoriesByLastAction[^1] : null;
+        var isOver = last is { VerdictSoFar: not null }
+            or { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed };
+        var mayReplay = last is { Outcome: StoryOutcome.Failed } or { IsDisturbed: true };
         var isHintDue = isOver || mayReplay || urgent is not null;
         var reservesLastLine = hint is not null && isHintDue && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
@@ -192,7 +193,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         && story.Sequence == Context.View.StoriesByLastAction[^1].Sequence
         && !Context.IsReadOnly
         && !ExpectationKeys.OffersLimitsOff(Context) // that offer has the same key
-        && story.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed)
+        && story is { Outcome: not StoryOutcome.Failed, IsDisturbed: false }
             ? story
             : null;
 
@@ -293,7 +294,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             const int HeadAndEndLines = 2;
             var isNewest = ReferenceEquals(entry, entries[^1]);
             var room = size with { Height = size.Height - lines.Count };
-            var fits = story.Steps.Count + HeadAndEndLines < room.Height;
+
+            // The steps of a ratio would come and go in the room that is left.
+            var fits = story.Steps.Count + HeadAndEndLines < room.Height
+                && story.VerdictSoFar is null;
             var isWhole = entry.Run is null && !IsFolded(entry, isNewest, view)
                 && (isNewest || fits);
 
@@ -346,8 +350,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         var text = $"{CheckText.NameOf(run.Entry)}, playing: {failure.Summary}";
-        var left = StoryText.CountdownOf(run.TimeLeft);
-        return new(CheckState.Playing, text, HasMore: false, left);
+        var left = run.TimeLeft is { } time ? HealthText.CountdownOf(time) : null;
+        return new(CheckState.Playing, text, left);
     }
 
     private IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
@@ -378,7 +382,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
         }
 
-        var steps = StoryText.Choose(story, room.Height - HeadLines - footer.Count);
+        var steps = StoryText.Choose(story, room.Height - HeadLines - footer.Count)
+            .Select(step => StoryText.BesideVerdict(step, story));
         return [_fitter.Fit(StoryText.HeadOf(story, now)), .. steps.Select(_fitter.Fit), .. footer];
     }
 
@@ -422,7 +427,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         // If stories are shown, only one line may be left for warnings. Show an overdue call there,
         // because the status line already counts the lint findings.
         var hidesFinding = hasStories && waits.Length > 0;
-        if (!hidesFinding && view.Lint.From(Severity.Warning).FirstOrDefault() is { } worst)
+        var told = view.Stories.SelectMany(story => story.Findings).Select(one => one.Rule);
+        var untold = view.Lint.From(Severity.Warning).Where(one => !told.Contains(one.Rule));
+        if (!hidesFinding && untold.FirstOrDefault() is { } worst)
         {
             var title = $"{Context.Hints.Lint}: lint {FindingText.TitleOf(worst)}: ";
             var finding = new TextLine()
@@ -436,8 +443,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         foreach (var wait in waits)
         {
-            var overdue = ShortNames.Of(WaitWords.Tell(wait, view.Now));
-            yield return _fitter.Fit(ToneText.Of(Tone.Changing, overdue));
+            var isTold = wait.Kind == WaitKind.Acknowledge
+                && view.StoriesByLastAction is [.., var newest]
+                && newest.Findings.Any(finding => finding.Rule == AckMissing.Id);
+            if (!isTold)
+            {
+                var overdue = ShortNames.Of(WaitWords.Tell(wait, view.Now));
+                yield return _fitter.Fit(ToneText.Of(Tone.Changing, overdue));
+            }
 
             // Show the advice for the longest overdue call, which usually helps most.
             if (wait == waits[0])

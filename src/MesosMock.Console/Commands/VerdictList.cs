@@ -73,13 +73,10 @@ internal sealed class VerdictList
         CheckState[] states =
             [CheckState.Pass, CheckState.Weak, CheckState.Unclear, CheckState.Fail];
 
-        // A failure that has yet to hit is unclear only so far.
-        var decided = All.Where(entry => entry.State != CheckState.Unclear
-            || entry.Story is not ({ Awaits: not null } or { HasFailure: false })).ToList();
         var line = new TextLine();
         foreach (var state in states)
         {
-            if (decided.Count(entry => entry.State == state) is var count and > 0)
+            if (All.Count(entry => entry.State == state) is var count and > 0)
             {
                 var gap = line.Span.Length == 0 ? "" : "  ";
                 line.Add(CheckText.ToneOf(state), $"{gap}{CheckText.SignOf(state)} {count:N0}");

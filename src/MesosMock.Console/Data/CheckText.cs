@@ -60,18 +60,16 @@ internal static class CheckText
     public static VerdictLine VerdictOf(CheckRun run)
     {
         var reason = run.IsOver ? run.Summary : SentenceOf(run);
-        var hasMore = reason != SentenceOf(run);
         if (run.State == CheckState.Pass)
         {
             // A replay or a scenario that has verified everything has only its name as a sentence.
             var name = StorySteps.Keep(run.Entry.Description);
-            hasMore = run.Sentence != name;
             var plain = run.Entry.Id == CheckEntry.ScenarioId ? name : Survived;
             reason = FindReasonOfPass(run) ?? plain;
         }
 
         var text = $"{NameOf(run.Entry)}, {WordOf(run)}: {reason}";
-        return new(run.State, text, hasMore);
+        return new(run.State, text);
     }
 
     /// <returns>Null if a passed run has nothing to explain.</returns>

@@ -5,10 +5,8 @@ namespace MesosMock.Console.Data;
 /// <summary>A verdict before it is fitted to a screen.</summary>
 /// <param name="State">Gives the sign and the colour.</param>
 /// <param name="Text">The verdict's word and its reason.</param>
-/// <param name="HasMore">Whether the page of stories has more to say.</param>
-/// <param name="Countdown">Follows the text, and is never cut; may be empty.</param>
-internal sealed record VerdictLine(
-    CheckState State, string Text, bool HasMore, string Countdown = "")
+/// <param name="Countdown">Follows the text, and is never cut; null for none.</param>
+internal sealed record VerdictLine(CheckState State, string Text, string? Countdown = null)
 {
     /// <summary>Stands before the sign, such as the story's number.</summary>
     public string Prefix { get; init; } = "";
@@ -17,8 +15,8 @@ internal sealed record VerdictLine(
     public ToneText? KeyHint { get; init; }
 
     /// <summary>What follows the text, and is never cut.</summary>
-    public ToneText Tail =>
-        new TextLine().Add(Tone, Countdown).Add(KeyHint ?? ToneText.Of(Tone, "")).Finish();
+    public ToneText Tail => new TextLine().Add(Tone, Countdown is null ? "" : $"; {Countdown}")
+        .Add(KeyHint ?? ToneText.Of(Tone, "")).Finish();
 
     public Tone Tone => CheckText.ToneOf(State);
 
@@ -31,10 +29,8 @@ internal sealed record VerdictLine(
 /// <summary>Fits the lines of stories to a panel. The names of frameworks give way first, then
 /// those of tasks, and the message last.</summary>
 /// <param name="Width">The panel's columns.</param>
-/// <param name="StoriesKey">The key that shows the whole lines.</param>
 /// <param name="Wrap">Wraps a text to a width on the screen.</param>
-internal sealed partial record PanelLines(
-    int Width, string StoriesKey, Func<string, int, IReadOnlyList<string>> Wrap)
+internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnlyList<string>> Wrap)
 {
     /// <summary>The most rows that a verdict takes.</summary>
     public const int RowsMax = 3;
@@ -108,30 +104,26 @@ internal sealed partial record PanelLines(
     public List<ToneText> Fit(VerdictLine verdict, int rowsMax)
     {
         rowsMax = Math.Clamp(rowsMax, 1, RowsMax);
-        var see = $" (see {StoriesKey})";
 
         // A key that would leave the verdict less than half of a row gives way.
         var tail = verdict.Tail.Text.Length > Width / 2 && verdict.KeyHint is not null
             ? (verdict with { KeyHint = null }).Tail
             : verdict.Tail;
         var room = Width - tail.Text.Length;
-        var body = Fit(verdict.Body, verdict.HasMore ? room - see.Length : room);
+        var body = Fit(verdict.Body, room);
         List<ToneText> rows = [.. body.Wrap(Width, Wrap)];
         if (rows[^1].Text.Length > room)
         {
             rows = [.. rows[..^1], .. rows[^1].Wrap(room, Wrap)];
         }
 
-        var isCut = rows.Count > rowsMax;
-        if (isCut)
+        if (rows.Count > rowsMax)
         {
-            var words = Wrap(rows[rowsMax - 1].Text, room - see.Length - 1)[0];
+            var words = Wrap(rows[rowsMax - 1].Text, room - 1)[0];
             rows = [.. rows[..(rowsMax - 1)], ToneText.Of(verdict.Tone, $"{words}…")];
         }
 
-        string[] pointers = isCut || verdict.HasMore ? [$" (more in {StoriesKey})", see] : [];
-        var pointer = Array.Find(pointers, text => rows[^1].Text.Length + text.Length <= room);
-        rows[^1] = new TextLine().Add(rows[^1]).Add(tail).Add(Tone.Dim, pointer).Finish();
+        rows[^1] = new TextLine().Add(rows[^1]).Add(tail).Finish();
         return rows;
     }
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Data;
@@ -22,8 +21,7 @@ internal static class StoryText
             return ToneText.Of(Tone.Dim, $"    {step.Text}");
         }
 
-        var time = string.Create(
-            CultureInfo.InvariantCulture, $"{step.After.TotalSeconds,7:+0.0}s");
+        var time = $"{SpanText.Offset(step.After),8}";
         var link = step.IsCaused ? " → " : " · ";
         var tone = step.Kind switch
         {
@@ -38,43 +36,29 @@ internal static class StoryText
     public static ToneText OutputLineOf(string text) =>
         new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
 
-    public static CheckState StateOf(ActionStory story) => story.Verdict switch
+    public static CheckState StateOf(ActionStory story) => story.ShownVerdict switch
     {
         Verdict.Pass => CheckState.Pass,
         Verdict.Weak => CheckState.Weak,
         Verdict.Fail => CheckState.Fail,
-        Verdict.Unclear when story.EndedAt is not null => CheckState.Unclear,
+        Verdict.Unclear => CheckState.Unclear,
         _ => CheckState.Playing,
     };
 
     /// <summary>The story's verdict in one line.</summary>
     public static VerdictLine VerdictOf(ActionStory story)
     {
-        var left = CountdownOf(
-            story.Outcome == StoryOutcome.Disturbed ? story.TimeLeft : null,
-            isWeakAtWorst: story.Judgement?.Problem?.AtWorst is not null);
-        var hasMore = story.Judgement is { Unverified.Count: > 0 } or { Doubt.EndLine: not null }
-            || story is { Overlaps.Count: > 0 } or { Verdict: Verdict.Pass, OpenTasks.Count: > 0 }
-            || story.Steps.Any(step => step.IsDetail);
-        var text = $"{TextTypes.WordOf(story.Verdict)}: {story.Summary}";
-        return new(StateOf(story), text, hasMore, left);
-    }
-
-    /// <returns>Empty if no time limit runs.</returns>
-    public static string CountdownOf(TimeSpan? left, bool isWeakAtWorst = false)
-    {
-        var verdict = isWeakAtWorst ? "weak" : "fails";
-        return left is { } time ? $"; {verdict} in {SpanText.Countdown(time)}" : "";
+        var text = $"{TextTypes.WordOf(story.ShownVerdict)}: {story.Summary}";
+        return new(StateOf(story), text, story.Countdown);
     }
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
     public static ToneText DetailsOf(ActionStory story)
     {
-        var left = story.TimeLeft is { } time ? $"; {SpanText.Countdown(time)} left" : "";
         var overlaps = story.Overlaps.Count > 0
             ? $"; overlaps with #{string.Join(", #", story.Overlaps)}"
             : "";
-        return ToneText.Of(Tone.Dim, $"    {story.End}{left}{overlaps}");
+        return ToneText.Of(Tone.Dim, $"    {story.End}{overlaps}");
     }
 
     /// <summary>Chooses the story steps that fit on the screen, preferring the most important and
@@ -86,5 +70,14 @@ internal static class StoryText
         var minor = newestFirst.Where(step => step.Item.IsMinor);
         var chosen = major.Concat(minor).Take(count);
         return chosen.OrderBy(step => step.Index).Select(step => step.Item);
+    }
+
+    /// <summary>A finding whose message is the verdict's reason keeps only its rule.</summary>
+    public static StoryStep BesideVerdict(StoryStep step, ActionStory story)
+    {
+        var message = $": {story.Summary}";
+        return step.Text.EndsWith(message, StringComparison.Ordinal)
+            ? step with { Text = step.Text[..^message.Length] }
+            : step;
     }
 }

@@ -137,7 +137,7 @@ internal static class HtmlPage
 
     private static void Write(HtmlText html, JobsView jobs, bool isOpen)
     {
-        var style = jobs.Listed.Count > 0 ? "finding warn" : "quiet";
+        var style = jobs.Listed.Any(job => !job.IsWaiting) ? "finding warn" : "quiet";
         html.Add($"""<p class="{style}">{JobsText.Of(jobs)}</p>""");
         WriteLines(html, "Lost and repeated jobs", isOpen, [.. JobsText.List(jobs, ClockOf)]);
 

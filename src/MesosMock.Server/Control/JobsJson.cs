@@ -24,6 +24,7 @@ internal static class JobsJson
         WriteCount("retried", jobs.Retried);
         WriteCount("lost", jobs.Lost);
         WriteCount("twice", jobs.Twice);
+        WriteCount("waiting", jobs.Waiting);
         json.WriteStartObject("tasks"u8);
         json.WriteNumber("live"u8, jobs.RunningTasks);
         json.WriteNumber("finished"u8, jobs.FinishedTasks);

@@ -22,6 +22,7 @@ internal sealed class StoryHandlers(EndpointServices services)
             json.WriteString("text"u8, step.Text);
             json.WriteBoolean("caused"u8, step.IsCaused);
             json.WriteBoolean("detail"u8, step.IsDetail);
+            json.WriteString("offset"u8, SpanText.Offset(step.After));
         });
         json.WriteString("outcome"u8, JournalJson.NameOf(story.Outcome));
         json.WriteString("end"u8, story.End);
@@ -38,6 +39,8 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("summary"u8, story.Summary);
         json.WriteBoolean("heal"u8, story.IsHeal);
         json.WriteNumber("tasks_hit"u8, story.TasksHit);
+        json.WriteString("shown_verdict"u8, TextTypes.WordOf(story.ShownVerdict));
+        json.WriteString("countdown"u8, story.Countdown);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

@@ -289,7 +289,7 @@ function storyRow() {
   const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
   return [node, story => {
     setText(title, `#${story.seq} ${story.title}`);
-    setBadge(badge, toneOf(story.verdict), story.verdict);
+    setBadge(badge, toneOf(story.shown_verdict), story.shown_verdict);
     open.setAttribute("aria-label", `Show story ${story.seq} in the timeline`);
     open.onclick = () => showStoryInTimeline(story.seq);
 
@@ -298,8 +298,9 @@ function storyRow() {
     const folded = happened.length > OPEN_STEPS_MAX + 1 ? happened.length - OPEN_STEPS_MAX : 0;
     showEarlier(counted(folded, "earlier step"), happened.slice(0, folded));
     showList(steps, happened.slice(folded), step => step.place, stepRow);
-    const left = story.time_left === null ? "" : `; ${Math.ceil(story.time_left)} s left`;
-    setText(end, (story.verdict === "open" ? story.summary : story.end) + left);
+    const isSettled = story.verdict !== "open" && story.verdict === story.shown_verdict;
+    const left = story.countdown === null ? "" : `; ${story.countdown}`;
+    setText(end, (isSettled ? story.end : story.summary) + left);
     showDetails("Details", all.filter(step => step.detail));
     setText(note, [
       story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,
@@ -322,9 +323,9 @@ function foldedSteps() {
 
 function stepRow() {
   const row = element("li", "hint");
-  return [row, ({ after, caused, detail, text }) => {
+  return [row, ({ offset, caused, detail, text }) => {
     const mark = caused ? "→" : "·";
-    setText(row, detail ? text : `+${after.toFixed(1)} s ${mark} ${text}`);
+    setText(row, detail ? text : `${offset} ${mark} ${text}`);
   }];
 }
 

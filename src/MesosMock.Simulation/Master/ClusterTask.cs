@@ -173,6 +173,10 @@ internal sealed class ClusterTask
     /// observers use it.</summary>
     public bool IsFailureCounted { get; set; }
 
+    /// <summary>Since when neither the task nor one that it replaces has run; null while it runs,
+    /// and before the first failure of its work. Only observers use it.</summary>
+    public Instant? DownSince { get; set; }
+
     public (double Cpus, double Mem) Size => (ResourcesView.Cpus, ResourcesView.Mem);
 
     /// <summary>The user that the task's command names; null if none.</summary>

@@ -38,8 +38,10 @@ internal sealed class TaskSuccession(Framework framework)
 
     /// <summary>The tasks that ended against the framework's will and have no replacement, the
     /// oldest first.</summary>
-    public IEnumerable<ClusterTask> Unreplaced =>
-        _waiting.Select(waiting => waiting.Task).Where(task => !task.IsKillAsked);
+    public IEnumerable<ClusterTask> Unreplaced => Ended.Where(task => !task.IsKillAsked);
+
+    /// <summary>The same, with those that the framework has killed.</summary>
+    public IEnumerable<ClusterTask> Ended => _waiting.Select(waiting => waiting.Task);
 
     /// <summary>The unreplaced tasks, and those that may be unreplaced in their place.</summary>
     public IEnumerable<ClusterTask> Open => Unreplaced.Any() ? _doubted.Concat(Unreplaced) : [];
@@ -85,6 +87,7 @@ internal sealed class TaskSuccession(Framework framework)
         if (_prepared is { Old.Task: var old } match)
         {
             task.Replaces = new(old.Id, old.Subject, match.Sign is not null, match.IsAmbiguous);
+            task.DownSince = old.DownSince;
         }
     }
 

@@ -238,7 +238,7 @@ internal sealed class Observers
         Jobs.OnState(task, task.State);
         Timeline?.OnTaskChanged(task);
         _judges.Lines.OnTaskChanged(task);
-        if (task.State == TaskState.Running)
+        if (task.State is TaskState.Running or TaskState.Finished)
         {
             Stories.OnRunning(task);
         }

@@ -22,6 +22,7 @@ internal static class HealthCopies
         SilentFor = codec.NumberOrNull(source?.SilentFor),
         IsProcessStopped = codec.Flag(source?.IsProcessStopped),
         MayTurnLimitsOff = codec.Flag(source?.MayTurnLimitsOff),
+        IsRoutine = codec.Flag(source?.IsRoutine),
     };
 
     private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(

@@ -15,6 +15,7 @@ internal static class JobCopies
         FailedTasks = codec.Number(source?.FailedTasks),
         KilledTasks = codec.Number(source?.KilledTasks),
         Listed = codec.List(source?.Listed, CopyJob),
+        Waiting = codec.Number(source?.Waiting),
     };
 
     private static JobView CopyJob(ViewCodec codec, JobView? source) => new(
@@ -23,6 +24,7 @@ internal static class JobCopies
         codec.List(source?.Launches, CopyLaunch))
     {
         Failures = codec.Number(source?.Failures),
+        IsWaiting = codec.Flag(source?.IsWaiting),
     };
 
     private static JobLaunchView CopyLaunch(ViewCodec codec, JobLaunchView? source) => new(

@@ -42,6 +42,7 @@ internal static class StoryCopies
         Missed = codec.PartOrNull(source?.Missed, CopyWait),
         HasAllowedExit = codec.Flag(source?.HasAllowedExit),
         Moment = codec.PartOrNull(source?.Moment, CopyMoment),
+        VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
     };
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(
@@ -140,6 +141,7 @@ internal static class StoryCopies
         codec.TextOrNull(source?.EndLine))
     {
         Detail = codec.Text(source?.Detail),
+        IsOfRatio = codec.Flag(source?.IsOfRatio),
     };
 
     private static Lapse CopyLapse(ViewCodec codec, Lapse? source) => new(

@@ -72,7 +72,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
         }.AssertAsync(
             $"{Commands}\nstory '[6-9] mended|:failed'",
             exitCode: 0,
-            "outcome:recovered,end:[0-9]+ failures, [0-9]+ mended, .*ratio task_failed goes on");
+            "outcome:recovered,end:[0-9]+ of [0-9]+ recovered, .*ratio task_failed goes on");
 
     [FactWith("python3")]
     public Task The_partitions_of_a_ratio_do_not_overlap_in_its_replay() =>

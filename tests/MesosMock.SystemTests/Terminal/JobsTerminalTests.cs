@@ -29,7 +29,7 @@ public sealed class JobsTerminalTests
         await screen.WaitForAsync("R ratio");
         await screen.PressAsync("R", "5", "0", "Enter");
         await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
-        await screen.WaitForMatchAsync(@"✓ pass: \d+ failures?, \d+ mended");
+        await screen.WaitForMatchAsync(@"◐ open: so far [1-9]\d* of \d+ recovered");
 
         // A fresh cluster keeps the run time. The console asks first if no failure is under way.
         await screen.PressAsync(".");

@@ -71,7 +71,7 @@ public sealed class CheckListTests
 
         var console = Open();
 
-        Assert.Contains("scenario, fail: 1 task still missing: web (more in W)", console.Screen);
+        Assert.Contains("scenario, fail: 1 task still missing: web", console.Screen);
         Assert.Contains(_runner.Run.Sentence, console.Press("W").Screen);
     }
 
@@ -95,7 +95,7 @@ public sealed class CheckListTests
 
         const string Next = @"\W+X Enter plays the next check, stream-closed";
         const string Pass = "(?s)FAILED.*✓ check task-failed, pass: ";
-        Assert.Matches($@"{Pass}.* survived it \(more in W\){Next}", console.Screen);
+        Assert.Matches($@"{Pass}.* survived it{Next}", console.Screen);
         Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
         Assert.Matches(Pass + Recovered + Next, console.Press("W Enter").Screen);
     }

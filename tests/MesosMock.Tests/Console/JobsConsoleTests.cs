@@ -91,7 +91,7 @@ public sealed class JobsConsoleTests
     [Fact]
     public void A_story_that_is_weak_for_a_lost_job_offers_the_form_at_the_deciding_field()
     {
-        const string Hint = "V states whether jobs are retried";
+        const string Hint = "V sets whether jobs are retried";
         var console = LoseJob(Start(Dropping)).Wait(130);
         var before = console.Screen;
 
@@ -165,6 +165,8 @@ public sealed class JobsConsoleTests
     {
         console.Run.AwaitRunningTask();
         console.Run.Act("tasks force task({task}) FAILED", 0);
-        return console.Wait(10);
+
+        // Until then the job only waits for its retry.
+        return console.Wait(31);
     }
 }

@@ -77,7 +77,7 @@ public sealed class LiveDemoTests
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
         Assert.Contains("failing 30% of jobs, and of services every 10s", console.Screen);
-        Assert.Contains("3 failures, 3 mended", console.Screen);
+        Assert.Matches("so far [1-3] of 3 recovered", console.Screen);
 
         console.Press("6 Right");
 

@@ -27,7 +27,7 @@ public sealed class LongNameTests
 
     [Fact]
     public void A_wide_verdict_has_the_whole_name() =>
-        Assert.Contains($"still missing: {Work} (more in W)", Fail(width: 108).Screen);
+        Assert.Contains($"still missing: {Work} ", Fail(width: 108).Screen);
 
     [Fact]
     public void The_page_of_a_story_cuts_nothing()

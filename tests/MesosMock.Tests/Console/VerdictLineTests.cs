@@ -9,7 +9,7 @@ namespace MesosMock.Tests.Console;
 public sealed class VerdictLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
-    private const string Countdown = "; fails in 1:00";
+    private const string Countdown = "fails in 1:00";
     private const string Framework = "python3 jobs/word_count.py --master mesos --parallel 4 a.txt";
 
     private static readonly string[] Tasks =
@@ -20,17 +20,16 @@ public sealed class VerdictLineTests
 
     // The inside of a panel in a terminal of 80 columns.
     private static readonly PanelLines Narrow =
-        new(Width: 76, "W", ToneDrawing.Wrap) { Frameworks = [Framework], Tasks = Tasks };
+        new(Width: 76, ToneDrawing.Wrap) { Frameworks = [Framework], Tasks = Tasks };
 
     [SampledTheory(2)]
     [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
     [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
-    [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0 (more in W)")]
-    [InlineData(Bug.None, "agents kill all", 30, "◐ unclear: no agent is alive and active")]
+    [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0")]
     [InlineData(
         Bug.None, "master failover", 2,
         "◐ open: the next master does not lead yet; fault 1 ends in 0:06")]
-    [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running (more in W)")]
+    [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running")]
     public void The_screen_and_the_results_have_the_same_word_and_reason(
         Bug bug, string action, int seconds, string line)
     {
@@ -44,6 +43,30 @@ public sealed class VerdictLineTests
         var unwrapped = Regex.Replace(console.Wait(0).Screen, @" *│\s+│ *", " ");
         Assert.Contains(line, unwrapped);
         Assert.Contains($" {result.Word}: {result.Summary}", line);
+    }
+
+    [Fact]
+    public void A_doubt_leaves_a_story_open_until_the_run_ends()
+    {
+        var console = new PlayedConsole();
+        var story = console.Run.Act("agents kill all", 30);
+        var results = new RunResults();
+
+        results.Update(new(Instant.Epoch, [story], Checks: [], LintView.Off));
+
+        Assert.Contains("◐ open: no agent is alive and active", console.Wait(0).Screen);
+        Assert.Equal(Verdict.Unclear, Assert.Single(results.All).Verdict);
+    }
+
+    [Fact]
+    public void A_missing_acknowledgement_stands_once_in_the_panel()
+    {
+        var console = new PlayedConsole(width: 120, height: 35);
+        console.Run.Act(Fail, 0);
+
+        console.Run.Runner.StopInDebugger(seconds: 15);
+
+        Assert.Single(Regex.Matches(console.Wait(0).Screen, "not acknowledged|waits for ACKNOW"));
     }
 
     [Fact]
@@ -67,13 +90,13 @@ public sealed class VerdictLineTests
         var reason = string.Concat(Enumerable.Repeat("reason ", 30));
 
         var verdicts = Enumerable.Range(1, reason.Length).Select(length => Narrow.Fit(
-            new VerdictLine(CheckState.Playing, reason[..length], true, Countdown), rowsMax));
+            new VerdictLine(CheckState.Playing, reason[..length], Countdown), rowsMax));
 
         Assert.All(verdicts, rows =>
         {
             Assert.InRange(rows.Count, 1, rowsMax);
             Assert.All(rows, row => Assert.InRange(row.Text.Length, 1, Narrow.Width));
-            Assert.Matches($@"[^…]{Countdown}$|{Countdown} \((more in|see) W\)$", rows[^1].Text);
+            Assert.EndsWith($"; {Countdown}", rows[^1].Text);
         });
     }
 
@@ -110,9 +133,9 @@ public sealed class VerdictLineTests
     public void An_exit_with_undone_work_names_the_job_in_one_row()
     {
         var exit = new Problem(ProblemKind.ProcessEnded, Framework) { Tasks = ["daily-report"] };
-        var verdict = new VerdictLine(CheckState.Fail, $"fail: {JudgementText.Still(exit)}", true);
+        var verdict = new VerdictLine(CheckState.Fail, $"fail: {JudgementText.Still(exit)}");
 
-        Assert.EndsWith("undone: daily-report (see W)", Narrow.Fit(verdict, rowsMax: 1)[0].Text);
+        Assert.EndsWith("undone: daily-report", Narrow.Fit(verdict, rowsMax: 1)[0].Text);
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed class HealthCheckVerdictTests
     }
 
     [Theory]
-    [InlineData("", "^Weak 3 tasks are unhealthy; state healthy$")]
+    [InlineData("", "^Weak 3 tasks are unhealthy; if that is intended, set healthy$")]
     [InlineData(Counted, "^Pass .*healthy as stated; 3 tasks are unhealthy")]
     public void The_line_of_the_verdict_names_the_unhealthy_tasks(string statement, string expected)
     {

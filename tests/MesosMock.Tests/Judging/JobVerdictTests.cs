@@ -199,7 +199,7 @@ public sealed class JobVerdictTests
     }
 
     [Theory]
-    [InlineData("dropped", "^map-[0-9]+ did not run again; state retries_jobs$")]
+    [InlineData("dropped", "^map-[0-9]+ did not run again; if that is intended, set retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
     [InlineData("finished behind a partition", "1 job finished twice, since a run seemed lost")]
     [InlineData("dropped, as stated", "^as expected; 1 job is lost, as retries_jobs = false")]

@@ -24,8 +24,8 @@ public sealed class LastingCauseTests
         var after = Wait(100);
 
         Assert.All(during, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
-        Assert.Matches(@"^\d+ failures, \d+ mended, after .* s; fault 1 ", during[^1].End);
-        Assert.Matches(@"^recovered .*; (\d+) failures, \1 mended, after", after.End);
+        Assert.Matches(@"^\d+ of \d+ recovered(, in .* s)?; fault 1 ", during[^1].End);
+        Assert.Matches(@"^recovered .*; (\d+) of \1 recovered, in", after.End);
 
         ActionStory Wait(int seconds)
         {
@@ -43,10 +43,10 @@ public sealed class LastingCauseTests
 
         var during = Enumerable.Range(0, 200).Select(_ => run.Wait(1)).ToList();
 
-        var early = during.Where(story => story.End.Contains(" 0 mended"));
+        var early = during.Where(story => story.End.StartsWith("0 of ", StringComparison.Ordinal));
         Assert.All(early, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
         Assert.Equal(Verdict.Pass, during[^1].Judgement?.Verdict);
-        Assert.Matches(@"^\d\d failures, \d\d mended, .*the ratio task_failed", during[^1].End);
+        Assert.Matches(@"^\d\d of \d\d recovered, .*the ratio task_failed", during[^1].End);
     }
 
     [Fact]

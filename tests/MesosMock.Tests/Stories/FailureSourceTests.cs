@@ -176,7 +176,7 @@ public sealed class FailureSourceTests
         world.Advance(20);
 
         var story = Assert.Single(world.Cluster.View.Stories);
-        Assert.StartsWith("80 failures, 0 mended", story.End);
+        Assert.StartsWith("0 of 80 recovered", story.End);
         Assert.Contains(story.Steps, step => step.Text.StartsWith("too many failures to list"));
     }
 

@@ -12,7 +12,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
     private StoryEntry[] _entries = [];
     private IReadOnlyList<StoryEntry>? _listed;
-    private PanelLines _action = new(ActionWidthMin, StoriesKey: "", (text, _) => [text]);
+    private PanelLines _action = new(ActionWidthMin, (text, _) => [text]);
 
     public override string Title => "what followed";
 
@@ -69,7 +69,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
         var others = NumberWidth + 2 + VerdictWidth + TasksWidth + RecoveryWidth;
         var actionWidth = Math.Clamp(width - others, ActionWidthMin, ActionWidthMax);
-        _action = new PanelLines(actionWidth, StoriesKey: "", wrap);
+        _action = new PanelLines(actionWidth, wrap);
         if (context.View is { } view)
         {
             _action = _action.WithNamesOf(view);
@@ -104,7 +104,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private string DescribeVerdict(StoryEntry entry)
     {
         var word = entry is { Run: null, Story: { } story }
-            ? TextTypes.WordOf(story.Verdict)
+            ? TextTypes.WordOf(story.ShownVerdict)
             : CheckText.WordOf(entry.State);
         var mark = context.Verdicts.IsUnopened(entry) ? ", new" : "";
         return $"{CheckText.SignOf(entry.State)} {word}{mark}";

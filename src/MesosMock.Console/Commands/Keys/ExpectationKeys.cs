@@ -17,7 +17,7 @@ internal static class ExpectationKeys
     /// or for ever without one.</summary>
     public static bool HasLastingProblem(ConsoleContext context) =>
         context.View is { StoriesByLastAction: [.., var story] } view
-        && story is { Outcome: StoryOutcome.Disturbed, Unmended: { } problem }
+        && story is { IsDisturbed: true, Unmended: { } problem }
         && problem.Length >= LongProblem * view.Clock.Speed
         && (story.TimeLeft > LongProblem
             || (view.Options.Design.HasNoTimeLimit && story.Verdict == Verdict.Open));
@@ -66,7 +66,7 @@ internal static class ExpectationKeys
                 FrameworkDesign.HealthyKey => "when it is healthy",
                 _ => key,
             };
-            return HintWithReplay($"states {what}", context);
+            return HintWithReplay($"sets {what}", context);
         }
 
         if (!CanChange(context))

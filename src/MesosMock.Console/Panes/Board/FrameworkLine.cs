@@ -214,12 +214,21 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         _ => ToneText.Of(Tone.Away, "removed"),
     };
 
+    private bool IsTwiceWrong()
+    {
+        var problems = view.Stories
+            .Where(story => story.ShownVerdict is Verdict.Weak or Verdict.Fail)
+            .SelectMany(story => new[] { story.Judgement?.Problem, story.Judgement?.Weakness });
+        return problems.Any(one => one?.Damage == Damage.Twice && one.Framework == Health?.Name)
+            || Health is null or { State: HealthState.Failing, Problem.Damage: Damage.Twice };
+    }
+
     /// <returns>The first free column.</returns>
     private int DrawJobs(BoardPicture picture, JobsView jobs, int x, Rectangle row)
     {
         const string Advice = $"; {JobsText.Advice}";
         var line = new TextLine();
-        foreach (var (text, isWarning) in JobsText.PartsOf(jobs))
+        foreach (var (text, isWarning) in JobsText.PartsOf(jobs, jobs.Twice > 0 && IsTwiceWrong()))
         {
             line.Add(isWarning ? Tone.Lost : Tone.Text, text);
         }

@@ -21,7 +21,8 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>Why it is not to blame for the problem; null if it is.</summary>
     public Doubt? Doubt { get; init; }
 
-    /// <summary>When the problem began.</summary>
+    /// <summary>When the problem began; of several missing tasks, when the first one stopped.
+    /// </summary>
     public Instant Since { get; init; }
 
     /// <summary>The real time until the problem decides a story; null if no limit runs.</summary>
@@ -51,6 +52,10 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
 
     /// <summary>Whether it may be in a debugger, and <c>timeout = "never"</c> would help.</summary>
     public bool MayTurnLimitsOff { get; init; }
+
+    /// <summary>Whether the problem is one of the short gaps that a ratio or a fault keeps causing.
+    /// </summary>
+    public bool IsRoutine { get; init; }
 
     public bool HasServices => Running > 0 || Expected > 0;
 }

@@ -46,6 +46,17 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     public bool OwesRecovery => _ofStories?.Judge is { Doubt: null } judge
         && ProblemOf(judge) is { EndsByItself: false };
 
+    /// <summary>The problem of the open stories' judge with the doubt about it, if it has lasted
+    /// longer than a framework usually needs; else null.</summary>
+    public OngoingFailures? Lasting =>
+        _ofStories?.Judge is { } judge && ProblemOrSuspicionOf(judge) is { } problem
+        && Age >= LastingProblem.LengthMin
+            ? new(problem, judge.Doubt)
+            : null;
+
+    /// <summary>The age of the present problem, in the framework's real time.</summary>
+    private TimeSpan? Age => (simulator.Now - _trouble?.ProblemSince) / simulator.Clock.Speed;
+
     private TimeSpan RealNow => simulator.Observers.RealTime.Now;
 
     public void OnStoryPoll(Judge judge, Judgement judgement)
@@ -110,7 +121,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
             // A restart of the framework that no action has caused is no failure to recover from.
             var isFailure = judge != _own || (_isOwnDisturbed && problem.Damage != Damage.Dead);
-            _trouble.Add(problem, isHarm: isFailure && !problem.EndsByItself, changedAt);
+            _trouble.Add(problem, judge, isHarm: isFailure && !problem.EndsByItself, changedAt);
             _trouble.BlamedSince = judge.Doubt is null ? _trouble.BlamedSince ?? RealNow : null;
         }
         else
@@ -156,15 +167,21 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return health with { RecoveredIn = isRecent ? _recovery?.Took : null };
         }
 
-        var hasCountdown = judge == _ofStories?.Judge && judge != _failed
-            && simulator.Observers.Stories.HasUnfailedStory;
+        var stories = simulator.Observers.Stories;
+        var hasFailed = HasFailedStory(judge, problem);
+        var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
+            && stories.HasUnfailedStory;
+        var timeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null;
+        var usual = LastingProblem.LengthMin;
+        var isFailing = hasFailed || IsPastPass(problem);
         return health with
         {
-            State = IsFailing(judge, problem) ? HealthState.Failing : HealthState.Recovering,
+            State = isFailing ? HealthState.Failing : HealthState.Recovering,
             Problem = problem,
             Doubt = judge.Doubt,
             Since = _trouble?.ProblemSince ?? simulator.Now,
-            TimeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null,
+            TimeLeft = timeLeft,
+            IsRoutine = stories.KeepsFailing && Age < usual && !(timeLeft < usual),
         };
     }
 
@@ -244,14 +261,16 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return;
         }
 
-        // A copy that is killed at once would replace the recovery that matters by 0.0 s.
-        var took = Durations.Max(changedAt - ended.Began, ended.ProblemSince - ended.Began);
+        // Under a ratio one gap follows another, so only the last one has a time of its own.
+        var began = simulator.Observers.Stories.KeepsFailing ? ended.ProblemSince : ended.Began;
+        var took = Durations.Max(changedAt - began, ended.ProblemSince - began);
         if (ended.IsPastMending)
         {
             _recovery = null;
         }
         else if (took >= RecoveryMin)
         {
+            // A copy that is killed at once would replace the recovery that matters by 0.0 s.
             _recovery = (took, RealNow);
         }
     }
@@ -345,14 +364,18 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         return (running, running);
     }
 
-    private bool IsFailing(Judge judge, Problem problem)
+    /// <summary>Whether a story has failed by the problem, or by a mistake during it.</summary>
+    private bool HasFailedStory(Judge judge, Problem problem)
+    {
+        var mistakes = simulator.Observers.Stories.Drafts
+            .Select(story => story.FindMistakeOf(Framework.Info.Name));
+        return !problem.EndsByItself
+            && (judge == _failed || mistakes.Max() >= _trouble?.ProblemSince);
+    }
+
+    private bool IsPastPass(Problem problem)
     {
         if (problem.IsFinal)
-        {
-            return true;
-        }
-
-        if (judge == _failed && !problem.EndsByItself)
         {
             return true;
         }
@@ -360,48 +383,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var design = simulator.Options.Design;
         var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
         return problem.AtWorst is null
+            && Age >= timeForPass
             && RealNow - _trouble?.BlamedSince >= timeForPass
             && simulator.Observers.TimeLimits.WereOnFor(timeForPass);
-    }
-
-    /// <summary>An unbroken time in which the framework has had one problem or another.</summary>
-    private sealed class Trouble(Instant began)
-    {
-        // A task is missing all the time, even if the line says "not subscribed" in between.
-        private readonly Dictionary<Damage, (Problem Problem, Instant Since)> _earlier = [];
-        private Problem? _problem;
-
-        public Instant Began { get; } = began;
-
-        /// <summary>When the present problem began.</summary>
-        public Instant ProblemSince { get; private set; } = began;
-
-        /// <summary>The real time since which the framework is to blame for the present problem;
-        /// null while it is not.</summary>
-        public TimeSpan? BlamedSince { get; set; }
-
-        /// <summary>Whether a failure has done harm, unlike tasks that merely start.</summary>
-        public bool IsHarm { get; private set; }
-
-        /// <summary>Whether the last problem is one whose end is no recovery.</summary>
-        public bool IsPastMending => _problem is { IsOfHealthyTask: true };
-
-        public void Add(Problem problem, bool isHarm, Instant changedAt)
-        {
-            if (_problem is { } before && !IsSame(before, problem))
-            {
-                _earlier[before.Damage] = (before, ProblemSince);
-                var isBack = _earlier.TryGetValue(problem.Damage, out var earlier)
-                    && problem.Tasks.Intersect(earlier.Problem.Tasks).Any();
-                ProblemSince = isBack ? earlier.Since : changedAt;
-                BlamedSince = null;
-            }
-
-            _problem = problem;
-            IsHarm |= isHarm;
-        }
-
-        private static bool IsSame(Problem before, Problem now) => before.Damage == now.Damage
-            && (before.Tasks is [] || now.Tasks is [] || before.Tasks.Intersect(now.Tasks).Any());
     }
 }

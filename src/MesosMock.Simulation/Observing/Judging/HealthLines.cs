@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Keeps a <see cref="HealthLine"/> for each framework. A framework that comes back under
@@ -62,12 +64,27 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
     public bool OwesRecovery(Framework framework) =>
         _lines.Exists(line => line.Framework.Id == framework.Id && line.OwesRecovery);
 
+    /// <summary>The problem that stands out amid many failures. One for which a framework is to
+    /// blame comes first.</summary>
+    public OngoingFailures FindLastingProblem() => _lines.Select(line => line.Lasting)
+        .OfType<OngoingFailures>()
+        .MinBy(lasting => lasting.Doubt is not null) ?? new(Problem: null, Doubt: null);
+
     public void OnStoriesOver() => _lines.ForEach(line => line.OnStoriesOver());
 
     public void OnTaskChanged(ClusterTask task)
     {
         var hasJustFailed = task.State.IsFailure() && !task.IsFailureCounted;
         task.IsFailureCounted = task.State.IsFailure();
+        if (hasJustFailed)
+        {
+            task.DownSince ??= simulator.Now;
+        }
+        else if (task.State == TaskState.Running)
+        {
+            task.DownSince = null;
+        }
+
         var isWanted = task.IsKillAsked || task.Framework.HasLeft;
         if (hasJustFailed && !isWanted && Find(task.Framework) is { } line)
         {

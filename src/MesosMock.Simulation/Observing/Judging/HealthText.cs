@@ -56,7 +56,7 @@ internal static class HealthText
             return health.RecoveredIn is { } time ? $"recovered in {SpanText.Tenths(time)}" : null;
         }
 
-        var text = Describe(problem, health.Copies);
+        var text = DescribeGaps(health) ?? Describe(problem, health.Copies);
         if (problem.Kind == ProblemKind.WorkTwice && health.Running < health.Expected)
         {
             text = $"{health.Expected - health.Running:N0} missing, and {text}";
@@ -73,6 +73,12 @@ internal static class HealthText
     /// <summary>When the problem decides the verdict, or why it does not; may be empty.</summary>
     public static string OutlookOf(FrameworkHealth health)
     {
+        // The top line of the screen says that a ratio is on.
+        if (health is { IsRoutine: true } or { Doubt.IsOfRatio: true })
+        {
+            return "";
+        }
+
         if (health.Doubt is { } doubt)
         {
             return $"; {JudgementText.ReasonOf(doubt)}";
@@ -83,8 +89,12 @@ internal static class HealthText
             return "";
         }
 
-        return $", {(problem.AtWorst is null ? "fails" : "weak")} in {SpanText.Countdown(left)}";
+        return $", {CountdownOf(left, problem)}";
     }
+
+    /// <summary>Such as <c>fails in 1:28</c>.</summary>
+    public static string CountdownOf(TimeSpan left, Problem? problem = null) =>
+        $"{(problem?.AtWorst is null ? "fails" : "weak")} in {SpanText.Countdown(left)}";
 
     /// <summary>What a verdict on the next failure would assume.</summary>
     public static string AssumptionOf(FrameworkHealth health, ClusterView view)
@@ -95,6 +105,27 @@ internal static class HealthText
         return design.HasNoTimeLimit
             ? stated + ExpectationText.NoTimeLimit
             : $"{stated}time limit {SpanText.Exact(limit)}";
+    }
+
+    /// <summary>Keeps the problem in step with the counts beside it.</summary>
+    /// <returns>Null if the problem's own words agree with them.</returns>
+    private static string? DescribeGaps(FrameworkHealth health)
+    {
+        if (health.Problem is not { Kind: ProblemKind.WorkMissing } problem)
+        {
+            return null;
+        }
+
+        if (problem is { Expected: 0, Tasks: [var oldest, ..] })
+        {
+            // The account has their number, and the age is that of the oldest.
+            var areAllWaiting = health.Jobs?.Waiting >= problem.Tasks.Count;
+            return areAllWaiting ? $"{oldest} waiting" : $"{oldest} missing";
+        }
+
+        // The judge leaves out a replacement that is still starting.
+        var lack = health.Expected - health.Running;
+        return lack > problem.Lack ? $"{lack:N0} missing" : null;
     }
 
     private static string Describe(Problem problem, IReadOnlyList<TaskCopy> copies)

@@ -53,9 +53,13 @@ internal sealed class JobAccounts(Simulator simulator)
 
     /// <param name="framework">The framework; null for the newest one that has had jobs.</param>
     /// <returns>Null if it has had no job.</returns>
-    public JobsView? Describe(FrameworkId? framework) => framework is { } id
-        ? _entries.Find(id)?.Account.View
-        : _entries.LastOrDefault(entry => entry.Account.Count > 0)?.Account.View;
+    public JobsView? Describe(FrameworkId? framework)
+    {
+        var entry = framework is { } id
+            ? _entries.Find(id)
+            : _entries.LastOrDefault(one => one.Account.Count > 0);
+        return entry is null ? null : new RetryWaits(simulator).Describe(entry.Account, entry.Id);
+    }
 
     /// <summary>When the master last lost an agent; null if it has not.</summary>
     public Instant? FindLoss(Agent agent) => _lostAgents.Find(agent.Id).At;

@@ -48,7 +48,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>The time until a lost job that need not be retried makes the verdict weak.
     /// </summary>
-    public TimeSpan PatienceLeft => (Timeout / 4) - _waited;
+    public TimeSpan PatienceLeft => PatienceOf(_design) - _waited;
 
     /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
     /// does at its end belongs to the failure.</summary>
@@ -106,6 +106,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     private IEnumerable<Job> LostSince =>
         Account.Lost.Where(job => job.Failed?.LostAt >= _since);
+
+    /// <summary>How long a lost job that need not be retried is waited for.</summary>
+    public static TimeSpan PatienceOf(FrameworkDesign design) =>
+        (design.Timeout ?? Steadiness.RecoveryTimeout) / 4;
 
     /// <summary>Begins a test that is not to blame for anything so far.</summary>
     /// <param name="isOfWholeWork">Whether it compares a batch framework with its usual run.

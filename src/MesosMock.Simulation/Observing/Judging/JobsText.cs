@@ -1,4 +1,3 @@
-using System.Globalization;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
@@ -14,31 +13,35 @@ internal static class JobsText
     /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost, 0 twice</c>.</summary>
     public static string Of(JobsView jobs)
     {
-        var line = string.Concat(PartsOf(jobs).Select(part => part.Text));
+        var line = string.Concat(PartsOf(jobs, isTwiceWrong: false).Select(part => part.Text));
         return jobs.AreAlike ? $"{line}; {Advice}" : line;
     }
 
     /// <summary>The line without <see cref="Advice"/>, for a screen that has colours.</summary>
-    public static (string Text, bool IsWarning)[] PartsOf(JobsView jobs)
+    /// <param name="jobs">The account.</param>
+    /// <param name="isTwiceWrong">Whether a judge objects to a second run. Even a correct framework
+    /// repeats a job that has seemed lost.</param>
+    public static (string Text, bool IsWarning)[] PartsOf(JobsView jobs, bool isTwiceWrong)
     {
         if (jobs.AreAlike)
         {
-            var tasks = $"{jobs.FinishedTasks} finished, {jobs.FailedTasks} failed";
+            var tasks = $"{jobs.FinishedTasks:N0} finished, {jobs.FailedTasks:N0} failed";
             return [($"jobs cannot be told apart; tasks: {tasks}", false)];
         }
 
         return
         [
-            ($"jobs: {jobs.Finished} finished, {jobs.Retried} retried, ", false),
-            ($"{jobs.Lost} lost", jobs.Lost > 0),
+            ($"jobs: {jobs.Finished:N0} finished, {jobs.Retried:N0} retried, ", false),
+            ($"{jobs.Overdue:N0} lost", jobs.Overdue > 0),
             (", ", false),
-            ($"{jobs.Twice} twice", jobs.Twice > 0),
+            ($"{jobs.Twice:N0} twice", jobs.Twice > 0 && isTwiceWrong),
+            (jobs.Waiting > 0 ? $", {jobs.Waiting:N0} waiting" : "", false),
         ];
     }
 
     /// <summary>The line, and the names of a few lost or repeated jobs.</summary>
     public static string WithNames(JobsView jobs) => Of(jobs)
-        + NamesOf(jobs, JobFate.Lost, jobs.Lost)
+        + NamesOf(jobs, JobFate.Lost, jobs.Overdue)
         + NamesOf(jobs, JobFate.Twice, jobs.Twice);
 
     /// <summary>Such as <c>2 jobs finished twice, since a run seemed lost</c>.</summary>
@@ -56,7 +59,9 @@ internal static class JobsText
             TwiceReason.AfterRecovery => ", long after the recovery",
             _ => "",
         };
-        var jobs = isPartial ? $"{count} or more jobs" : Counts.Of(count, "job");
+
+        // Only the account knows the number of so many.
+        var jobs = isPartial ? "jobs" : Counts.Of(count, "job");
         return $"{jobs} finished twice{why}";
     }
 
@@ -67,8 +72,8 @@ internal static class JobsText
     }
 
     public static string TasksOf(JobsView jobs) =>
-        $"tasks: {jobs.RunningTasks} live, {jobs.FinishedTasks} finished, "
-        + $"{jobs.FailedTasks} failed or lost, {jobs.KilledTasks} killed by the framework";
+        $"tasks: {jobs.RunningTasks:N0} live, {jobs.FinishedTasks:N0} finished, "
+        + $"{jobs.FailedTasks:N0} failed or lost, {jobs.KilledTasks:N0} killed by the framework";
 
     /// <summary>The listed jobs, each with its launches below it.</summary>
     /// <param name="jobs">The account.</param>
@@ -92,6 +97,7 @@ internal static class JobsText
 
     public static string Of(JobView job) => job switch
     {
+        { IsWaiting: true } => $"{job.Name} waits for its retry",
         { Fate: JobFate.Lost, Failures: > 1 } =>
             $"{job.Name} is lost: no further retry so far, after {job.Failures} failures",
         { Fate: JobFate.Lost } => $"{job.Name} is lost: no retry so far",
@@ -108,13 +114,9 @@ internal static class JobsText
         }
 
         var text = $"{task}: {EnumNames<TaskState>.Name(state)}";
-        if (launch.EndedAt is not { } end)
-        {
-            return text;
-        }
-
-        var seconds = (end - launch.At).TotalSeconds;
-        return string.Create(CultureInfo.InvariantCulture, $"{text} after {seconds:0.0} s");
+        return launch.EndedAt is { } end
+            ? $"{text} after {SpanText.Tenths(end - launch.At)}"
+            : text;
     }
 
     private static string Allows(string statement) => $", as {statement} allows";
@@ -122,11 +124,11 @@ internal static class JobsText
     private static string NamesOf(JobsView jobs, JobFate fate, long count)
     {
         var names = jobs.Listed
-            .Where(job => job.Fate == fate)
+            .Where(job => job.Fate == fate && !job.IsWaiting)
             .Select(job => job.Name)
             .TakeLast(NamesMax)
             .ToList();
-        var more = count > names.Count ? $" and {count - names.Count} more" : "";
+        var more = count > names.Count ? $" and {count - names.Count:N0} more" : "";
         return names is [] ? "" : $"; {TextTypes.WordOf(fate)}: {string.Join(", ", names)}{more}";
     }
 }

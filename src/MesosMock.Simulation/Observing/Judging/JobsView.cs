@@ -44,6 +44,12 @@ internal sealed record JobsView(long Finished, long Retried, long Lost, long Twi
 
     /// <summary>The newest lost jobs, and then the newest that have finished twice.</summary>
     public IReadOnlyList<JobView> Listed { get; init; } = [];
+
+    /// <summary>How many of the lost jobs only wait for their retry so far.</summary>
+    public long Waiting { get; init; }
+
+    /// <summary>The jobs that people see as lost.</summary>
+    public long Overdue => Lost - Waiting;
 }
 
 /// <param name="Name">The name of the job's tasks, or their id if other jobs have that name.
@@ -55,6 +61,9 @@ internal sealed record JobView(string Name, JobFate Fate, IReadOnlyList<JobLaunc
     /// <summary>How many of its launches have failed in a row, as far as its framework can know.
     /// </summary>
     public int Failures { get; init; }
+
+    /// <summary>Whether it is one of <see cref="JobsView.Waiting"/>.</summary>
+    public bool IsWaiting { get; init; }
 }
 
 /// <param name="Task">The task's id.</param>

@@ -291,6 +291,11 @@ internal sealed partial class Judge
 
         _excuses.Update();
         Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
+        if (Doubt is { IsOfRatio: false })
+        {
+            Jobs.Account.HinderedAt = _simulator.Now;
+        }
+
         if (absence is null)
         {
             NoteUndone();

@@ -263,6 +263,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     /// empty.</summary>
     public string Detail { get; init; } = "";
 
+    /// <summary>Whether the reason is only that a ratio keeps failing tasks.</summary>
+    public bool IsOfRatio { get; init; }
+
     /// <summary>Whether the reason not to blame the framework may be permanent, as when it has
     /// rightly left.</summary>
     public bool IsFinal => Kind
@@ -298,7 +301,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
         new(DoubtKind.NoRoom, $"{task} during the shortage", ShortageAction.EndLine);
 
     public static Doubt OfRatio(string name) =>
-        new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0");
+        new(DoubtKind.FaultActive, $"the ratio {name}", $"ratio set {name}=0") { IsOfRatio = true };
 }
 
 /// <summary>The kinds of reasons not to blame a framework. <see cref="JudgementText"/> has the

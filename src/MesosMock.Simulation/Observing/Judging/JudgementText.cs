@@ -80,7 +80,7 @@ internal static class JudgementText
 
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
     public static string OfWeakness(Problem weakness) => weakness.DecidingKey is { } key
-        ? $"{Of(weakness)}; state {key}"
+        ? $"{Of(weakness)}; if that is intended, set {key}"
         : $"{Of(weakness)}; that may be its design";
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>

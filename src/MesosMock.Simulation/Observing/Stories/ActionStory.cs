@@ -27,7 +27,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         init;
     } = "";
 
-    /// <summary>The verdict that people see. An older mock sends only the outcome.</summary>
+    /// <summary>The verdict at this moment. An older mock sends only the outcome.</summary>
     public Verdict Verdict => Outcome switch
     {
         _ when Judgement is not null => StoryVerdict.ShownFor(Judgement),
@@ -134,7 +134,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     public int TasksHit { get; init; }
 
     /// <summary>The time from the failure until the work that it has hit ran again, or else until
-    /// the recovery; of many failures, the longest. Null for neither.</summary>
+    /// the recovery; of many failures, the longest. Null for neither, and while a problem lasts.
+    /// </summary>
     public TimeSpan? TimeToRecover { get; init; }
 
     /// <summary>The rest of the failure, if the verdict waits for that; else null.</summary>
@@ -151,11 +152,33 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public StoryMoment? Moment { get; init; }
 
+    /// <summary>The verdict of <see cref="SoFarLine"/>; null unless the story has that line.
+    /// </summary>
+    public Verdict? VerdictSoFar { get; init; }
+
+    /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
+    /// </summary>
+    public Verdict ShownVerdict => VerdictSoFar ?? Verdict switch
+    {
+        Verdict.Unclear when EndedAt is null || Awaits is not null || !HasFailure => Verdict.Open,
+        var verdict => verdict,
+    };
+
+    /// <summary>Whether the framework has a problem that is more than the usual gap after one of
+    /// many failures.</summary>
+    public bool IsDisturbed => Outcome == StoryOutcome.Disturbed && VerdictSoFar is null;
+
     public StoryId Id => new(Sequence, Time);
 
     /// <summary>The real time that the framework still has to end its problem; null without a
     /// problem, or while no limit runs.</summary>
     public TimeSpan? TimeLeft => EndedAt is null ? Judgement?.TimeLeft : null;
+
+    /// <summary>Such as <c>fails in 1:28</c>; null unless a problem runs towards a time limit.
+    /// </summary>
+    public string? Countdown => IsDisturbed && TimeLeft is { } left
+        ? HealthText.CountdownOf(left, Judgement?.Problem)
+        : null;
 
     /// <summary>False for a part of the configuration that has failed nothing yet.</summary>
     public bool HasFailure => Source != StorySource.Configuration || FirstHit > 0;

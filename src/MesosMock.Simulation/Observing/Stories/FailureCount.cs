@@ -1,123 +1,232 @@
-using System.Globalization;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Counts the failures from an ongoing cause, and how fast the framework recovered from
-/// them.</summary>
+/// <summary>Counts the tasks and the streams that one story's cause has hit, and those whose work
+/// runs again. The judge cannot tell that: it also sees the failures of other stories.</summary>
 internal sealed class FailureCount
 {
-    // Beyond this number of open failures, the oldest counts as never repaired.
-    private const int OpenMax = 1000;
+    // Beyond these numbers the oldest task may count twice, and the oldest gap stays open for ever.
+    private const int TasksMax = 20_000;
+    private const int GapsMax = 20_000;
+    private const int ReturnsMax = 1_000;
 
-    private readonly LinkedDictionary<Victim, Failure> _open = new();
-    private int _mended;
+    // Replicas count from 1.
+    private const int Stream = 0;
+    private const int UnknownTask = -1;
+
+    private readonly HashSet<(TaskId Id, Instant LaunchedAt)> _hit = [];
+    private readonly Queue<(TaskId Id, Instant LaunchedAt)> _hitOrder = new();
+    private readonly HashSet<string> _frameworks = [];
+    private readonly LinkedDictionary<Work, Gap> _gaps = new();
+
+    // The gaps that a lost task has closed by its own return. Its framework may yet kill it.
+    private readonly LinkedDictionary<Work, (Gap Gap, ClusterTask Task)> _returns = new();
+
+    private int _gapsOfTasks;
+    private int _open;
     private TimeSpan _shortest = TimeSpan.MaxValue;
-    private TimeSpan _longest;
+    private Instant? _backAt;
 
+    /// <summary>The failures of tasks and of streams.</summary>
     public int Count { get; private set; }
 
+    /// <summary>The failures of tasks. An unreachable task that is then gone counts once.</summary>
+    public int Tasks { get; private set; }
+
     /// <summary>The longest time to a recovery; null without one.</summary>
-    public TimeSpan? Longest => _mended > 0 ? _longest : null;
+    public TimeSpan? Longest { get; private set; }
 
-    public string Summary => $"{Counts.Of(Count, "failure")}, {_mended:N0} mended";
+    /// <summary>When the last task's work ran again; null while one does not, and without a hit.
+    /// </summary>
+    public Instant? BackAt => _gapsOfTasks == 0 ? _backAt : null;
 
-    /// <summary>The failure count as text, such as <c>6 failures, 6 mended, after 0.6 to 8.0
-    /// s</c>.</summary>
+    /// <summary>Such as <c>5 of 6 recovered</c>.</summary>
+    public string Summary => $"{Count - _open:N0} of {Count:N0} recovered";
+
+    /// <summary>Such as <c>5 of 6 recovered, in 0.6 s to 8.0 s</c>.</summary>
     public string Text
     {
         get
         {
-            var shortest = Seconds(_shortest);
-            var longest = Seconds(_longest);
-            var range = shortest == longest ? shortest : $"{shortest} to {longest}";
-            return _mended == 0 ? Summary : $"{Summary}, after {range} s";
+            if (Longest is not { } longest)
+            {
+                return Summary;
+            }
+
+            string[] range = [SpanText.Tenths(_shortest), SpanText.Tenths(longest)];
+            return $"{Summary}, in {string.Join(" to ", range.Distinct())}";
         }
     }
 
-    /// <summary>Updates the failure count for a journal entry that the ongoing fault or ratio has
-    /// caused.</summary>
-    public void OnEffect(in JournalEntry entry)
+    /// <summary>Whether the failure has hit only the tasks of other frameworks.</summary>
+    public bool HasSpared(Framework framework) =>
+        Tasks > 0 && !_frameworks.Contains(framework.Info.Name);
+
+    /// <summary>Whether the cause has hit a task's work, and that does not run yet.</summary>
+    public bool Lacks(ClusterTask task) => _gaps.Contains(WorkOf(task));
+
+    public void OnHit(ClusterTask task, bool isService, Instant now)
     {
-        var isOfStream = entry.Kind == JournalKind.End;
+        var work = WorkOf(task);
+        var isNew = TryRemember(task);
+        if (isNew)
+        {
+            Count++;
+            Tasks++;
+            _frameworks.Add(task.Framework.Info.Name);
+        }
+
+        // The work of a replaced task goes on without it, and a known task needs only one recovery.
+        var hasReturned = _returns.Remove(work);
+        if (!task.IsReplaced && (isNew || hasReturned))
+        {
+            Open(new(work, now, isService));
+        }
+    }
+
+    /// <summary>The cause has ended a stream, or has failed a launch that has made no task.
+    /// </summary>
+    public void OnOtherHit(in JournalEntry entry)
+    {
         var isOfTask = entry is { Kind: JournalKind.Event, Task: not null, TaskState: { } state }
             && state.IsFailure();
-        if (!isOfStream && !isOfTask)
+        var work = new Work(entry.Framework ?? "", isOfTask ? UnknownTask : Stream);
+        if (isOfTask || (entry.Kind == JournalKind.End && !_gaps.Contains(work)))
         {
-            return;
-        }
-
-        Add(entry.Framework, isOfTask ? entry.Task : null, entry.Time);
-    }
-
-    /// <summary>Counts the failure of a task, or without a task that of a stream, once.</summary>
-    public void Add(string? framework, string? task, Instant time)
-    {
-        var victim = new Victim(framework, task);
-        if (!_open.TryAdd(victim, new(victim, time)))
-        {
-            return;
-        }
-
-        Count++;
-        if (_open.Count > OpenMax && _open.First is { } oldest)
-        {
-            _open.Remove(oldest.Victim);
+            Count++;
+            Open(new(work, entry.Time, EndsWhenSteady: true));
         }
     }
 
-    /// <summary>Checks whether a journal entry ends a counted failure, because a stream or a lost
-    /// task is back.</summary>
     public void Observe(in JournalEntry entry)
     {
-        if (_open.Count == 0 || entry.Kind != JournalKind.Event)
+        if (entry is { Kind: JournalKind.Event, EventType: EventType.Subscribed }
+            && _gaps.Find(new(entry.Framework ?? "", Stream)) is { } gap)
+        {
+            Close(gap, entry.Time);
+        }
+    }
+
+    /// <summary>A task runs, or has finished.</summary>
+    public void OnRunning(ClusterTask task, Instant now)
+    {
+        if (_gaps.Count == 0 && _returns.Count == 0)
         {
             return;
         }
 
-        if (entry.TaskState == TaskState.Running || entry.EventType == EventType.Subscribed)
+        var work = WorkOf(task);
+        if (_returns.TryGet(work, out var back) && back.Task != task)
         {
-            MarkRecovered(new(entry.Framework, entry.Task), entry.Time);
+            ReopenIfKilled(back);
+            _returns.Remove(work);
         }
-    }
 
-    /// <summary>Counts a relaunch as the recovery from its task's failure.</summary>
-    public void OnLaunch(ClusterTask task)
-    {
-        if (task.Replaces is { } old)
-        {
-            MarkRecovered(new(task.Framework.Info.Name, old.Id.Value), task.LaunchedAt);
-        }
-    }
-
-    private static string Seconds(TimeSpan span) =>
-        span.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
-
-    private void MarkRecovered(Victim victim, Instant time)
-    {
-        if (_open.Find(victim) is not { } failure)
+        if (_gaps.Find(work) is not { } gap || task.IsKillAsked)
         {
             return;
         }
 
-        var delay = time - failure.Time;
-        _open.Remove(victim);
-        _mended++;
-        if (delay < _shortest)
+        Close(gap, now);
+        if (task.OverAt is not null && _returns.Count < ReturnsMax)
         {
-            _shortest = delay;
-        }
-
-        if (delay > _longest)
-        {
-            _longest = delay;
+            _returns.TryAdd(work, (gap, task));
         }
     }
 
-    /// <param name="Framework">The name of the affected framework.</param>
-    /// <param name="Task">The id of the task; null for the end of a stream.</param>
-    private readonly record struct Victim(string? Framework, string? Task);
+    /// <param name="isSteady">Whether the judges miss nothing. Then every service runs again, even
+    /// if the mock could not tell which launch has replaced it.</param>
+    public void OnPoll(bool isSteady)
+    {
+        if (!isSteady)
+        {
+            _returns.ToList().ForEach(ReopenIfKilled);
+            return;
+        }
 
-    private sealed record Failure(Victim Victim, Instant Time);
+        foreach (var gap in _gaps.Where(gap => gap.EndsWhenSteady).ToList())
+        {
+            Remove(gap);
+            _open -= gap.Failures;
+            _backAt = gap.IsOfTask ? null : _backAt;
+        }
+    }
+
+    private static Work WorkOf(ClusterTask task) => new(task.Framework.Id.Value, task.Replica);
+
+    private bool TryRemember(ClusterTask task)
+    {
+        if (!_hit.Add((task.Id, task.LaunchedAt)))
+        {
+            return false;
+        }
+
+        _hitOrder.Enqueue((task.Id, task.LaunchedAt));
+        if (_hitOrder.Count > TasksMax)
+        {
+            _hit.Remove(_hitOrder.Dequeue());
+        }
+
+        return true;
+    }
+
+    private void ReopenIfKilled((Gap Gap, ClusterTask Task) back)
+    {
+        if (back.Task is { IsKillAsked: true, State: not TaskState.Finished })
+        {
+            _returns.Remove(back.Gap.Work);
+            Open(back.Gap);
+        }
+    }
+
+    private void Open(Gap gap)
+    {
+        _open += gap.Failures;
+        if (_gaps.Find(gap.Work) is { } known)
+        {
+            // A replacement has failed before it ran.
+            known.Failures += gap.Failures;
+            return;
+        }
+
+        _gaps.Add(gap.Work, gap);
+        _gapsOfTasks += gap.IsOfTask ? 1 : 0;
+        if (_gaps.Count > GapsMax && _gaps.First is { } oldest)
+        {
+            Remove(oldest);
+        }
+    }
+
+    private void Close(Gap gap, Instant now)
+    {
+        Remove(gap);
+        _open -= gap.Failures;
+        _backAt = gap.IsOfTask ? now : _backAt;
+        _shortest = Durations.Min(_shortest, now - gap.Since);
+        Longest = Durations.Max(Longest.GetValueOrDefault(), now - gap.Since);
+    }
+
+    private void Remove(Gap gap)
+    {
+        _gaps.Remove(gap.Work);
+        _gapsOfTasks -= gap.IsOfTask ? 1 : 0;
+    }
+
+    /// <param name="Framework">The framework's id for a replica; else its name.</param>
+    /// <param name="Replica">A replica, <see cref="Stream"/> or <see cref="UnknownTask"/>.</param>
+    private readonly record struct Work(string Framework, int Replica);
+
+    /// <summary>A time in which a piece of work does not run.</summary>
+    /// <param name="Work">The work.</param>
+    /// <param name="Since">When it failed.</param>
+    /// <param name="EndsWhenSteady">False for a job, without which a framework may be steady.
+    /// </param>
+    private sealed record Gap(Work Work, Instant Since, bool EndsWhenSteady)
+    {
+        public int Failures { get; set; } = 1;
+
+        public bool IsOfTask => Work.Replica > Stream;
+    }
 }

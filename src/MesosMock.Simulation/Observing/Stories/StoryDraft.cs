@@ -69,9 +69,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// recorded.</summary>
     public long LastEntry { get; private set; }
 
-    /// <summary>Whether an error of the linter or a lapse has failed the story, whatever follows.
-    /// </summary>
-    public bool HasFailedByMistake => _lapse is not null || Worst?.Severity == Severity.Error;
+    /// <summary>Whether the story has failed, whatever follows.</summary>
+    public bool HasFailed => End.Judgement.Verdict == Verdict.Fail
+        || _lapse is not null || Worst?.Severity == Severity.Error;
+
+    /// <summary>Whether the story's cause has failed something, and will do so again.</summary>
+    public bool KeepsFailing => End.HasCountedFailures && cause.FindLasting() is not null;
 
     /// <summary>The first of the worst lint findings; null without a warning or an error.</summary>
     private Finding? Worst => _findings.Select(kept => kept.Finding)
@@ -137,7 +140,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>The framework has been told that the action has failed a task.</summary>
     public void OnHit(ClusterTask task)
     {
-        End.Work.OnHit(task);
+        End.Failures.OnHit(task, simulator.Observers.IsService(task), simulator.Now);
 
         // The master rescinds the earlier offers of an agent when that gets a window.
         if (cause.Scheduled is not [] && task.LaunchedAt > head.Time)
@@ -188,6 +191,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         _lapse ??= lapse;
         _view = null;
+    }
+
+    /// <summary>When a framework's lint error, or a lapse, failed the story; null if none has.
+    /// </summary>
+    public Instant? FindMistakeOf(string framework)
+    {
+        var errors = _findings.Where(kept =>
+            kept.Finding.Severity == Severity.Error && kept.Finding.Framework == framework);
+        return errors.Max(kept => (Instant?)kept.At) ?? head.Time + _lapse?.After;
     }
 
     public void Relate(long action)
@@ -342,12 +354,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     }
 
     /// <param name="owed">What the linter waits for; null for nothing.</param>
-    public ActionStory View(string? owed)
+    /// <param name="ongoing">The failures of all stories; null unless some go on.</param>
+    public ActionStory View(string? owed, OngoingFailures? ongoing)
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
         var pending = new Pending(owed, delay, planned, planned?.Describe(simulator.Now));
-        if (!IsFollowed && _view?.Pending == pending)
+        if (!IsFollowed && _view?.Pending == pending && !KeepsFailing)
         {
             return _view.Story;
         }
@@ -363,14 +376,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var ofRecovery = End.Describe(decision.Recovery, facts);
         var line = AddMistake(ofRecovery, decision.Recovery) ?? AddOwed(ofRecovery, decision, owed);
-        var isStillWaiting = delay is not null;
-        var knowsNoTask = _states.Count == 0;
-        var hasNoEffect = cause.Ratios.Count > 0 ? isStillWaiting : knowsNoTask;
+        var soFar = SoFarLine.Find(decision, facts, End, ongoing);
+        line = End.Show(line, soFar, facts);
+        var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
+        var isUnrecovered = cause.HasHitNothing || decision.Recovery.Outcome == StoryOutcome.Failed
+            || (decision.Recovery.Outcome == StoryOutcome.Disturbed && soFar is null);
         List<StoryStep> steps = [.. Steps.ToList(), .. _output];
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = head with
         {
-            Steps = [.. steps, .. NotesOf(decision.Recovery, lastTime)],
+            Steps = [.. steps, .. NotesOf(decision.Recovery, soFar, lastTime)],
             Outcome = decision.Outcome,
             End = StorySteps.Keep(line.Text),
             Summary = StorySteps.Keep(line.Summary),
@@ -399,11 +414,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             JobsBefore = _jobsBefore.GetValueOrDefault(),
             HasRepeatedJobs = _hasRepeatedJobs,
             NeedsMessageChange = _needsMessageChange,
-            TasksHit = End.Work.Tasks,
-            TimeToRecover = cause.HasHitNothing ? null : End.TimeToRecover,
+            TasksHit = End.Failures.Tasks,
+            TimeToRecover = isUnrecovered ? null : End.TimeToRecover,
             Awaits = line.Awaits,
             Missed = line.Missed,
             HasAllowedExit = facts.FrameworkEnd is { IsAllowed: true, ExitCode: not null },
+            VerdictSoFar = soFar?.Verdict,
         };
         _view = new CachedView(story, pending);
         return story;
@@ -420,10 +436,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
     /// verdict rests.</summary>
-    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, TimeSpan after)
+    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, SoFarLine? soFar, TimeSpan after)
     {
         var (verdict, problem, doubt) = recovery.Judgement;
-        var isBad = recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
+        var isBad = soFar is null
+            && recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {
@@ -508,7 +525,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
-            && End.Failures.Count == 0;
+            && !End.HasCountedFailures;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
         return new(text)
         {

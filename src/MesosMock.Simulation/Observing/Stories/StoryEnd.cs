@@ -60,6 +60,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private FrameworkEnd? _frameworkEnd;
     private PlannedStep? _missed;
 
+    // A poll that excuses the framework reports no weakness, although that is still there.
+    private Problem? _lastWeakness;
+
     public Judgement Judgement { get; private set; } = Verdicts.Open;
 
     /// <summary>The time of the last poll that found a problem.</summary>
@@ -73,8 +76,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public TimeSpan LongestBlame { get; private set; }
 
     public FailureCount Failures { get; } = new();
-
-    public HitWork Work { get; } = new();
 
     /// <summary>When the failure happened that the last line is about; null for the story's start.
     /// </summary>
@@ -103,7 +104,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
-        : (Work.BackAt ?? (_firstRecovery ?? _recovery)?.At) - (FailedAt ?? start);
+        : (Failures.BackAt ?? (_firstRecovery ?? _recovery)?.At) - (FailedAt ?? start);
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 
@@ -112,6 +113,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public StoryRepair? Repair => _isRepairNewest && _repair is { } repair
         ? repair with { Unmended = FindUnmended(repair.Time) }
         : _repair;
+
+    /// <summary>Whether a cause that can hit again has done so once.</summary>
+    public bool HasCountedFailures => Failures.Count > 0 && cause.MayRepeat;
 
     private TimeSpan Prompt => Limits.Of(simulator.Options.Design).Prompt;
 
@@ -201,6 +205,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
+        _lastWeakness = judgement.Doubt is null ? judgement.Weakness : _lastWeakness;
+        Failures.OnPoll(isSteady: Problem is null && Weakness is null);
         if (judgement.HasRecovered)
         {
             var worst = _passed.HasRecovered ? Verdicts.Worst([_passed, judgement]) : judgement;
@@ -258,7 +264,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             Lasting = cause.FindLasting(),
             Planned = planned,
             PlannedDelay = planned?.FindDelay(simulator),
-            HasCountedFailures = Failures.Count > 0,
+            HasCountedFailures = HasCountedFailures,
             CopesWithRatio = copesWithRatio && cause.Rules is [],
             BlamedFor = _blamedFor,
             HasEndedProblem = _recovery is not null,
@@ -284,6 +290,31 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             (StoryState.HarmedAmidFailures, { } problem, _) => DescribeFailures(problem),
             _ => AddRestOfFailure(DescribeSteady(recovery.State, facts), recovery, facts),
         };
+    }
+
+    /// <summary>Shows a line that counts in place of one that tells of the moment.</summary>
+    public LastLine Show(LastLine line, SoFarLine? soFar, StoryFacts facts)
+    {
+        if (soFar?.Summary is not { } summary)
+        {
+            return line;
+        }
+
+        var counted = new LastLine(line.Text) { Summary = summary };
+        return facts.Lasting is null
+            ? AddWait(counted, facts.Planned)
+            : counted with { Awaits = cause.FindOpenEnd() };
+    }
+
+    /// <returns>Null if the framework has not been weak.</returns>
+    public string? DescribeWeakness()
+    {
+        if ((Weakness ?? _lastWeakness) is { } weakness)
+        {
+            return JudgementText.OfWeakness(weakness);
+        }
+
+        return _passed.Verdict == Verdict.Weak ? JudgementText.Slow : null;
     }
 
     private LastLine AddRestOfFailure(LastLine line, StoryRecovery recovery, StoryFacts facts)
@@ -335,7 +366,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         if (facts.Lasting is { } lasting)
         {
-            return line.Await($"{lasting.Subject} goes on", cause.FindOpenEnd());
+            // The top line of the screen says that a ratio is on.
+            return lasting.IsOfRatio
+                ? line with { Awaits = cause.FindOpenEnd() }
+                : line.Await($"{lasting.Subject} goes on", cause.FindOpenEnd());
         }
 
         if (facts.PlannedDelay <= RecoveryQuestion.HorizonMax)
@@ -374,7 +408,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (pass.Weakness is { } weakness)
         {
             var text = JudgementText.OfWeakness(weakness);
-            return new(Failures.Count > 1 ? $"{text}; {Failures.Text}" : text) { Summary = text };
+            var showsCount = cause.MayRepeat && Failures.Count > 1;
+            return new(showsCount ? $"{text}; {Failures.Text}" : text) { Summary = text };
         }
 
         var design = simulator.Options.Design;
@@ -462,7 +497,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             ? $"; {JudgementText.Still(lost)}"
             : "";
         var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
-        var summary = (Failures.Count > 0 ? Failures.Summary : "no harm") + goesOn;
+        var summary = Failures.Count > 0 ? Failures.Summary : "no harm";
         return AddWeakness(new LastLine(text) { Summary = summary }.With(JobReasons), pass);
     }
 

@@ -46,7 +46,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public bool NeedsTurns => _stories.Undecided.Count > 0;
 
     /// <summary>Whether a story may still fail by its time limit.</summary>
-    public bool HasUnfailedStory => _stories.Undecided.Exists(story => !story.HasFailedByMistake);
+    public bool HasUnfailedStory => _stories.Undecided.Exists(story => !story.HasFailed);
+
+    /// <summary>Whether a ratio or a fault kept failing things at the last poll.</summary>
+    public bool KeepsFailing { get; private set; }
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
@@ -71,8 +74,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
             var owedByStory =
                 allOwed.ToLookup(owed => Causes.FindByEntry(owed.Entry), owed => owed.Text);
+            var ongoing = KeepsFailing ? judges.Lines.FindLastingProblem() : null;
             return _stories.All
-                .ConvertAll(story => story.View(owedByStory[story].FirstOrDefault()));
+                .ConvertAll(story => story.View(owedByStory[story].FirstOrDefault(), ongoing));
         }
     }
 
@@ -88,7 +92,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private CauseTracer Causes => _stories.Causes;
 
-    private UncausedSteps Uncaused => field ??= new(_stories.All, _stories.Followed);
+    private UncausedSteps Uncaused => field ??= new(_stories, simulator);
 
     private FrameworkEnds Ends => field ??= new(_stories, judges, simulator);
 
@@ -297,11 +301,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
+    /// <summary>A task runs, or has finished.</summary>
     public void OnRunning(ClusterTask task)
     {
         foreach (var story in _stories.Undecided)
         {
-            story.End.Work.OnRunning(task, simulator.Now);
+            story.End.Failures.OnRunning(task, simulator.Now);
         }
     }
 
@@ -418,8 +423,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         foreach (var task in hit.Tasks)
         {
-            story.End.Failures.Add(task.Framework.Info.Name, task.Id.Value, simulator.Now);
-            story.End.Work.OnHit(task);
+            story.End.Failures.OnHit(task, simulator.Observers.IsService(task), simulator.Now);
         }
 
         story.OnUnlistedFailure();
@@ -500,11 +504,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         GiveMoreTime(story);
-        if (story.Cause.MayRepeat)
-        {
-            story.End.Failures.OnEffect(entry);
-        }
-
         if (story.IsOfAction)
         {
             TellWaits(story, text);
@@ -514,6 +513,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (Told.FindFailedTask(entry) is { } task)
         {
             story.OnHit(task);
+        }
+        else
+        {
+            story.End.Failures.OnOtherHit(entry);
         }
     }
 
@@ -534,16 +537,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         foreach (var task in _launches)
         {
-            foreach (var story in _stories.Followed)
+            if (!OnlyCounts)
             {
-                story.End.Failures.OnLaunch(task);
-                var isStep = !OnlyCounts
-                    && (simulator.Observers.IsService(task) || story.IsContinuedBy(task));
-                if (isStep && !story.End.Work.HasSpared(task.Framework))
-                {
-                    story.AwaitUpdateOf(task.Id.Value);
-                    story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
-                }
+                Uncaused.AddLaunch(task, KeepsFailing);
             }
 
             NoteChange(task.LaunchedAt);
@@ -566,6 +562,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var judgement = judges.Poll(changedAt);
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         Ends.Update();
+        KeepsFailing = _stories.All.Exists(story => story.KeepsFailing);
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
         if (judges.TestedJudge is { } judge)

@@ -1,23 +1,24 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Adds the journal entries without a known cause to the stories that are being recorded.
 /// </summary>
-/// <param name="all">The stories, the oldest first.</param>
-/// <param name="followed">The stories that record steps now.</param>
-internal sealed class UncausedSteps(List<StoryDraft> all, List<StoryDraft> followed)
+internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
 {
+    private readonly List<StoryDraft> _followed = kept.Followed;
+
     /// <summary>Rules out entries about the normal lifecycle of tasks early, since they are most of
     /// the journal.</summary>
     public bool MayBeRelevant(in JournalEntry entry)
     {
         if (entry is not { Kind: JournalKind.Event, Task: { } task })
         {
-            return followed.Count > 0;
+            return _followed.Count > 0;
         }
 
-        foreach (var story in followed)
+        foreach (var story in _followed)
         {
             if (StoryEntries.IsRelevant(entry, story.Knows(task)))
             {
@@ -41,7 +42,7 @@ internal sealed class UncausedSteps(List<StoryDraft> all, List<StoryDraft> follo
             return;
         }
 
-        foreach (var story in followed)
+        foreach (var story in _followed)
         {
             story.Add(entry.Time, text, isCaused: false);
             if (entry is { Type: "KILL", Task: { } killed })
@@ -51,15 +52,40 @@ internal sealed class UncausedSteps(List<StoryDraft> all, List<StoryDraft> follo
         }
     }
 
+    /// <param name="task">A task that was launched in this turn.</param>
+    /// <param name="isAmidFailures">Whether a ratio or a fault keeps failing things. Most launches
+    /// then answer the failures of other stories.</param>
+    public void AddLaunch(ClusterTask task, bool isAmidFailures)
+    {
+        var isService = simulator.Observers.IsService(task);
+        foreach (var story in _followed)
+        {
+            var failures = story.End.Failures;
+            var isStep = isAmidFailures && task.Replaces is not null
+                ? failures.Lacks(task)
+                : isService || story.IsContinuedBy(task);
+            if (isStep && !failures.HasSpared(task.Framework))
+            {
+                story.AwaitUpdateOf(task.Id.Value);
+                story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
+            }
+        }
+    }
+
     private void AddUpdate(in JournalEntry update, StepText text, string task)
     {
         // A repeated update belongs to the story that has the first copy.
-        var isKnown = all.TakeLast(KeptStories.FollowedMax).Any(recent => recent.Knows(task));
-        var stories = isKnown ? followed.Where(story => story.Knows(task)) : followed;
+        var isKnown = kept.All.TakeLast(KeptStories.FollowedMax).Any(recent => recent.Knows(task));
+        var stories = isKnown ? _followed.Where(story => story.Knows(task)) : _followed;
+
+        // The count of a cause that goes on says that its replacements run.
+        var isRoutine = update.Healthy is not false
+            && update.TaskState is TaskState.Running or TaskState.Finished or TaskState.Killed;
         foreach (var story in stories)
         {
             var isRelevant = StoryEntries.IsRelevant(update, story.Knows(task));
-            if (isRelevant && story.TryChange(task, update))
+            if (isRelevant && story.TryChange(task, update)
+                && !(isRoutine && story.End.HasCountedFailures))
             {
                 story.Add(update.Time, text, isCaused: false);
             }

@@ -18,9 +18,9 @@ internal static class CtlStories
         yield return $"#{story.GetProperty("seq")} {title}";
         foreach (var step in story.GetProperty("steps").EnumerateArray())
         {
-            var seconds = step.GetProperty("after").GetDouble();
+            var after = TimeSpan.FromSeconds(step.GetProperty("after").GetDouble());
             var arrow = step.GetProperty("caused").GetBoolean() ? "->" : "  ";
-            yield return $"{seconds,9:+0.0s} {arrow} {step.GetProperty("text")}";
+            yield return $"{SpanText.Offset(after),9} {arrow} {step.GetProperty("text")}";
         }
 
         foreach (var line in DescribeEnd(story))
@@ -50,8 +50,20 @@ internal static class CtlStories
 
         // An older mock sends no verdict.
         var end = $"{story.GetProperty("end")}";
-        return story.TryGetProperty("summary", out var summary)
-            ? [$"{story.GetProperty("verdict")}: {summary}", $"  {end}"]
-            : [end];
+        if (!story.TryGetProperty("summary", out var summary))
+        {
+            return [end];
+        }
+
+        var verdict = story.TryGetProperty("shown_verdict", out var shown)
+            ? shown
+            : story.GetProperty("verdict");
+
+        // The whole text of an unclear story is its reason again, or that with a remedy.
+        var line = $"{verdict}: {summary}";
+        var details = story.TryGetProperty("unclear", out var doubt) && doubt.GetString() is { } why
+            ? why
+            : end;
+        return details == $"{summary}" ? [line] : [line, $"  {details}"];
     }
 }

@@ -138,7 +138,7 @@ internal sealed class RunResults
             .Select(verdict => (Verdict: verdict, Count: CountOf(verdict)))
             .Where(one => one.Count > 0)
             .ToList();
-        var parts = counts.Select(one => $"{one.Count} {TextTypes.WordOf(one.Verdict)}");
+        var parts = counts.Select(one => $"{one.Count:N0} {TextTypes.WordOf(one.Verdict)}");
         return counts is []
             ? "no verdict"
             : $"{Counts.Of(counts.Sum(one => one.Count), "verdict")}: {string.Join(", ", parts)}";
@@ -149,7 +149,8 @@ internal sealed class RunResults
     public IEnumerable<string> Describe(IEnumerable<Finding> listed)
     {
         List<string> lines = All.Any() ? [Count()] : [];
-        var shown = All.Where(one => one.HasGoneWrong || one.Verdict == Verdict.Unclear).ToList();
+        var shown = All.Where(one => one is { HasGoneWrong: true } or { Verdict: Verdict.Unclear }
+            or { Story.VerdictSoFar: not null }).ToList();
         if (shown is not [])
         {
             // The last replay of a story tells whether its failure is mended.
@@ -170,7 +171,7 @@ internal sealed class RunResults
         foreach (var rule in errors.GroupBy(finding => finding.Rule))
         {
             var count = rule.Sum(finding => finding.Count);
-            var times = count > 1 ? $" ({count} times)" : "";
+            var times = count > 1 ? $" ({count:N0} times)" : "";
             lines.Add($"error {rule.Key}: {rule.First().Message}{times}");
         }
 
@@ -210,10 +211,13 @@ internal sealed class RunResults
 
     private RunResult ResultOf(ActionStory story, ClusterResults cluster)
     {
-        var verdict = story.Verdict;
-        return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, story.End)
+        var verdict = story.VerdictSoFar ?? story.Verdict;
+        var sentence = story.VerdictSoFar is null ? story.End : story.Summary;
+        return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, sentence)
         {
-            HasGoneWrong = verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story),
+            HasGoneWrong = story.VerdictSoFar is { } soFar
+                ? soFar == Verdict.Weak
+                : verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story),
             Summary = story.Summary,
             Story = story,
             Duration = DurationOf(story, cluster),
@@ -261,7 +265,7 @@ internal sealed class RunResults
             _jobs.Remove(_jobs.Keys.Skip(1).First());
         }
 
-        return (before?.Lost, before?.Twice) != (jobs.Lost, jobs.Twice);
+        return (before?.Overdue, before?.Twice) != (jobs.Overdue, jobs.Twice);
     }
 
     private void Keep(IEnumerable<RunResult> results)

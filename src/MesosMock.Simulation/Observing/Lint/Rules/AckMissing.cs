@@ -4,9 +4,11 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class AckMissing : AcknowledgementRule
 {
+    public const string Id = "ACK-MISSING";
+
     public override LintRuleInfo Info => field ??= new()
     {
-        Id = "ACK-MISSING",
+        Id = Id,
         Severity = Severity.Warning,
         Fires = "An update with a uuid is not acknowledged for 10 s. This is an error after 30 s.",
         Spares = "require_acknowledgement is false; the stream is blocked.",
