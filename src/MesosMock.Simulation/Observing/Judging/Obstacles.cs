@@ -63,7 +63,9 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var lacksTasks = problem.Found < problem.Expected || problem.Expected == 0;
         if (needsOffers || (problem.IsOfStatedHealth && lacksTasks))
         {
-            doubt ??= FindLackOfOffers(findUnplaced());
+            // A ratio only excuses a backoff, so a lack of offers is the better explanation.
+            var mayLackOffers = doubt is null or { IsOfRatio: true };
+            doubt = (mayLackOffers ? FindLackOfOffers(findUnplaced()) : null) ?? doubt;
         }
 
         return doubt;
