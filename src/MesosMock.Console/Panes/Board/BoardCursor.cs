@@ -10,6 +10,9 @@ internal sealed class BoardCursor(BoardAgents agents)
     private const int FirstAgents = 200;
     private const int FirstTasks = 5;
 
+    // Launches within this real time count as one, since their calls race each other.
+    private static readonly TimeSpan SameLaunchTime = TimeSpan.FromSeconds(1);
+
     private readonly TaskFollower _follower = new();
 
     // Until the user moves the cursor or acts, the cursor stays on an old running task.
@@ -28,11 +31,7 @@ internal sealed class BoardCursor(BoardAgents agents)
         if (!_hasUserChosen)
         {
             Set(default);
-            var oldest = agents.All.Where(agent => agent.View.Tasks.Count > 0).Take(FirstAgents)
-                .SelectMany(agent => agent.View.Tasks.Take(FirstTasks))
-                .Where(task => task.State == TaskState.Running)
-                .MinBy(task => task.LaunchedAt);
-            if (oldest is not null && agents.Find(oldest.AgentId) is { } place)
+            if (FindFirstTask(view) is { } oldest && agents.Find(oldest.AgentId) is { } place)
             {
                 Follow(place, oldest);
             }
@@ -84,6 +83,23 @@ internal sealed class BoardCursor(BoardAgents agents)
             Target = target;
             Task = target.Agent?.Tasks.FirstOrDefault(task => TaskRows.KeyOf(task) == target.Task);
         }
+    }
+
+    /// <summary>Of the oldest running tasks, the first on the board, so that a seed repeats it.
+    /// </summary>
+    private TaskView? FindFirstTask(ClusterView view)
+    {
+        var running = agents.All.Where(agent => agent.View.Tasks.Count > 0).Take(FirstAgents)
+            .SelectMany(agent => agent.View.Tasks.Take(FirstTasks))
+            .Where(task => task.State == TaskState.Running)
+            .ToList();
+        if (running.MinBy(task => task.LaunchedAt) is not { } oldest)
+        {
+            return null;
+        }
+
+        var tolerance = SameLaunchTime * view.Clock.Speed;
+        return running.Find(task => task.LaunchedAt - oldest.LaunchedAt <= tolerance);
     }
 
     /// <summary>A replacement may have the id and the place of the task before it.</summary>
