@@ -24,7 +24,8 @@ public sealed class BoardLawTests
         "frameworks remove all", "master failover --gap 1s",
     ];
 
-    private static readonly string[] Moves = ["Up", "Down", "Left", "Right", "Right", "End", "n"];
+    private static readonly string[] Moves =
+        ["Up", "Down", "Left", "Right", "Right", "End", "PgUp", "PgDn", "n"];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 

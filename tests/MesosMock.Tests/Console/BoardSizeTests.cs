@@ -37,7 +37,7 @@ public sealed class BoardSizeTests
 
         Assert.All(
             Enumerable.Range(0, agents),
-            agent => Assert.Matches($"S{agent} [ ■·▃]*◇ ?●●", screen));
+            agent => Assert.Matches($"S{agent} [ ■·]*◇ ?●●", screen));
     }
 
     [Theory]
@@ -88,6 +88,25 @@ public sealed class BoardSizeTests
 
         Assert.Matches(line, console.Act("tasks force task(web-3.8) FAILED").Screen);
     }
+
+    [Theory]
+    [InlineData(80, 24, 1, @"│S17\? \?\?\?│S25 ◇●●●│")]
+    [InlineData(120, 35, 4, @"│S17\?  \?\?\? ░+│S19 ◇ ●●● +│")]
+    [InlineData(120, 35, 1, @"│S17 \? 0:5\d \?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
+    public void A_tile_sets_its_tasks_apart_from_its_trouble_and_from_the_next_agent(
+        int width, int height, int racks, string line)
+    {
+        var console = new BoardConsole(new(60, racks, tasksEach: 3), width, height);
+
+        Assert.Matches(line, console.Act("agents partition agent(S17)", 5).Screen);
+    }
+
+    [Theory]
+    [InlineData(32, true)]
+    [InlineData(33, false)]
+    public void The_smallest_usual_terminal_has_a_bar_of_use_for_up_to_32_tiles(
+        int agents, bool hasBars) =>
+        Assert.Equal(hasBars, new BoardConsole(new(agents)).Screen.Contains("■···"));
 
     [Fact]
     public void Enter_on_the_number_of_further_tasks_lists_them()

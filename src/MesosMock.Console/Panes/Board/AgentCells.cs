@@ -24,17 +24,6 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 
     private PlacedText[] Totals => field ??= [.. SumUpGroups()];
 
-    public static (Tone Tone, string Sign) SignOfUse(BoardAgent agent)
-    {
-        if (agent.View.Tasks.Count == 0)
-        {
-            return (Tone.Dim, "·");
-        }
-
-        var height = (int)Math.Ceiling(agent.Use * Heights.Length);
-        return (Tone.Running, Heights[Math.Clamp(height, 1, Heights.Length) - 1]);
-    }
-
     public bool IsFor(BoardLayout other, ClusterView otherView) =>
         ReferenceEquals(other, layout) && otherView == view;
 
@@ -67,6 +56,17 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
             AgentTrouble.Task => (Tone.Lost, TaskStateText.SignOf(Tone.Lost)),
             _ => (ActiveChangeText.ToneOf(condition), ActiveChangeText.SignOf(condition)),
         };
+    }
+
+    private static (Tone Tone, string Sign) SignOfUse(BoardAgent agent)
+    {
+        if (agent.View.Tasks.Count == 0)
+        {
+            return (Tone.Dim, "·");
+        }
+
+        var height = (int)Math.Ceiling(agent.Use * Heights.Length);
+        return (Tone.Running, Heights[Math.Clamp(height, 1, Heights.Length) - 1]);
     }
 
     private static BoardAgent ChooseShown(BoardSlot slot)

@@ -7,6 +7,15 @@ namespace MesosMock.Console.Panes;
 internal sealed class AgentLine(
     BoardPicture picture, ClusterView view, BoardAgent agent, Rectangle area)
 {
+    public const string Divider = "│";
+
+    /// <summary>From this width beside the name on, a line has a bar for the use.</summary>
+    public const int BarRoom = 14;
+
+    /// <summary>From this width beside the name on, a tile has a gap and four symbols.</summary>
+    public const int GapRoom = 8;
+
+    private const int WideBarRoom = 48;
     private const string OfferSign = "◇";
 
     // The cursor's column, the symbol and a space stand before the name of a task in a row.
@@ -17,17 +26,10 @@ internal sealed class AgentLine(
     // A row cuts names rather than show fewer tasks than this.
     private const int NamedTasksMin = 2;
 
-    // The trouble of an agent takes no room from this many symbols.
-    private const int SymbolsMin = 3;
-
-    // From these widths beside the name on, a line has a wider bar, a bar, or a cell for the use.
-    private const int WideBarRoom = 48;
-    private const int BarRoom = 13;
-    private const int CellRoom = 9;
-
     private readonly TaskChoice _tasks =
         new(agent, picture.FindSelectedTask(agent), scrolls: false);
     private int _x = area.X;
+    private bool _isTile;
 
     /// <summary>Whether only the mouse reaches the parts of the line.</summary>
     public bool IsClickOnly { get; init; }
@@ -40,11 +42,16 @@ internal sealed class AgentLine(
 
     private bool IsDead => AgentTone == Tone.Failed;
 
+    private bool IsWell => Condition == AgentCondition.Well;
+
     public void DrawRow(string name)
     {
         var namesWidth = _tasks.Ranked.Take(NamedTasksMin)
             .Sum(task => Math.Min(WidthOf(task), TaskColumn - 1));
-        DrawAgent(name, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin), hasMarks: true);
+        var head = BeginHead().Add(MarkOf(BoardTarget.Of(agent))).Add(name);
+        var barWidth = BarWidthOf(Room - name.Length);
+        DrawAgent(head, barWidth, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin));
+        DrawOffers(before: MarkOf(BoardTarget.Of(agent, BoardKind.Offers)));
         if (!TryDrawNames())
         {
             DrawSymbols();
@@ -53,62 +60,78 @@ internal sealed class AgentLine(
         FillRest();
     }
 
-    public void DrawTile(string name)
+    /// <summary>The cursor's mark for all parts of a tile stands in its first column, so the
+    /// divider there takes no room from the tasks.</summary>
+    public void DrawTile(string name, bool hasDivider)
     {
-        DrawAgent(name, tasksWidth: Math.Min(_tasks.Total, SymbolsMin), hasMarks: false);
+        _isTile = true;
+        var room = Room - name.Length;
+        var barWidth = BarWidthOf(room);
+        var gap = room >= GapRoom ? 1 : 0;
+        var head = BeginHead();
+        if (picture.Cursor.Agent == agent)
+        {
+            head.Add(BoardPicture.CursorMark);
+        }
+        else
+        {
+            picture.Put(_x, area.Y, Tone.Border, hasDivider ? Divider : " ");
+            _x++;
+        }
+
+        head.Add(name);
+        if (IsWell || barWidth > 0)
+        {
+            DrawAgent(head, barWidth, tasksWidth: gap + _tasks.Total);
+            PutGap(agent.MayHaveOffers ? 1 : 0);
+        }
+        else
+        {
+            // The sign stays with the name, since it would look like a task among the symbols.
+            PutHead(head.Add(ActiveChangeText.SignOf(Condition)));
+            PutGap(agent.MayHaveOffers ? 0 : 1);
+        }
+
+        DrawOffers(before: "");
+        PutGap(gap);
         DrawSymbols();
         FillRest();
     }
 
+    private static int BarWidthOf(int room) => room switch
+    {
+        >= WideBarRoom => 8,
+        >= BarRoom => 4,
+        _ => 0,
+    };
+
     private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
         + TextLine.ColumnsOf(TaskLook.LabelOf(task));
 
-    /// <param name="name">The agent's name, padded to the width of all names.</param>
+    private TextLine BeginHead() => new TextLine().In(IsWell ? Tone.Title : AgentTone);
+
+    /// <param name="head">The agent's name, padded to the width of all names.</param>
+    /// <param name="barWidth">The width of the bar for the use; 0 for none.</param>
     /// <param name="tasksWidth">The room that the agent's trouble should leave for tasks.</param>
-    /// <param name="hasMarks">Whether each part has a column for the cursor's mark. If not, the
-    /// mark stands before the agent's name.</param>
-    private void DrawAgent(string name, int tasksWidth, bool hasMarks)
+    private void DrawAgent(TextLine head, int barWidth, int tasksWidth)
     {
-        var room = Room - name.Length;
-        var useWidth = room switch
+        if (IsWell)
         {
-            >= WideBarRoom => 8,
-            >= BarRoom => 4,
-            >= CellRoom => 1,
-            _ => 0,
-        };
-        var hasMark = hasMarks
-            ? picture.Cursor == BoardTarget.Of(agent)
-            : picture.Cursor.Agent == agent;
-        var isWell = Condition == AgentCondition.Well;
-        var line = new TextLine().In(isWell ? Tone.Title : AgentTone)
-            .Add(hasMark ? BoardPicture.CursorMark : " ").Add(name);
-        if (isWell)
-        {
-            Put(BoardTarget.Of(agent), line, isAlarm: false);
-            DrawUse(useWidth);
-        }
-        else
-        {
-            // The words end where the use or the offer of other agents does.
-            var offerWidth = agent.MayHaveOffers ? 2 : 0;
-            var end = line.Span.Length + (useWidth == 0 ? 0 : useWidth + 1) + 2 - offerWidth;
-            var wordsRoom = Room - line.Span.Length - 1 - offerWidth - tasksWidth;
-            line.Add(' ').Add(FitCondition(wordsRoom)).PadTo(end);
-            Put(BoardTarget.Of(agent), line, isAlarm: Condition != AgentCondition.Removed);
+            PutHead(head);
+            DrawUse(barWidth);
+            return;
         }
 
-        // In the narrowest tile, the symbol of a trouble has taken the room of the offer.
-        if (agent.MayHaveOffers && Room >= 2 + Math.Min(_tasks.Total, 2))
-        {
-            DrawOffers(hasMarks);
-        }
-
-        if (!hasMarks && useWidth > 0 && Room > SymbolsMin)
-        {
-            PutGap();
-        }
+        // The words take at least the room in which other agents have their use and their offer.
+        var offerWidth = agent.MayHaveOffers ? 2 : 0;
+        var start = head.Span.Length + 1;
+        var widthMin = barWidth + 2 - offerWidth;
+        var wordsRoom = Math.Max(widthMin, Room - start - offerWidth - tasksWidth);
+        PutHead(head.Add(' ').Add(FitCondition(wordsRoom)).PadTo(start + widthMin));
     }
+
+    private void PutHead(TextLine head) =>
+        Put(BoardTarget.Of(agent), head, isAlarm: !IsWell && Condition != AgentCondition.Removed);
 
     private string FitCondition(int room)
     {
@@ -129,38 +152,25 @@ internal sealed class AgentLine(
         }
 
         var line = new TextLine().Add(' ');
-        if (width == 1)
-        {
-            var (tone, sign) = AgentCells.SignOfUse(agent);
-            line.Add(tone, sign);
-        }
-        else
-        {
-            AgentLoad.OfCpus(agent.View, view).WriteUse(line, width);
-        }
-
+        AgentLoad.OfCpus(agent.View, view).WriteUse(line, width);
         picture.Put(_x, area.Y, line.Span.Length, line.Finish());
         _x += line.Span.Length;
     }
 
     /// <summary>The place of offers stays while there is none, so that the cursor can wait there.
     /// </summary>
-    private void DrawOffers(bool hasMark)
+    private void DrawOffers(string before)
     {
+        if (!agent.MayHaveOffers)
+        {
+            return;
+        }
+
         var target = BoardTarget.Of(agent, BoardKind.Offers);
         var isRefused = agent.OfferNote?.RefusedTask is not null;
         var sign = agent.View.Offers.Count > 0 ? OfferSign : " ";
         var line = new TextLine().In(isRefused || IsDead ? Tone.Failed : Tone.Accent);
-        if (hasMark)
-        {
-            line.Add(MarkOf(target));
-        }
-        else
-        {
-            PutGap();
-        }
-
-        Put(target, line.Add(isRefused ? "✖" : sign), isAlarm: isRefused || IsDead);
+        Put(target, line.Add(before).Add(isRefused ? "✖" : sign), isAlarm: isRefused || IsDead);
     }
 
     /// <returns>False if the tasks that matter do not all fit with their names.</returns>
@@ -187,7 +197,7 @@ internal sealed class AgentLine(
 
         var shown = _tasks.Take(count);
         var spare = Room - WidthOfRest(count) - shown.Sum(WidthOf);
-        var needsStates = Condition == AgentCondition.Well && shown.Any(agent.IsTroubled);
+        var needsStates = IsWell && shown.Any(agent.IsTroubled);
         foreach (var (place, task) in shown.Index())
         {
             var start = _x;
@@ -248,7 +258,7 @@ internal sealed class AgentLine(
         var width = Math.Min(TextLine.ColumnsOf(line.Span), BeforeTaskName + nameRoom);
 
         // The trouble of an agent explains that of its tasks.
-        var needsState = agent.IsTroubled(task) && Condition == AgentCondition.Well;
+        var needsState = agent.IsTroubled(task) && IsWell;
         var state = needsState && look.State?.Length < spare ? $" {look.State}" : "";
         Put(target, line.Add(state), look.IsAlarm, width + state.Length);
         return state.Length;
@@ -286,9 +296,11 @@ internal sealed class AgentLine(
 
     private void DrawRest(string text, int shown)
     {
-        var tone = IsDead ? Tone.Failed : _tasks.ToneOfRest(shown);
+        // The outage of an agent explains the trouble of its tasks, so that needs no second alarm.
+        var isCutOff = AgentTone == Tone.Unreachable;
+        var tone = IsDead || isCutOff ? AgentTone : _tasks.ToneOfRest(shown);
         var target = BoardTarget.Of(agent, BoardKind.MoreTasks);
-        Put(target, new TextLine().Add(tone, text), isAlarm: tone != Tone.Dim);
+        Put(target, new TextLine().Add(tone, text), isAlarm: tone != Tone.Dim && !isCutOff);
     }
 
     /// <summary>Fills the line of a lost agent like its card, so that it stands out.</summary>
@@ -322,8 +334,12 @@ internal sealed class AgentLine(
         var columns = Math.Min(width ?? text.Span.Length, Room);
         if (columns > 0)
         {
-            var spot = new BoardSpot(target, _x, area.Y, columns, area);
-            picture.PutWithoutMark(spot with { IsClickOnly = IsClickOnly }, text, isAlarm);
+            var spot = new BoardSpot(target, _x, area.Y, columns, area)
+            {
+                IsClickOnly = IsClickOnly,
+                IsInsideTile = _isTile && target.Kind != BoardKind.Agent,
+            };
+            picture.PutWithoutMark(spot, text, isAlarm);
             _x += columns;
         }
     }

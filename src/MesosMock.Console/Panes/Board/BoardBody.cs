@@ -6,9 +6,6 @@ namespace MesosMock.Console.Panes;
 /// </summary>
 internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLayout layout)
 {
-    // A tile of this width beside its name has a line to its right.
-    private const int SeparatedRoom = 12;
-
     /// <summary>Draws the labels and the agents; cells come from <see cref="AgentCells"/>.
     /// </summary>
     /// <param name="hint">Stands at the end of the line about the cursor; null for none.</param>
@@ -19,7 +16,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
             DrawLabel(band);
             if (layout.Size != AgentSize.Cell)
             {
-                Array.ForEach(band.Slots, DrawAgent);
+                Array.ForEach(band.Slots, slot => DrawAgent(slot, band));
             }
         }
 
@@ -47,7 +44,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         }
     }
 
-    private void DrawAgent(BoardSlot slot)
+    private void DrawAgent(BoardSlot slot, BoardBand band)
     {
         var agent = slot.Agents[0];
         var area = slot.Area;
@@ -57,25 +54,21 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
             return;
         }
 
-        if (area.Width - layout.NameWidth >= SeparatedRoom)
+        var name = agent.Name.PadRight(layout.NameWidth);
+        if (layout.Size == AgentSize.Tile)
         {
-            area.Width--;
-            if (slot.Area.Right + slot.Area.Width <= layout.Area.Right)
-            {
-                picture.Put(area.Right, area.Y, Tone.Border, "│");
-            }
+            var hasDivider = area.X > band.Label.Right;
+            new AgentLine(picture, view, agent, area).DrawTile(name, hasDivider);
+            return;
         }
 
-        var line = new AgentLine(picture, view, agent, area);
-        var name = agent.Name.PadRight(layout.NameWidth);
-        if (layout.Size == AgentSize.Row)
+        area.Width--;
+        if (slot.Area.Right + slot.Area.Width <= layout.Area.Right)
         {
-            line.DrawRow(name);
+            picture.Put(area.Right, area.Y, Tone.Border, AgentLine.Divider);
         }
-        else
-        {
-            line.DrawTile(name);
-        }
+
+        new AgentLine(picture, view, agent, area).DrawRow(name);
     }
 
     private void DrawCursorLine(ToneText? hint)

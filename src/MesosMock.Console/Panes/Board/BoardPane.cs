@@ -246,7 +246,7 @@ internal sealed class BoardPane : Pane
             TakesOnlyFreeKeys = true,
         },
         new("open", "Enter", "",
-            "opens a group; lists tasks, offers or jobs; explains a state", Open)
+            "opens a group, a tile or a list; explains a state", Open)
         {
             FindWord = FindWordOfEnter,
             FindRank = () => KeyRank.First,
@@ -269,8 +269,10 @@ internal sealed class BoardPane : Pane
         KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
         KeyBinding.Rare("right", "Right l", "moves right", _ => StepSideways(1)),
-        KeyBinding.Rare("first", "Home g PgUp", "moves to the start", _ => MoveToSpot(0)),
-        KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToSpot(^1)),
+        KeyBinding.Rare("page-up", "PgUp", "moves to the previous label", _ => StepToLabel(-1)),
+        KeyBinding.Rare("page-down", "PgDn", "moves to the next label", _ => StepToLabel(1)),
+        KeyBinding.Rare("first", "Home g", "moves to the start", _ => MoveToStop(0)),
+        KeyBinding.Rare("last", "End G", "moves to the end", _ => MoveToStop(^1)),
     ];
 
     [MemberNotNull(nameof(_head), nameof(_agents), nameof(_scope), nameof(_cursor))]
@@ -421,7 +423,16 @@ internal sealed class BoardPane : Pane
         return next is null ? null : BoardTarget.Of(agent, next);
     }
 
-    private void MoveToSpot(Index index) => Move(Picture.Spots.ElementAtOrDefault(index));
+    private void StepToLabel(int step)
+    {
+        var picture = Picture;
+        if (picture.Selected is { } from)
+        {
+            Move(picture.FindLabel(from, step));
+        }
+    }
+
+    private void MoveToStop(Index index) => Move(Picture.Stops.ElementAtOrDefault(index));
 
     private void Move(BoardSpot? spot)
     {
@@ -481,6 +492,8 @@ internal sealed class BoardPane : Pane
         BoardKind.MoreTasks => "list tasks",
         BoardKind.Offers => null,
         BoardKind.Group => "open",
+        BoardKind.Agent when Picture.FindInsideTile() is { } inside =>
+            inside.Target.Kind == BoardKind.Offers ? "offers" : "tasks",
         _ => Cursor.Agent is not null && Layout.Size == AgentSize.Cell ? "open" : null,
     };
 
@@ -537,6 +550,10 @@ internal sealed class BoardPane : Pane
         else if (group is not null)
         {
             OpenGroup(group);
+        }
+        else if (Picture.FindInsideTile() is { } inside)
+        {
+            Move(inside);
         }
         else
         {

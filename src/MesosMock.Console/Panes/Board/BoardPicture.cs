@@ -25,6 +25,9 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
 
     public BoardSpot? Selected { get; private set; }
 
+    /// <summary>The positions without those inside tiles, so that the keys move by agent.</summary>
+    public IEnumerable<BoardSpot> Stops => _spots.Where(spot => !spot.IsInsideTile);
+
     /// <summary>The look of a state, with or without the cursor. The cursor's own colour replaces
     /// only that of something well.</summary>
     public static RowLook LookOf(Tone tone, bool isAlarm, bool hasCursor)
@@ -88,11 +91,12 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
     }
 
     /// <summary>The next cursor position to the left or right; at the end of a row, a position in
-    /// the next row.</summary>
+    /// the next row. From inside a tile, its other parts come first.</summary>
     public BoardSpot? FindBeside(BoardSpot from, int step)
     {
         var inSameRow = _spots
-            .Where(spot => spot.Row == from.Row && IsAhead(spot.X, from.X, step))
+            .Where(spot => !spot.IsInsideTile || (from.IsInsideTile && spot.Area == from.Area))
+            .Where(spot => spot.IsInRow(from.Row) && IsAhead(spot.X, from.X, step))
             .OrderBy(spot => Math.Abs(spot.X - from.X))
             .ThenBy(spot => VerticalDistance(from, spot))
             .FirstOrDefault();
@@ -106,12 +110,32 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
 
     /// <summary>The next cursor position above or below, in the same column if there is
     /// one.</summary>
-    public BoardSpot? FindBelow(BoardSpot from, int step) => _spots
+    public BoardSpot? FindBelow(BoardSpot from, int step) => Stops
         .Where(spot => IsAhead(spot.Y, from.Y, step))
         .OrderBy(spot => HorizontalDistance(from.Area, spot.Area))
         .ThenBy(spot => VerticalDistance(from, spot))
         .ThenBy(spot => HorizontalDistance(from.Bounds, spot.Bounds))
         .FirstOrDefault();
+
+    /// <summary>The next label of a group; beyond the labels, the first or the last position.
+    /// </summary>
+    public BoardSpot? FindLabel(BoardSpot from, int step)
+    {
+        var labels = _spots.FindAll(spot => spot.Target.Kind == BoardKind.Group);
+
+        // An agent belongs to the nearest label to its left. The frameworks stand before all.
+        var own = labels.FindLastIndex(label => label.IsInRow(from.Row) && label.X <= from.X);
+        var isBackToOwn = step < 0 && from.Target.Kind != BoardKind.Group;
+        return labels.ElementAtOrDefault(isBackToOwn ? own : own + step)
+            ?? (step > 0 ? Stops.LastOrDefault() : Stops.FirstOrDefault());
+    }
+
+    /// <summary>The first task in the tile under the cursor, or else its offers; null unless the
+    /// cursor is on the name of a tile that has either.</summary>
+    public BoardSpot? FindInsideTile() => cursor.Kind == BoardKind.Agent
+        ? _spots.Where(spot => spot.IsInsideTile && spot.Target.Agent == cursor.Agent)
+            .MinBy(spot => spot.Target.Kind == BoardKind.Offers)
+        : null;
 
     /// <summary>What a click on a point selects; beside tasks and offers, that is their agent.
     /// </summary>
@@ -122,11 +146,11 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
             ?? all.Find(spot => spot.Area.Contains(x, y));
     }
 
-    private BoardSpot? FindStartOfNextRow(BoardSpot from) => _spots
+    private BoardSpot? FindStartOfNextRow(BoardSpot from) => Stops
         .Where(spot => spot.Row > from.Row)
         .MinBy(spot => (spot.Row, spot.X, spot.Y));
 
-    private BoardSpot? FindEndOfPreviousRow(BoardSpot from) => _spots
+    private BoardSpot? FindEndOfPreviousRow(BoardSpot from) => Stops
         .Where(spot => spot.Row < from.Row)
         .OrderByDescending(spot => (spot.Row, spot.X))
         .ThenBy(spot => spot.Y)
@@ -167,8 +191,14 @@ internal sealed record BoardSpot(BoardTarget Target, int X, int Y, int Width, Re
     /// </summary>
     public bool IsClickOnly { get; init; }
 
+    /// <summary>Whether the position is that of a tile's offers or tasks.</summary>
+    public bool IsInsideTile { get; init; }
+
     public Rectangle Bounds => new(X, Y, Width, 1);
 
     /// <summary>Left and right stay within one row of cards, or within one line.</summary>
     public int Row => Area.Y;
+
+    /// <summary>A label is in all rows of its group.</summary>
+    public bool IsInRow(int row) => row >= Area.Y && row < Area.Bottom;
 }
