@@ -53,7 +53,8 @@ internal static class Graphs
     }
 
     /// <summary>One character of a sparkline, for two values from 0 to 1. Even 0 has a height,
-    /// since a blank would look like no data. A block shows the lower value.</summary>
+    /// since a blank would look like no data, and only 0 has the lowest. A block shows the lower
+    /// value.</summary>
     public static char SignOf(double older, double newer, GraphSymbols symbols)
     {
         if (symbols == GraphSymbols.Braille)
@@ -67,5 +68,5 @@ internal static class Graphs
     }
 
     private static int Level(double share, int levels) =>
-        (int)Math.Round(Math.Clamp(share, 0, 1) * (levels - 1));
+        share > 0 ? Math.Clamp((int)Math.Round(share * (levels - 1)), 1, levels - 1) : 0;
 }

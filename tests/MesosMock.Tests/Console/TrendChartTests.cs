@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TrendChartTests
 {
     [Fact]
-    public void The_fall_of_one_rack_fills_the_scale_and_has_the_mark_of_its_action()
+    public void The_fall_of_one_rack_shows_on_a_scale_from_zero_and_has_the_mark_of_its_action()
     {
         var console = Watch(new BoardConsole(new(240, racks: 6), 120, 35), 40);
 
@@ -15,8 +15,8 @@ public sealed class TrendChartTests
 
         Assert.Matches(@"shop ━ running ╌ expected ▆ 80 failed.*▼ kill rack r2", screen);
         Assert.Matches(@"480┤ +━+┓╌+ ", screen);
-        Assert.Matches(@"400┤ +┗━+ ", screen);
-        Assert.Matches(@"✖│ +▆ +", screen);
+        Assert.Matches(@"480┤.*\n.*│ +┗━+ ", screen);
+        Assert.Matches(@" 0┤ +▆ +", screen);
         Assert.Matches(@"└─+.* -0:45 ─+ -0:30 ─*▼─* -0:15 ─+ ", screen);
     }
 
@@ -29,7 +29,7 @@ public sealed class TrendChartTests
 
         var screen = Watch(new BoardConsole(cluster, 120, 35), 10).Screen;
 
-        Assert.Matches("(?s)480┤ +╌+ .*400┤ +━+ ", screen);
+        Assert.Matches(@"480┤ +╌+ .*\n.*│ +━+ ", screen);
     }
 
     [Fact]
@@ -61,6 +61,9 @@ public sealed class TrendChartTests
     [Theory]
     [InlineData(1, 1, 80, 24, true)]
     [InlineData(5, 1, 80, 24, false)]
+    [InlineData(5, 1, 100, 30, true)]
+    [InlineData(60, 1, 100, 30, false)]
+    [InlineData(60, 4, 120, 35, true)]
     [InlineData(240, 6, 80, 24, true)]
     [InlineData(5, 1, 120, 35, true)]
     [InlineData(24, 1, 120, 35, true)]
@@ -78,6 +81,54 @@ public sealed class TrendChartTests
         Assert.Equal(hasChart, !layout.Chart.IsEmpty);
         Assert.True(layout.Size <= whole.Size && layout.AgentsPerCell <= whole.AgentsPerCell);
         Assert.DoesNotContain(layout.Slots, slot => slot.Area.IntersectsWith(layout.Chart));
+    }
+
+    [Fact]
+    public void Five_cards_have_a_chart_at_each_height_above_the_first_that_has_one()
+    {
+        var console = new BoardConsole(new(5));
+
+        var heights = Enumerable.Range(8, 40)
+            .Where(height => !console.Board.Draw(new(98, height)).Texts.Any(IsCaption));
+
+        Assert.Equal(Enumerable.Range(8, 6), heights);
+
+        static bool IsCaption(PlacedText text) => text.Text.Text.Contains("running ╌ expected");
+    }
+
+    [Theory]
+    [InlineData(5, 5, "⣿⣿")]
+    [InlineData(4, 5, "⣶⣿")]
+    [InlineData(99, 100, "⣶⣿")]
+    [InlineData(1, 100, "⣤⣿")]
+    [InlineData(0, 5, "⣀⣿")]
+    [InlineData(6, 5, "⣿⣶")]
+    [InlineData(300, 300, "⣿⣿")]
+    public void A_sparkline_measures_the_services_against_the_expected_number(
+        int running, int expected, string signs)
+    {
+        var trend = SteadyAfter(running, expected);
+
+        Assert.Equal(signs, TrendChart.Sparkline(trend, 2, GraphSymbols.Braille).Text);
+    }
+
+    [Theory]
+    [InlineData(3, 3, 5)]
+    [InlineData(6, 2, 5)]
+    [InlineData(300, 300, 5)]
+    [InlineData(300, 300, 12)]
+    public void A_steady_framework_is_above_the_bottom_of_the_chart_whatever_it_ran_before(
+        int running, int expected, int height)
+    {
+        var area = new Rectangle(0, 0, 40, height);
+        var picture = new BoardPicture(area.Size, default, selectedTask: null);
+
+        new TrendChart(SteadyAfter(running, expected), area).Draw(picture, []);
+
+        var steady = Assert.Single(picture.Texts, text => text.Text.Text.EndsWith('━'));
+        var bottom = Assert.Single(picture.Texts, text => text.Text.Text.Contains(" 0┤"));
+        Assert.Contains(" 2┤", steady.Text.Text);
+        Assert.InRange(steady.Y, 1, bottom.Y - 1);
     }
 
     [Fact]
@@ -99,6 +150,22 @@ public sealed class TrendChartTests
         Assert.Equal(Trend.SecondsMax, trend.Length);
         Assert.Null(trend.Read(from: 0, count: 10));
         Assert.Equal(5, trend.Read(from: 0, count: 1_000_001)?.Running);
+    }
+
+    /// <summary>Two seconds with some numbers, and then two with 2 of 2 services.</summary>
+    private static Trend SteadyAfter(int running, int expected)
+    {
+        var before = new FrameworkHealth(new("id"), "shop", HealthState.Steady)
+        {
+            Running = running,
+            Expected = expected,
+            Failures = 1,
+        };
+        var trend = new Trend(before, firstSecond: 0);
+        trend.Add(before, second: 0);
+        trend.Add(before with { Running = 2, Expected = 2 }, second: 2);
+        trend.Add(before with { Running = 2, Expected = 2 }, second: 3);
+        return trend;
     }
 
     private static BoardConsole Watch(BoardConsole console, int seconds)

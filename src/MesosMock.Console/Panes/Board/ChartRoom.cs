@@ -8,6 +8,9 @@ internal static class ChartRoom
 {
     private const int GoodChartHeight = 10;
 
+    // A chart that takes room which the agents could use has at most this height.
+    private const int LowChartHeight = 6;
+
     // A card of this size names four tasks, with their ages.
     private static readonly Size GoodCard = new(40, 9);
 
@@ -28,7 +31,11 @@ internal static class ChartRoom
         // Time needs width, but a low chart below the cards would cost them rows for little.
         var wide = below.Where(chart => !hasCards || chart.Height >= GoodChartHeight).ToList();
         var charts = wide.Concat(beside).Concat(below.Except(wide));
-        return charts.Select(TryArrange).FirstOrDefault(layout => layout is not null) ?? whole;
+        var roomy = charts.Select(TryArrange).OfType<BoardLayout>()
+            .Where(layout => IsRoomy(layout, whole));
+        var tight = below.Where(chart => chart.Height <= LowChartHeight)
+            .Select(TryArrange).OfType<BoardLayout>();
+        return roomy.Concat(tight).FirstOrDefault(whole);
 
         BoardLayout? TryArrange(Rectangle chart)
         {
@@ -78,19 +85,32 @@ internal static class ChartRoom
 
     private static bool ShowsAsMuch(BoardLayout smaller, BoardLayout whole)
     {
-        var hasLowCards = whole.Size == AgentSize.Card
-            && HeightOfSlot(smaller) < Math.Min(HeightOfSlot(whole), GoodCard.Height);
+        var hasTightTiles = whole.Size == AgentSize.Tile
+            && RoomBesideName(smaller) < Math.Min(RoomBesideName(whole), AgentLine.GapRoom);
         return smaller.Size == whole.Size
-            && !hasLowCards
+            && !hasTightTiles
             && smaller.AgentsPerCell == whole.AgentsPerCell
             && smaller.GroupKey == whole.GroupKey
             && (whole.GroupKey is null || smaller.Bands.Count == whole.Bands.Count)
             && CountLanes(smaller) <= CountLanes(whole);
 
-        static int HeightOfSlot(BoardLayout layout) =>
-            layout.Slots.FirstOrDefault()?.Area.Height ?? 0;
-
         static int CountLanes(BoardLayout layout) =>
             layout.Bands.Select(band => band.Label.X).Distinct().Count();
     }
+
+    /// <summary>Whether cards keep a good height, and tiles their bars.</summary>
+    private static bool IsRoomy(BoardLayout smaller, BoardLayout whole) => whole.Size switch
+    {
+        AgentSize.Card =>
+            SizeOfSlot(smaller).Height >= Math.Min(SizeOfSlot(whole).Height, GoodCard.Height),
+        AgentSize.Tile =>
+            RoomBesideName(smaller) >= Math.Min(RoomBesideName(whole), AgentLine.BarRoom),
+        _ => true,
+    };
+
+    private static int RoomBesideName(BoardLayout layout) =>
+        SizeOfSlot(layout).Width - layout.NameWidth;
+
+    private static Size SizeOfSlot(BoardLayout layout) =>
+        layout.Slots.FirstOrDefault()?.Area.Size ?? Size.Empty;
 }

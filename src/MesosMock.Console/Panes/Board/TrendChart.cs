@@ -30,7 +30,6 @@ internal sealed class TrendChart
     private readonly int _scaleWidth;
     private readonly int _columnSeconds;
     private readonly TrendSample?[] _columns;
-    private readonly long _low;
     private readonly long _high;
 
     public TrendChart(Trend trend, Rectangle area)
@@ -48,13 +47,13 @@ internal sealed class TrendChart
         // The scale's labels depend on the columns, so their width is taken from a first reading.
         var wanted = Math.Min(trend.Length, SecondsShown);
         var seconds = ChooseSeconds(_area.Width, wanted);
-        var (_, widest) = FindRange(ReadColumns(trend, _area.Width, seconds), trend.IsOfJobs);
+        var widest = FindHigh(ReadColumns(trend, _area.Width, seconds), trend.IsOfJobs);
         _scaleWidth = $"{widest:N0}".Length + 2;
 
         var count = _area.Width - _scaleWidth;
         _columnSeconds = seconds;
         _columns = ReadColumns(trend, count, seconds);
-        (_low, _high) = FindRange(_columns, trend.IsOfJobs);
+        _high = FindHigh(_columns, trend.IsOfJobs);
     }
 
     private int PlotRows => _area.Height - OtherRows;
@@ -69,7 +68,8 @@ internal sealed class TrendChart
         // Jobs finish in bursts, so a single second says little about a queue.
         var seconds = trend.IsOfJobs ? 2 : 1;
         var halves = ReadColumns(trend, 2 * width, seconds, alignment: 2);
-        var (low, high) = FindRange(halves, trend.IsOfJobs);
+        var high = FindHigh(halves, trend.IsOfJobs);
+        var hasSurplus = halves.Any(sample => sample?.Running > sample?.Expected);
         var line = new TextLine();
         foreach (var pair in halves.Chunk(2))
         {
@@ -86,7 +86,7 @@ internal sealed class TrendChart
         return line.Finish();
 
         double ShareOf(TrendSample sample) =>
-            (double)((trend.IsOfJobs ? sample.Finished : sample.Running) - low) / (high - low);
+            trend.IsOfJobs ? (double)sample.Finished / high : ShareOfServices(sample, hasSurplus);
     }
 
     public void Draw(BoardPicture picture, IEnumerable<TrendMark> marks)
@@ -122,6 +122,23 @@ internal sealed class TrendChart
     private static Tone ToneOf(HealthState state, Trend trend) =>
         trend.IsOfJobs && state == HealthState.Recovering ? Tone.Running : HealthLook.ToneOf(state);
 
+    /// <summary>A sparkline has few levels and no scale. So the expected number always has the same
+    /// height, and any other number is at least a level away.</summary>
+    /// <param name="sample">The services.</param>
+    /// <param name="hasSurplus">Whether the top is needed for more than the expected.</param>
+    private static double ShareOfServices(TrendSample sample, bool hasSurplus)
+    {
+        const double Level = 0.3;
+        var expected = hasSurplus ? 1 - Level : 1;
+        return sample.Running switch
+        {
+            0 => 0,
+            var running when running > sample.Expected => 1,
+            var running when running == sample.Expected => expected,
+            var running => (expected - Level) * running / sample.Expected,
+        };
+    }
+
     private static int ChooseSeconds(int columns, int wanted) =>
         ColumnSeconds.FirstOrDefault(one => one * columns >= wanted, ColumnSeconds[^1]);
 
@@ -135,19 +152,13 @@ internal sealed class TrendChart
         return [.. columns.Select(column => trend.Read((first + column) * seconds, seconds))];
     }
 
-    /// <summary>The scale fits the data, so that a fall of a tenth is plain to see.</summary>
-    private static (long Low, long High) FindRange(TrendSample?[] columns, bool isOfJobs)
-    {
-        var samples = columns.OfType<TrendSample>().ToList();
-        if (isOfJobs)
-        {
-            return (0, samples.Select(sample => sample.Finished).Append(1).Max());
-        }
-
-        var high = samples.Select(one => Math.Max(one.Running, one.Expected)).Append(1).Max();
-        var lows = samples.Select(one => Math.Min(one.Running, one.Expected));
-        return (lows.Append(high - 1).Min(), high);
-    }
+    /// <summary>The top of the scale. It begins at 0, or a steady framework would lie at the bottom
+    /// after it has once had more tasks.</summary>
+    private static long FindHigh(TrendSample?[] columns, bool isOfJobs) => columns
+        .OfType<TrendSample>()
+        .Select(one => isOfJobs ? one.Finished : Math.Max(one.Running, one.Expected))
+        .Append(1)
+        .Max();
 
     private static ToneText TextOf((Tone Tone, char Sign)[] row)
     {
@@ -197,24 +208,33 @@ internal sealed class TrendChart
             Put(_scaleWidth - 1, y, Tone.Dim, "│");
         }
 
-        var expected = _trend.IsOfJobs ? null : _columns[^1]?.Expected;
-        if (expected is { } services && RowOf(services) > 1 && RowOf(services) < PlotRows)
+        Label(1, $"{_high:N0}");
+        if (_trend.IsOfJobs)
         {
-            Label(RowOf(services), $"{services:N0}");
+            Label(PlotRows, "0");
+            Put(_scaleWidth - 2, FailuresRow, Tone.Dim, "✖");
+            return;
         }
 
-        Label(1, $"{_high:N0}");
-        Label(PlotRows, $"{_low:N0}");
-        Put(_scaleWidth - 2, FailuresRow, Tone.Dim, "✖");
+        var expected = _columns[^1]?.Expected ?? 0;
+        Label(RowOf(expected), $"{expected:N0}");
+        Label(FailuresRow, "0");
 
         void Label(int y, string text) =>
             Put(_scaleWidth - 1 - text.Length, y, Tone.Dim, $"{text}┤");
     }
 
-    private int RowOf(long value)
+    /// <summary>Only the highest number has the top row, and only 0 shares that of the failures.
+    /// </summary>
+    private int RowOf(long services)
     {
-        var share = Math.Clamp((double)(_high - value) / (_high - _low), 0, 1);
-        return 1 + (int)Math.Round(share * (PlotRows - 1));
+        if (services == 0 || services == _high)
+        {
+            return services == 0 ? FailuresRow : 1;
+        }
+
+        var share = (double)(_high - services) / _high;
+        return Math.Clamp(1 + (int)Math.Round(share * PlotRows), 2, PlotRows);
     }
 
     private void DrawServices()
@@ -227,11 +247,11 @@ internal sealed class TrendChart
                 continue;
             }
 
-            // Any difference from what is expected shows, however small it is on the scale.
+            // A difference from what is expected takes a row, however small it is on the scale.
             var x = _scaleWidth + column;
             var expected = RowOf(sample.Expected);
             var row = RowOf(sample.Running);
-            if (row == expected)
+            if (row == expected && sample.Running != sample.Expected)
             {
                 row = Math.Clamp(row + Math.Sign(sample.Expected - sample.Running), 1, PlotRows);
             }
@@ -276,8 +296,11 @@ internal sealed class TrendChart
         var most = _columns.Max(sample => sample?.Failed ?? 0);
         foreach (var (column, sample) in _columns.Index())
         {
-            var block = Blocks[ScaleUp(sample?.Failed ?? 0, most, HeightMax)];
-            Put(_scaleWidth + column, FailuresRow, Tone.Failed, $"{block}");
+            if (sample is { Failed: > 0 })
+            {
+                var block = Blocks[ScaleUp(sample.Failed, most, HeightMax)];
+                Put(_scaleWidth + column, FailuresRow, Tone.Failed, $"{block}");
+            }
         }
     }
 

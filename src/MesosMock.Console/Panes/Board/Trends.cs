@@ -89,8 +89,8 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
     /// <summary>The most seconds that are kept.</summary>
     public const int SecondsMax = 600;
 
-    // The first launches would pull the scale to zero, so the history begins after those of this
-    // many seconds.
+    // The time before the first launches would look like an outage, so the history begins after
+    // those of this many seconds.
     private const int StartSecondsMax = 30;
 
     private readonly long _seenSince = firstSecond;
