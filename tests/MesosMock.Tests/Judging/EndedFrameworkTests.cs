@@ -46,8 +46,10 @@ public sealed class EndedFrameworkTests
 
     [Theory]
     [InlineData(Cut, "the return of S")]
-    [InlineData("agents black-hole task(state=RUNNING) --mode one --for 3m", "the end of fault 1")]
-    [InlineData("fault add update.duplicate", "the end of fault 1")]
+    [InlineData(
+        "agents black-hole task(state=RUNNING) --mode one --for 3m",
+        "the end of fault agent.black-hole")]
+    [InlineData("fault add update.duplicate", "the end of fault update.duplicate")]
     public void A_story_decides_when_its_framework_ends_and_keeps_saying_what_it_has_not_tested(
         string failure, string untested)
     {

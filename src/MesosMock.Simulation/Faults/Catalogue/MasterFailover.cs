@@ -4,6 +4,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 {
+    public const string Id = "master.failover";
+
     private static readonly TypedParameter<DurationDistribution> Gap = Parameter.Duration(
         "gap", "5s", "Time during which the new master answers 503.");
 
@@ -34,7 +36,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
 
     public override FaultDefinition Definition => new()
     {
-        Id = "master.failover",
+        Id = Id,
         Rank = 3,
         Title = "The master fails over",
         Keywords = "leader election, leader change, master crash, master restart",
@@ -61,6 +63,9 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             .. IgnoredParameters.AfterHealing(Gap, AgentsBack, Down),
         ],
     };
+
+    /// <summary>When the new master of the last failover leads; null before the first.</summary>
+    public Instant? LeadsAt { get; private set; }
 
     public override bool MayLinger => _pendingRestarts.Count > 0
         || Simulator.Masters.IsRecovering
@@ -107,6 +112,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         var term = Simulator.Masters.Term;
         _lastStartedTerm = term;
         var gap = Draw(Gap, target);
+        LeadsAt = Simulator.Now + gap;
         if (oldLeader.IsDown)
         {
             ScheduleElectionAndRestart(oldLeader, gap, target);

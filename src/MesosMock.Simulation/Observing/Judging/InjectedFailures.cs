@@ -61,6 +61,9 @@ internal sealed record PlannedStep(string Text, Instant? At)
     /// <summary>The words before a countdown, such as <c>S0 returns</c>.</summary>
     public string Coming { get; init; } = "";
 
+    /// <summary>When that comes, if it is an earlier part of the step; else null.</summary>
+    public Instant? ComesAt { get; init; }
+
     /// <summary>The step as a noun, such as <c>the return of S0</c>.</summary>
     public string Name { get; init; } = "the end of the failure";
 
@@ -85,7 +88,7 @@ internal sealed record PlannedStep(string Text, Instant? At)
 
     /// <summary>Such as <c>S0 returns in 0:41</c>, in simulated time.</summary>
     public string Describe(Instant now) =>
-        At is { } at ? $"{Coming} in {SpanText.Countdown(at - now)}" : Text;
+        (ComesAt ?? At) is { } at ? $"{Coming} in {SpanText.Countdown(at - now)}" : Text;
 
     /// <summary>The real time until the step; null if it needs another action, or the cluster's
     /// time stands still.</summary>

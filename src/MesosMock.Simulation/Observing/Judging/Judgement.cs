@@ -280,7 +280,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
 
     public static Doubt Of(FaultRule rule) => new(
         DoubtKind.FaultActive,
-        $"fault {rule.Number} {rule.Definition.Id}",
+        FaultNames.Of(rule.Definition.Id),
         $"fault heal {rule.Number}");
 
     public static Doubt OfSlowComputer(TimeSpan lost) =>

@@ -152,7 +152,7 @@ internal sealed class StoryCause(Simulator simulator)
     {
         if (Rules.FirstOrDefault(rule => rule is { IsOver: false, Fired: 0 }) is { } waiting)
         {
-            return $"fault {waiting.Number} has not fired yet";
+            return "the fault has not fired yet";
         }
 
         if (IsWindowAhead)
@@ -192,12 +192,7 @@ internal sealed class StoryCause(Simulator simulator)
             from rule in Rules
             let at = rule.IsOver ? null : rule.FindLastStep()
             where at is not null
-            select new PlannedStep($"fault {rule.Number} has yet to end", at)
-            {
-                Coming = $"fault {rule.Number} ends",
-                Name = NameEndOf(rule),
-                Change = ActiveChangeKind.Fault,
-            };
+            select PlanEndOf(rule, at);
         var outages = FindOutages();
         return PlannedStep.Earliest(
             [FindReturn(outages), FindDetection(outages), FindCheck(), FindEnd(), .. ofRules]);
@@ -363,7 +358,24 @@ internal sealed class StoryCause(Simulator simulator)
             : null;
     }
 
-    private static string NameEndOf(FaultRule rule) => $"the end of fault {rule.Number}";
+    private PlannedStep PlanEndOf(FaultRule rule, Instant? at)
+    {
+        var name = FaultNames.Of(rule.Definition.Id);
+        var end = new PlannedStep($"{name} has yet to end", at)
+        {
+            Coming = $"{name} ends",
+            Name = NameEndOf(rule),
+            Change = ActiveChangeKind.Fault,
+        };
+
+        // The action's answer and the top line count to the next leader, too.
+        return rule.Fault is MasterFailover { LeadsAt: var leadsAt } && leadsAt > simulator.Now
+            ? end with { Coming = "a master leads", ComesAt = leadsAt }
+            : end;
+    }
+
+    private static string NameEndOf(FaultRule rule) =>
+        $"the end of {FaultNames.Of(rule.Definition.Id)}";
 
     private static bool MayHitAgain(FaultRule rule)
     {

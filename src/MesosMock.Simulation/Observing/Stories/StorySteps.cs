@@ -191,9 +191,9 @@ internal sealed partial record StepText(
                 OfCall($"{who} closed its stream"),
             { Kind: JournalKind.End } => new(StoryStepKind.Told, $"the stream of {who} ended"),
             { FaultMoment: FaultMoment.Fired, Type: not Failover } =>
-                new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} fired"),
+                new(StoryStepKind.Cluster, $"fault {entry.Type} fired"),
             { FaultMoment: FaultMoment.Expired, Type: not Failover } =>
-                new(StoryStepKind.Cluster, $"fault {entry.RuleNumber} {entry.Type} is over"),
+                new(StoryStepKind.Cluster, $"fault {entry.Type} is over"),
             { Kind: JournalKind.Draw, Agent: { } hit } =>
                 new(StoryStepKind.Cluster, $"the ratio {entry.Type} hits", hit) { Noun = "agent" },
             { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
