@@ -43,6 +43,7 @@ internal static class StoryCopies
         HasAllowedExit = codec.Flag(source?.HasAllowedExit),
         Moment = codec.PartOrNull(source?.Moment, CopyMoment),
         VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
+        IsRepair = codec.Flag(source?.IsRepair),
     };
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(
@@ -104,7 +105,10 @@ internal static class StoryCopies
     private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(
         codec.Number(source?.Sequence),
         codec.Number(source?.Time),
-        codec.PartOrNull(source?.Unmended, CopyUnmended));
+        codec.PartOrNull(source?.Unmended, CopyUnmended))
+    {
+        Title = codec.Text(source?.Title),
+    };
 
     private static StoryFinding CopyFinding(ViewCodec codec, StoryFinding? source) => new(
         codec.Text(source?.Rule),

@@ -2,14 +2,17 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
 
-/// <summary>An undo or a heal is a step of the story that it ends.</summary>
+/// <summary>A repair is a step of the story that it ends.</summary>
 public sealed class RepairTests
 {
     private const string Cut = "agents partition agent(S0) --return-after never";
+    private const string CutTwo = "agents partition agent(S0,S2) --return-after never";
 
     [Theory]
     [InlineData("undo", "undo", Bug.None, true)]
     [InlineData("heal", "heal all", Bug.None, true)]
+    [InlineData("agents heal agent(S0)", "heal agent S0", Bug.None, true)]
+    [InlineData("agents heal agent(S0)", "heal agent S0", Bug.KeepsReplacedTasks, false)]
     [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
     [InlineData("heal", "heal all", Bug.KeepsReplacedTasks, false)]
     public void Events_after_a_partition_is_healed_decide_the_verdict_on_that_partition(
@@ -24,6 +27,8 @@ public sealed class RepairTests
 
     [Theory]
     [InlineData($"{Cut}@20;undo@130")]
+    [InlineData($"{Cut}@20;agents heal agent(S0)@130")]
+    [InlineData($"{CutTwo}@20;agents heal agent(S0)@130")]
     [InlineData($"{Cut}@20;undo@30;tasks force task(work-0.1) FINISHED@20")]
     [InlineData($"fault add update.duplicate@20;{Cut}@20;heal@30")]
     [InlineData($"{Cut}@20;fault add kill.slow@20;heal@30")]
@@ -32,14 +37,65 @@ public sealed class RepairTests
             Play(Bug.KeepsReplacedTasks, lines).ExportFailed(), Bug.KeepsReplacedTasks);
 
     [Fact]
-    public void A_story_shows_an_undo_command_without_the_if_last_option()
+    public void A_story_shows_an_undo_command_without_its_arguments()
     {
         var run = Play(Bug.None, $"{Cut}@20");
         var undo = $"undo {run.Stories[0].Sequence}";
 
         var story = run.Act($"{undo} --if-last", 20);
 
-        Assert.Contains(story.Steps, step => step.Text == undo);
+        Assert.Contains(story.Steps, step => step.Text == "undo");
+    }
+
+    [Theory]
+    [InlineData("agents deactivate agent(S2)", "agents reactivate agent(S2)", "reactivate agent")]
+    [InlineData("offers withhold agent(S2)", "offers release agent(S2)", "release")]
+    [InlineData("frameworks no-offers all", "frameworks heal all", "heal framework")]
+    [InlineData("tasks unhealthy task({task})", "tasks healthy task({task})", "healthy")]
+    [InlineData("fault add update.lost", "fault heal 1", "heal fault update.lost")]
+    [InlineData("ratio set task_failed=0.3", "ratio set task_failed=0", "task_failed=0")]
+    public void A_repair_of_any_kind_is_a_step_and_names_its_mark(
+        string failure, string repair, string title)
+    {
+        var run = Play(Bug.None, $"{failure}@1");
+        var number = run.Journal.Last + 1;
+
+        run.Act(repair, 20);
+
+        var story = Assert.Single(run.Stories);
+        Assert.Equal(number, story.LastAction);
+        Assert.Contains(title, story.Repair?.Title);
+        Assert.Contains(story.Steps, step => step.Text == story.Repair?.Title);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, "agents heal agent(S0)@130", 1)]
+    [InlineData(Bug.None, "agents heal agent(S0)@20;ratio reset@20", 1)]
+    [InlineData(Bug.KeepsReplacedTasks, "agents heal agent(S0)@130", 2)]
+    public void A_repair_that_ends_no_story_is_listed_only_if_it_reveals_a_bug(
+        Bug bug, string lines, int listed)
+    {
+        var run = Play(bug, $"{CutTwo}@200;{lines}");
+
+        Assert.True(run.Stories[^1].IsRepair);
+        Assert.Equal(listed, run.Cluster.View.StoriesByLastAction.Count);
+    }
+
+    [Fact]
+    public void An_undone_repair_has_a_story_for_programs_only()
+    {
+        var run = Play(Bug.None, "ratio set task_lost=0.3@1;ratio set task_lost=0@1;undo@20");
+
+        Assert.Equal(["undo"], run.Stories.Where(one => !one.IsListed).Select(one => one.Title));
+    }
+
+    [Fact]
+    public void A_repair_after_a_failed_story_still_tells_programs_of_the_recovery()
+    {
+        var run = Play(Bug.WaitsForUnreachable, $"{Cut}@600;agents heal agent(S0)@30");
+
+        Assert.Equal([Verdict.Fail, Verdict.Pass], run.Stories.Select(story => story.Verdict));
+        Assert.Single(run.Cluster.View.StoriesByLastAction);
     }
 
     [Fact]

@@ -75,7 +75,7 @@ internal sealed class Trends
         yield return (story.Sequence, story.Time, story.Title);
         if (story.Repair is { } repair)
         {
-            yield return (repair.Sequence, repair.Time, $"repair of #{story.Sequence}");
+            yield return (repair.Sequence, repair.Time, repair.Title);
         }
     }
 }

@@ -102,10 +102,13 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     /// <summary>The action that undoes this action for the same rule; null for none.</summary>
     public string? UndoneBy { get; init; }
 
+    /// <returns>The rule that a line of this action names; null if there is none.</returns>
+    public static FaultRule? FindRule(ParsedAction line, Simulator simulator) =>
+        simulator.Faults.Find(line.Arguments.Integer(Number));
+
     public override ActionOutcome Run(ActionContext context)
     {
-        var number = context.Arguments.Integer(Number);
-        var rule = context.Simulator.Faults.Find(number)!; // not refused, so found
+        var rule = FindRule(context.Line, context.Simulator)!; // not refused, so found
         var effect = Act(rule);
         return ActionOutcome.Done($"fault {rule.Number} {effect}") with
         {

@@ -4,6 +4,8 @@ namespace MesosMock.Simulation.Actions;
 /// </summary>
 internal static class ProcessActions
 {
+    public const string Resume = "tasks resume";
+
     private const string For = "for";
     private const string Error = "error";
     private const string ExitStatus = "exit-status";
@@ -56,10 +58,10 @@ internal static class ProcessActions
                 context,
                 "paused",
                 (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
-            UndoneBy = _ => "tasks resume",
+            UndoneBy = _ => Resume,
         },
         new(new ActionInfo(
-            "tasks resume", "resume task's process", "Sends SIGCONT to paused processes.")
+            Resume, "resume task's process", "Sends SIGCONT to paused processes.")
         {
             Role = ActionRole.Adjustment,
             Danger = Danger.None,

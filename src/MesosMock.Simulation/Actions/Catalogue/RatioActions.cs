@@ -5,12 +5,13 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Actions on all ratios, and ratios written as KEY=VALUE pairs.</summary>
 internal static class RatioLines
 {
+    public const string Reset = "ratio reset";
     public const string NoFile = "there is no configuration file to save to";
 
     public static readonly PlainAction[] Actions =
     [
         new(new ActionInfo(
-            "ratio reset",
+            Reset,
             "reset ratios",
             "Resets all ratios, delays and switches to the configuration, including temporary "
             + "ones.")
@@ -20,7 +21,7 @@ internal static class RatioLines
             Undo = UndoKind.Exact,
         })
         {
-            Act = Reset,
+            Act = ResetAll,
         },
         new(new ActionInfo(
             "ratio save",
@@ -47,7 +48,7 @@ internal static class RatioLines
     public static string EveryOption(TimeSpan? interval) =>
         interval is { } every ? $" --every {DurationText.Format(every)}" : "";
 
-    private static ActionOutcome Reset(ActionContext context)
+    private static ActionOutcome ResetAll(ActionContext context)
     {
         var overrides = context.Simulator.SettingOverrides;
         var before = overrides.Lasting;

@@ -2,8 +2,7 @@ namespace MesosMock.Simulation.Actions;
 
 internal sealed class UndoAction : ClusterAction
 {
-    public const string IfLast = "if-last";
-
+    private const string IfLast = "if-last";
     private const string Number = "seq";
     private const string Nothing = "there is nothing to undo";
     private const string NumberMissing = $"--{IfLast} needs the number of an action";

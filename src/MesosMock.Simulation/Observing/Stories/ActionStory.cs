@@ -76,11 +76,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         init;
     } = "";
 
-    /// <summary>The <c>undo</c> or <c>heal</c> that has ended the action; null for none.</summary>
+    /// <summary>The repair that has ended the action; null for none.</summary>
     public StoryRepair? Repair { get; init; }
 
-    /// <summary>The number of the <c>undo</c> or <c>heal</c> that ended the story, or else of the
-    /// story's own action.</summary>
+    /// <summary>The number of the repair that ended the story, or else of the story's own action.
+    /// </summary>
     public long LastAction => Repair?.Sequence ?? Sequence;
 
     public StorySource Source { get; init; }
@@ -125,6 +125,15 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Whether the action is a <c>heal</c> that has ended no other story. Programs ask for
     /// its story by number, but people see no verdict on it.</summary>
     public bool IsHeal { get; init; }
+
+    /// <summary>Whether the action only ends failures, and is a step of no other story.</summary>
+    public bool IsRepair { get; init; }
+
+    /// <summary>Whether people see the story and its verdict. A repair earns no pass, but what
+    /// returns with it may reveal a bug.</summary>
+    public bool IsListed => !IsHeal && (!IsRepair
+        || Verdict is Verdict.Fail or Verdict.Weak
+        || Unmended?.Length >= LastingProblem.LengthMin);
 
     /// <summary>Whether the outcome may rest on the delivery, the edit or the drop of one held
     /// message, which no scenario can repeat.</summary>
@@ -198,8 +207,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         ? Hits.FirstOrDefault(hit => hit.IsOpen) ?? last
         : null;
 
-    /// <summary>The part of the story from its <c>undo</c> or <c>heal</c> on, as a story of its
-    /// own; null without such a repair.</summary>
+    /// <summary>The part of the story from its repair on, as a story of its own; null without a
+    /// repair.</summary>
     public ActionStory? SinceRepair()
     {
         if (Repair is not { } repair)
@@ -239,7 +248,15 @@ internal enum StorySource
 /// <param name="Time">When the repair ran.</param>
 /// <param name="Unmended">A problem that lasted after the repair, timed from the repair; null for
 /// none.</param>
-internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended);
+internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended)
+{
+    /// <summary>What the user did. An older mock sends none.</summary>
+    public string Title
+    {
+        get => field.Length > 0 ? field : "repair";
+        init;
+    } = "";
+}
 
 /// <summary>A lint rule that a framework violated during a story, and when.</summary>
 internal sealed record StoryFinding(string Rule, Instant Time);

@@ -12,7 +12,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
     public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
 
-    /// <summary>The stories that an <c>undo</c> or a <c>heal</c> has just ended.</summary>
+    /// <summary>The stories whose failures an action has just ended.</summary>
     public List<StoryDraft> FindRepaired(ParsedAction action, ActionResult result)
     {
         if (action.Action is HealAllAction)
@@ -21,7 +21,12 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return [.. stories.Where(story => ended.Contains(story.Head.Sequence))];
         }
 
-        return action.Action is UndoAction ? [.. stories.Where(IsJustUndone).TakeLast(1)] : [];
+        if (action.Action is UndoAction)
+        {
+            return [.. stories.Where(IsJustUndone).TakeLast(1)];
+        }
+
+        return Repairs.IsRepair(action, simulator) ? FindOpenToRepair(action) : [];
 
         bool IsJustUndone(StoryDraft story) =>
             story.End.Repair is null
@@ -64,6 +69,22 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
         {
             story.Relate(past.Result.Sequence);
         }
+    }
+
+    /// <summary>A failed story would keep its verdict, but programs ask whether the framework has
+    /// recovered after this action. So they get a new story.</summary>
+    private List<StoryDraft> FindOpenToRepair(ParsedAction repair)
+    {
+        var ended = FindEnded();
+        if (repair.Action.Info.Name == SchedulerActions.Resume)
+        {
+            // The observers learn of the running process only in the next turn.
+            var pauses = _lasting.Where(past => past.Info.Name == SchedulerActions.Pause);
+            ended.AddRange(pauses.Select(past => past.Result.Sequence));
+        }
+
+        var repaired = stories.Where(story => ended.Contains(story.Head.Sequence)).ToList();
+        return repaired.Exists(story => story.HasFailed) ? [] : repaired;
     }
 
     private void RelateToEarlierStories(PastAction done)

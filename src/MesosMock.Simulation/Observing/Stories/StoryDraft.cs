@@ -76,6 +76,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Whether the story's cause has failed something, and will do so again.</summary>
     public bool KeepsFailing => End.HasCountedFailures && cause.FindLasting() is not null;
 
+    public bool HasFailed => HasFailedByMistake || End.Judgement.Verdict == Verdict.Fail;
+
     /// <summary>The first of the worst lint findings; null without a warning or an error.</summary>
     private Finding? Worst => _findings.Select(kept => kept.Finding)
         .Where(finding => finding.Severity > Severity.Hint)
@@ -114,13 +116,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>Records in the story that an <c>undo</c> or a <c>heal</c> has ended its
-    /// action.</summary>
+    /// <summary>Records in the story that a repair has ended its action.</summary>
     public void OnRepair(long action, string title)
     {
         OnNextAction();
         cause.EndsAt = null;
-        End.OnRepair(action);
+        End.OnRepair(action, title);
         Add(simulator.Now, StepText.OfRepair(title), isCaused: false);
     }
 

@@ -171,9 +171,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <summary>Restarts the framework's time limit for recovery, because an action has ended the
     /// injected failure.</summary>
-    public void OnRepair(long action)
+    public void OnRepair(long action, string title)
     {
-        _repair = new StoryRepair(action, simulator.Now, Unmended: null);
+        _repair = new StoryRepair(action, simulator.Now, Unmended: null) { Title = title };
         _isRepairNewest = true;
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: true) : null;
         _blamedSince = null;

@@ -9,13 +9,15 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private ActionRole Role => action.Action.Info.Role;
 
     /// <summary>
-    /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster. A
-    /// <c>heal</c> always needs one, since programs ask for its story by its number.
+    /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster,
+    /// or takes back an action with a story. Other repairs always need one, since programs ask for
+    /// it by their number.
     /// </summary>
     public static bool NeedsOwnStory(
         ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
         action.Action is not UndoAction
         || result.Touched.Count > 0
+        || ActionCatalogue.Read(result.Facts.UndoneLine ?? "", out _) is { HasStory: true }
         || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
 
     /// <param name="rules">The fault rules that the action has added.</param>
@@ -33,6 +35,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
             Moment = moment,
             IsHeal = action.Action is HealAllAction,
+            IsRepair = Repairs.IsRepair(action, simulator)
+                || Repairs.IsMeantAsRepair(action, simulator),
             NeedsMessageChange = Role == ActionRole.HeldMessage,
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };

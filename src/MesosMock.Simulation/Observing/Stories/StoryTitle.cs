@@ -15,6 +15,17 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
             return "end the resource shortage";
         }
 
+        // The numbers of actions and of fault rules are only for action lines.
+        if (action.Action is UndoAction)
+        {
+            return DescribeAction();
+        }
+
+        if (action.Action is FaultAction && FaultAction.FindRule(action, simulator) is { } rule)
+        {
+            return $"{Info.Name.Split(' ')[^1]} {FaultNames.Of(rule.Definition.Id)}";
+        }
+
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");
         var given = Info.Parameters
             .Where(parameter => action.Arguments.Given.Contains(parameter.Name))
@@ -25,11 +36,10 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         return StorySteps.Keep(string.Join(", ", parts));
     }
 
-    /// <summary>A story's title omits some parameters: it already names a state, JSON is too long,
-    /// and the console adds --if-last by itself.</summary>
+    /// <summary>A story's title omits some parameters: it already names a state, and JSON is too
+    /// long.</summary>
     private static bool IsListed(ActionParameter parameter) =>
-        parameter.Type is not (ParameterType.State or ParameterType.Json)
-        && parameter.Name != UndoAction.IfLast;
+        parameter.Type is not (ParameterType.State or ParameterType.Json);
 
     private string DescribeAction()
     {

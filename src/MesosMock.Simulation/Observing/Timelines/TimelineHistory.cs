@@ -72,7 +72,10 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         var livingWithLane =
             tasks.Count(lane => lane.Stretches[^1].Phase is Phase.Well or Phase.Changing);
         Lane[] lanes = [.. _streams.Select(stream => stream.Lane), .. _agents, .. tasks];
-        var marks = stories.Drafts.SelectMany(MarksOf).Concat(_hits).OrderBy(mark => mark.At);
+
+        // One repair may end several stories.
+        var ofActions = stories.Drafts.SelectMany(MarksOf).Distinct();
+        var marks = ofActions.Concat(_hits).OrderBy(mark => mark.At);
         var incompleteUntil = new[] { _laneDroppedAt, _work.IncompleteUntil }.Max();
         return new(Now, lanes, [.. marks], Messages: [], IsIncomplete: incompleteUntil is not null)
         {
@@ -241,7 +244,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
         if (story.End.Repair is { } repair)
         {
-            yield return new(SecondsOf(repair.Time), $"repair of #{story.Head.Sequence}");
+            yield return new(SecondsOf(repair.Time), repair.Title);
         }
     }
 

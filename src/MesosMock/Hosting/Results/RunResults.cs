@@ -199,7 +199,7 @@ internal sealed class RunResults
     {
         var stories = cluster.Stories
             .Where(story => !cluster.Checks.Any(run => run.Owns(story.Sequence)))
-            .Where(story => !story.IsHeal && (story.HasFailure || Clusters == 1))
+            .Where(story => story.IsListed && (story.HasFailure || Clusters == 1))
             .Select(one => KeyValuePair.Create((false, one.Sequence), ResultOf(one, cluster)));
         var checks = cluster.Checks
             .Where(run => run.State != CheckState.NotApplicable && !run.IsMiss)
