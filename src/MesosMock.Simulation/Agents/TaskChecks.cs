@@ -14,9 +14,13 @@ internal sealed class TaskChecks(Simulator simulator)
     private static readonly TimeSpan IntervalMin = TimeSpan.FromMilliseconds(100);
 
     private readonly LinkedDictionary<ClusterTask, ClusterTask> _madeUnhealthy = new();
+    private readonly LinkedDictionary<ClusterTask, ClusterTask> _madeUnready = new();
 
     /// <summary>The running tasks that an action has made unhealthy, the oldest first.</summary>
     public IEnumerable<ClusterTask> MadeUnhealthy => _madeUnhealthy;
+
+    /// <summary>The tasks that an action has made unready, the oldest first.</summary>
+    public IEnumerable<ClusterTask> MadeUnready => _madeUnready;
 
     public void Begin(ClusterTask task)
     {
@@ -69,6 +73,7 @@ internal sealed class TaskChecks(Simulator simulator)
         }
 
         task.CheckTimers = [];
+        _madeUnready.Remove(task);
         _madeUnhealthy.Remove(task);
     }
 
@@ -191,10 +196,15 @@ internal sealed class TaskChecks(Simulator simulator)
         var check = new EmulatedCheck(task, readyAt);
         task.CheckTimers = [.. task.CheckTimers.Where(timer => timer is not EmulatedCheck), check];
         check.Fire(simulator);
+        if (EmulatedCheck.HasFailed(task))
+        {
+            _madeUnready.Add(task, task);
+        }
     }
 
     public void ReportCheck(ClusterTask task, CheckStatusInfo? status)
     {
+        _madeUnready.Remove(task);
         task.CheckStatus = status;
         simulator.StatusUpdateManager.Report(
             task, Result(task, TaskStatusReason.TaskCheckStatusUpdated));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
@@ -10,7 +11,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 {
     private const int NamesMax = 3;
 
-    /// <summary>When the active failure or setting ends by itself; null for never.</summary>
+    /// <summary>When the active failure or setting ends by itself, or has its next stage;
+    /// null for never.</summary>
     public Instant? Until { get; init; }
 
     /// <summary>Details of the active failure or setting; may be empty.</summary>
@@ -24,16 +26,24 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>The number of the change's fault rule; 0 for none.</summary>
     public int Rule { get; init; }
 
+    /// <summary>The parts of the text, if the change is a ratio.</summary>
+    public RatioCause? Ratio { get; init; }
+
+    /// <summary>Whether the change is still there after <c>heal</c>.</summary>
+    public bool OutlastsHeal { get; init; }
+
     /// <summary>Lists all active failures and changed settings. Agents in the same condition share
     /// an entry.</summary>
     public static IReadOnlyList<ActiveChange> FindAll(ClusterView view) =>
     [
         .. FindAgents(view),
+        .. FindMaintenance(view),
         .. FindPausedTasks(view),
+        .. DescribeTasks([.. view.MadeUnready], "unready", ReadinessActions.Ready),
         .. DescribeTasks([.. view.MadeUnhealthy], "unhealthy", HealthActions.Healthy),
         .. FindStoppedScheduler(view.Scheduler?.State),
         .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
-        .. view.Faults.Where(IsActive).Select(DescribeFault),
+        .. view.Faults.Where(IsActive).Select(fault => DescribeFault(fault, view.Now)),
         .. FindHeldMessages(view),
         .. view.Breaks?.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()) ?? [],
         .. FindShortage(view.Shortage),
@@ -41,24 +51,73 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         .. FindClockChanges(view.Clock),
     ];
 
-    private static IEnumerable<ActiveChange> FindAgents(ClusterView view) => view.AllAgents
-        .Where(agent => EndingActionOf(agent.Condition) is not null)
-        .GroupBy(agent => (agent.Condition, IsPermanent: agent.ReturnsAt is null))
-        .OrderByDescending(agents => agents.Key.Condition)
-        .Select(agents => DescribeAgents([.. agents], agents.Key.Condition));
+    private static IEnumerable<ActiveChange> FindAgents(ClusterView view) =>
+        from agent in view.AllAgents
+        where EndingActionOf(agent.Condition) is not null
+            || agent.Condition == AgentCondition.Awaited
+        from condition in ConditionsOf(agent)
+        let until = IsOutage(condition) ? agent.ReturnsAt : null
+        group (agent.Id, Until: until) by (Condition: condition, IsPermanent: until is null)
+        into agents
+        orderby agents.Key.Condition descending
+        select DescribeAgents(
+            agents.Select(agent => agent.Id),
+            agents.Key.Condition,
+            agents.Max(agent => agent.Until));
 
-    private static ActiveChange DescribeAgents(AgentView[] agents, AgentCondition condition)
+    /// <summary>An agent shows only its worst condition, but each needs its own action to end.
+    /// </summary>
+    private static IEnumerable<AgentCondition> ConditionsOf(AgentView agent)
     {
-        string[] ids = [.. agents.Select(agent => $"{ShortId.Of(agent.Id.Value)}")];
-        var subject = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
-        return new ActiveChange(
-            ActiveChangeKind.Agent,
-            $"{subject} {AgentConditions.WordOf(condition)}",
-            $"{EndingActionOf(condition)} {SelectorWriter.Write(TargetKind.Agent, ids)}")
+        if (IsOutage(agent.Condition))
+        {
+            yield return agent.Condition;
+        }
+
+        if (AgentConditions.FindDeactivation(agent) is { } deactivation)
+        {
+            yield return deactivation;
+        }
+
+        if (agent.IsWithheld)
+        {
+            yield return AgentCondition.Withheld;
+        }
+    }
+
+    private static ActiveChange DescribeAgents(
+        IEnumerable<AgentId> agents, AgentCondition condition, Instant? until)
+    {
+        var (subject, selector) = NamesOf(agents);
+        var text = condition == AgentCondition.Withheld
+            ? $"no offers from {subject}"
+            : $"{subject} {AgentConditions.WordOf(condition)}";
+        return new(ActiveChangeKind.Agent, text, $"{EndingActionOf(condition)} {selector}")
         {
             Condition = condition,
-            Until = agents.Max(agent => agent.ReturnsAt),
+            Until = until,
+            OutlastsHeal = IsDeactivation(condition),
         };
+    }
+
+    private static IEnumerable<ActiveChange> FindMaintenance(ClusterView view)
+    {
+        foreach (var windows in view.Maintenance.GroupBy(window => window.IsDown))
+        {
+            var (subject, selector) = NamesOf(windows.Select(window => window.Agent));
+            var text = windows.Key ? $"{subject} in maintenance" : $"maintenance of {subject} in";
+            yield return new(ActiveChangeKind.Maintenance, text, $"agents heal {selector}")
+            {
+                Until = windows.Min(window => window.Until),
+            };
+        }
+    }
+
+    private static (string Subject, string Selector) NamesOf(IEnumerable<AgentId> agents)
+    {
+        string[] ids = [.. agents.Select(id => $"{ShortId.Of(id.Value)}")];
+        var subject = ids.Length <= NamesMax ? string.Join(", ", ids) : $"{ids.Length:N0} agents";
+        return (subject, SelectorWriter.Write(TargetKind.Agent, ids));
     }
 
     private static ActiveChange[] FindPausedTasks(ClusterView view)
@@ -74,7 +133,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             .Where(task => task.Process is { IsPaused: true })
             .Select(task => task.Id.Value)
             .ToArray();
-        return DescribeTasks(ids, "paused", "tasks resume");
+        return DescribeTasks(ids, "paused", ProcessActions.Resume);
     }
 
     private static ActiveChange[] DescribeTasks(string[] ids, string condition, string endingAction)
@@ -92,22 +151,28 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     private static ActiveChange[] FindStoppedScheduler(SchedulerState? state) => state switch
     {
-        SchedulerState.Paused =>
-            [new(ActiveChangeKind.Scheduler, "scheduler paused", SchedulerActions.Resume)],
-        SchedulerState.Killed =>
-            [new(ActiveChangeKind.Scheduler, "scheduler killed", SchedulerActions.Restart)],
+        SchedulerState.Paused => [DescribeStop("framework paused", SchedulerActions.Resume)],
+        SchedulerState.Killed => [DescribeStop("framework killed", SchedulerActions.Restart)],
         _ => [],
     };
+
+    private static ActiveChange DescribeStop(string text, string endLine) =>
+        new(ActiveChangeKind.Scheduler, text, endLine) { OutlastsHeal = true };
 
     private static string? EndingActionOf(AgentCondition condition) => condition switch
     {
         AgentCondition.Withheld => "offers release",
-        AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining =>
-            "agents reactivate",
-        AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.CutOff
-            or AgentCondition.Dead => "agents heal",
+        _ when IsDeactivation(condition) => "agents reactivate",
+        _ when IsOutage(condition) => "agents heal",
         _ => null,
     };
+
+    private static bool IsDeactivation(AgentCondition condition) => condition
+        is AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining;
+
+    private static bool IsOutage(AgentCondition condition) => condition
+        is AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.CutOff
+        or AgentCondition.Dead;
 
     private static ActiveChange DescribeStarved(FrameworkView framework)
     {
@@ -126,14 +191,16 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         _ => false,
     };
 
-    private static ActiveChange DescribeFault(FaultView fault)
+    private static ActiveChange DescribeFault(FaultView fault, Instant now)
     {
-        var text = $"fault {fault.Number} {fault.FaultId}";
+        // The rule of a failover outlasts the time without a leader, which the user has asked for.
+        var untilLeader = fault.LeadsAt > now ? fault.LeadsAt : null;
+        var text = FaultNames.Of(fault.FaultId);
         var target = fault.Target is null ? "" : $"on {ShortNames.Of(fault.Target)}, ";
         return new ActiveChange(ActiveChangeKind.Fault, text, $"fault heal {fault.Number}")
         {
             Rule = fault.Number,
-            Until = fault.HealsAt,
+            Until = fault.LeadsAt is null ? fault.HealsAt : untilLeader,
             Note = $"{target}fired {fault.Fired:N0}",
         };
     }
@@ -150,7 +217,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     {
         if (shortage is not null)
         {
-            var text = $"shortage {shortage.Percent}";
+            var text = $"resource shortage {shortage.Percent}";
             yield return new(ActiveChangeKind.Ratio, text, ShortageAction.EndLine)
             {
                 Until = shortage.Until,
@@ -171,16 +238,26 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
                 continue;
             }
 
-            var text = value is RatioValue.Share { Value: var share }
-                ? RatioCauses.Describe(name, share, view)
-                : $"{name} {value}";
+            var cause = value is RatioValue.Share { Value: var share }
+                ? RatioCause.Of(name, share, view)
+                : null;
             var reset = KeyValuePair.Create(name, $"{usual}");
             var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
-            var temporaries = view.TemporaryRatios.Concat(view.TemporaryAmounts)
-                .Where(ratio => ratio.Name == name);
-            yield return new(ActiveChangeKind.Ratio, text, line)
+            var temporary = view.TemporaryRatios.Concat(view.TemporaryAmounts)
+                .Where(ratio => ratio.Name == name)
+                .Cast<TemporaryRatio?>()
+                .FirstOrDefault();
+
+            // A ratio for services returns to the configuration's value.
+            var isForServices = view.ServiceRatios.Any(
+                ratio => ratio.Name == name && ratio.Every is not null);
+            var afterHeal = temporary?.Lasting
+                ?? (isForServices ? EmulationSettings.Find(name)?.Read(configured) : value);
+            yield return new(ActiveChangeKind.Ratio, cause?.Text ?? $"{name} {value}", line)
             {
-                Until = temporaries.Max(ratio => (Instant?)ratio.Until),
+                Until = temporary?.Until,
+                Ratio = cause,
+                OutlastsHeal = $"{afterHeal}" != $"{usual}",
             };
         }
     }
@@ -212,6 +289,12 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     }
 }
 
+/// <summary>An agent for which an action has scheduled maintenance.</summary>
+/// <param name="Agent">The agent.</param>
+/// <param name="IsDown">Whether the window has begun.</param>
+/// <param name="Until">When it begins, or else ends.</param>
+internal sealed record PlannedMaintenance(AgentId Agent, bool IsDown, Instant? Until);
+
 internal enum ActiveChangeKind
 {
     Agent,
@@ -223,4 +306,5 @@ internal enum ActiveChangeKind
     Clock,
     Scheduler,
     Breakpoint,
+    Maintenance,
 }

@@ -34,11 +34,18 @@ internal static class AgentConditions
         { Status: AgentStatus.Unreachable } => AgentCondition.CutOff,
         { Status: AgentStatus.Disconnected } => AgentCondition.Disconnected,
         { Status: AgentStatus.Awaited } => AgentCondition.Awaited,
+        _ when FindDeactivation(agent) is { } deactivation => deactivation,
+        { IsWithheld: true } => AgentCondition.Withheld,
+        _ => AgentCondition.Well,
+    };
+
+    /// <returns>Null unless an operator has drained or deactivated the agent.</returns>
+    public static AgentCondition? FindDeactivation(AgentView agent) => agent switch
+    {
         { Drain.IsComplete: true } => AgentCondition.Drained,
         { Drain: not null } => AgentCondition.Draining,
         { IsDeactivated: true } => AgentCondition.Deactivated,
-        { IsWithheld: true } => AgentCondition.Withheld,
-        _ => AgentCondition.Well,
+        _ => null,
     };
 
     public static string WordOf(AgentCondition condition) => condition == AgentCondition.CutOff

@@ -57,6 +57,9 @@ public sealed partial class ClusterView
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
         MadeUnhealthy = [.. simulator.TaskChecks.MadeUnhealthy.Select(task => task.Id.Value)];
+        var unready = simulator.TaskChecks.MadeUnready.Where(ReadinessActions.CanMakeReady);
+        MadeUnready = [.. unready.Select(task => task.Id.Value)];
+        Maintenance = MaintenanceAction.FindWindows(simulator);
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         StartedAt = simulator.Started;
@@ -101,7 +104,7 @@ public sealed partial class ClusterView
     /// <summary>The stories that get a verdict, by <see cref="ActionStory.Rank"/>, the most recent
     /// last.</summary>
     internal IReadOnlyList<ActionStory> StoriesByLastAction =>
-        field ??= [.. Stories.Where(story => !story.IsHeal).OrderBy(story => story.Rank)];
+        field ??= [.. Stories.Where(story => story.IsListed).OrderBy(story => story.Rank)];
 
     /// <summary>Whether the master knows a framework that is not one of the mock's background.
     /// </summary>
@@ -253,6 +256,12 @@ public sealed partial class ClusterView
 
     /// <summary>The ids of the running tasks that an action has made unhealthy.</summary>
     internal IReadOnlyList<string> MadeUnhealthy { get; }
+
+    /// <summary>The ids of the running tasks that an action has made unready.</summary>
+    internal IReadOnlyList<string> MadeUnready { get; }
+
+    /// <summary>The maintenance that actions have scheduled, and that is not over.</summary>
+    internal IReadOnlyList<PlannedMaintenance> Maintenance { get; }
 
     /// <summary>
     /// What the cluster waits for frameworks to do, the longest wait first: at most

@@ -25,7 +25,11 @@ public sealed partial class FaultView
         HealsAt = rule.HealsAt;
         Parameters = rule.Options.Parameters;
         HasRunOut = rule.HasRunOut;
+        LeadsAt = (rule.Fault as MasterFailover)?.LeadsAt;
     }
+
+    /// <inheritdoc cref="MasterFailover.LeadsAt"/>
+    internal Time.Instant? LeadsAt { get; }
 
     /// <inheritdoc cref="FaultRule.HasRunOut"/>
     internal bool HasRunOut { get; }

@@ -52,7 +52,15 @@ public sealed partial class ClusterView
         MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id, "id"));
         Origin = codec.PartOrNull(source?.Origin, SchedulerCopies.CopyOrigin);
         PlayedByHand = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed);
+        MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id, "id"));
+        Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
     }
+
+    private static PlannedMaintenance CopyMaintenance(
+        ViewCodec codec, PlannedMaintenance? source) => new(
+        new(codec.Name(source?.Agent.Value)),
+        codec.Flag(source?.IsDown),
+        codec.NumberOrNull(source?.Until));
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
         codec.Text(source?.Name),
@@ -220,6 +228,7 @@ public sealed partial class FaultView
         Parameters = codec.List(source?.Parameters, RecordCopies.Of);
         HasRunOut = codec.Flag(source?.HasRunOut);
         _replicas = [.. codec.List<(FrameworkId, int)>(source?._replicas.ToArray(), CopyReplica)];
+        LeadsAt = codec.NumberOrNull(source?.LeadsAt);
     }
 
     private static (FrameworkId, int) CopyReplica(

@@ -28,7 +28,7 @@ public sealed class FaultMarkTests
         Assert.Contains("nothing is active", console.Screen());
 
         console.Press("3", "x", "b", "F");
-        Assert.Matches("a  fault 1 agent.black-hole .*S0", console.Screen());
+        Assert.Matches("a  fault agent.black-hole .*S0", console.Screen());
 
         console.Press("1", "h");
 
@@ -60,7 +60,7 @@ public sealed class FaultMarkTests
         var screen = console.Press("F").Screen();
 
         Assert.Contains("the first 26 of 40", screen);
-        Assert.Contains("z  fault 26 update.duplicate", screen);
+        Assert.Contains("z  fault update.duplicate", screen);
     }
 
     [Fact]

@@ -76,7 +76,7 @@ public sealed class LiveDemoTests
     public void A_failure_ratio_set_with_the_R_key_stays_periodic_after_it_is_edited()
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
-        Assert.Contains("failing 30% of jobs, and of services every 10s", console.Screen);
+        Assert.Contains("failing 30% of tasks every 10s", console.Screen);
         Assert.Matches("so far [1-3] of 3 recovered", console.Screen);
 
         console.Press("6 Right");

@@ -24,7 +24,8 @@ public sealed class ShortageTests
         cluster.Advance(30);
         Assert.Empty(cluster.Cluster.View.Agents[0].Tasks);
         Assert.Empty(cluster.Cluster.View.Agents[0].Offers);
-        Assert.Equal("shortage 100%", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
+        Assert.Equal(
+            "resource shortage 100%", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
         cluster.Act(end ?? "fault list");
         cluster.Advance(end is null ? 31 : 1);
 

@@ -29,7 +29,7 @@ internal static class ActiveChangeMenu
         List<MenuEntry> disarmed = [];
         foreach (var (fault, digit) in faults.Zip(Digits))
         {
-            var title = $"fault {fault.Number} {fault.FaultId}";
+            var title = FaultNames.Of(fault.FaultId);
             var entry = new MenuEntry(digit, title, () => OpenFault(fault, context));
             if (changes.Any(item => item.Rule == fault.Number))
             {

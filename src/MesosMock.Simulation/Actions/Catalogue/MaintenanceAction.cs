@@ -41,6 +41,25 @@ internal static class MaintenanceAction
         agent.WindowOfAction is { } window
         && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
 
+    /// <summary>The windows that this action has scheduled, and that are not over.</summary>
+    public static IReadOnlyList<PlannedMaintenance> FindWindows(Simulator simulator)
+    {
+        // Each snapshot asks, and a large cluster rarely has a schedule.
+        if (simulator.Maintenance.Schedule.Windows.Count == 0)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from agent in simulator.AgentTable.All
+               where HasWindow(agent, simulator)
+               let end = agent.WindowEnd?.Due
+               let start = agent.WindowOfAction?.Start.ToInstant()
+               select new PlannedMaintenance(agent.Id, IsDown: end is not null, end ?? start),
+        ];
+    }
+
     /// <summary>Ends the maintenance windows that this action created. Windows that an operator
     /// posted to the master stay.</summary>
     /// <returns>A description of the effect; null if none of the agents has such a

@@ -3,6 +3,8 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Actions that set the result of a simulated task's <c>check</c>.</summary>
 internal static class ReadinessActions
 {
+    public const string Ready = "tasks ready";
+
     private const string For = "for";
 
     public static readonly TaskAction[] All =
@@ -26,10 +28,10 @@ internal static class ReadinessActions
             Describe = (_, _) => "made unready",
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
-            UndoneBy = _ => "tasks ready",
+            UndoneBy = _ => Ready,
         },
         new(new ActionInfo(
-            "tasks ready", "pass task's readiness check", "Lets the task's failing check pass.")
+            Ready, "pass task's readiness check", "Lets the task's failing check pass.")
         {
             Role = ActionRole.Repair,
             StoryTitle = (targets, _) => $"make {targets} ready",
