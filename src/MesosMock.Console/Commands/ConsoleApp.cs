@@ -1,8 +1,10 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The console without a screen: takes keys, snapshots and responses, and returns intents
 /// and dialogs. It never blocks and does no I/O.</summary>
-internal sealed class ConsoleApp
+internal sealed partial class ConsoleApp
 {
     private const string AltPrefix = "Alt-";
 
@@ -13,7 +15,7 @@ internal sealed class ConsoleApp
     private long? _suspendAsked;
 
     // The last action that can be undone and does not control the clock; null for none.
-    private long? _lastUndoable;
+    private (long Sequence, string Name)? _lastUndoable;
 
     public ConsoleApp(
         Func<ConsoleSources, IReadOnlyList<Pane>> createPanes, TimeProvider time)
@@ -187,6 +189,7 @@ internal sealed class ConsoleApp
         Context.Checks.Update();
         Context.Verdicts.Update(view, Context.Checks.Runs);
         Context.CheckUndo();
+        Context.Heal.Update();
         BreakKeys.Follow(Context);
         return Deck.Update(view);
     }
@@ -302,17 +305,30 @@ internal sealed class ConsoleApp
 
     private void ShowResult(ActionResult result)
     {
-        var action = ActionCatalogue.Read(result.Line, out _);
+        ActionLineParser.Parse(result.Line, out var parsed);
+        var action = parsed?.Action.Info;
 
         // A step to the next held event or call counts as a clock action.
         var noun = action?.Name == BreakActions.Step ? "time" : action?.Noun;
         if (noun != "time")
         {
-            _lastUndoable = result.UndoAction is null ? null : result.Sequence;
+            var name = action?.Name ?? "the last action";
+            _lastUndoable = result.UndoAction is null ? null : (result.Sequence, name);
         }
 
-        Context.Show(EchoOf(result, noun));
+        var echo = EchoOf(result with { Effect = ShortenEffect(result, parsed) }, noun);
+        Context.Show(Context.Heal.OnResult(echo, isHeal: parsed?.Action is HealAllAction));
     }
+
+    /// <summary>Leaves out the number of a fault's rule, unless the user has typed the rule and
+    /// may want to type its number next.</summary>
+    private static string ShortenEffect(ActionResult result, ParsedAction? parsed) =>
+        parsed?.Action is FaultShortcut or FaultAction
+            ? RuleNumber.Replace(result.Effect, "fault ", count: 1)
+            : result.Effect;
+
+    [GeneratedRegex("fault [0-9]+ ")]
+    private static partial Regex RuleNumber { get; }
 
     private LastAction EchoOf(ActionResult result, string? noun)
     {
@@ -320,15 +336,18 @@ internal sealed class ConsoleApp
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var line = noun == "undo" ? "undo" : ShortNames.Of(result.Line);
         var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
-        var echo = new LastAction(line, effect, Undo: "", IsRefused: false);
+        var echo = new LastAction(line, effect, Undo: "", IsRefused: false)
+        {
+            IsOfTime = noun == "time",
+        };
 
         // A user who steps through the effects of an action wants to undo the action, not the
         // steps.
-        if (noun == "time" && _lastUndoable is { } earlier)
+        if (noun == "time" && _lastUndoable is var (earlier, name))
         {
             return echo with
             {
-                Undo = $"{key} undoes #{earlier}",
+                Undo = $"{key} undoes {name}",
                 UndoLine = $"undo {earlier}",
                 Undoes = earlier,
             };

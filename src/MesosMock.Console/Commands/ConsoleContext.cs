@@ -55,6 +55,8 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public CheckSession Checks => field ??= new(this);
 
+    public HealKey Heal => field ??= new(this);
+
     /// <summary>It outlives the cluster, since a replay replaces that.</summary>
     public VerdictList Verdicts { get; set; } = new();
 
@@ -89,7 +91,11 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// </summary>
     public long? UndoableAction => HasUndo ? _lastDoneAction?.Undoes : null;
 
-    public string UndoLine => _lastDoneAction?.UndoLine ?? "undo";
+    /// <summary>Time never goes back, so of a step only its pause can be undone.</summary>
+    public string UndoLine =>
+        _lastDoneAction is { IsOfTime: true } && !HasUndo && View is { Clock.IsPaused: true }
+            ? BreakActions.ResumeTime
+            : _lastDoneAction?.UndoLine ?? "undo";
 
     public ChaosRequest? LastRequest { get; set; }
 
@@ -198,6 +204,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public void Refuse(string line, string reason)
     {
+        Heal.OnRefusal();
         var effect = $"✖ {RefusalText.Of(reason)}";
         Show(new LastAction(ShortNames.Of(line), effect, Undo: "", IsRefused: true));
     }

@@ -49,6 +49,9 @@ internal sealed record LastAction(string Line, string Effect, string Undo, bool 
     /// </summary>
     public long? Undoes { get; init; }
 
+    /// <summary>Whether the action controls the clock, or steps to the next message.</summary>
+    public bool IsOfTime { get; init; }
+
     public LastAction WithoutUndo() => this with { Undo = "" };
 }
 

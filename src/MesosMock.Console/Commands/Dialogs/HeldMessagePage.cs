@@ -7,7 +7,7 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
     // These keyboard keys can end a breakpoint, so they also work in the dialog of a held event or
     // call.
     private static readonly string[] SharedKeys =
-        [GlobalKeys.Undo, GlobalKeys.ActiveChanges, "panic", "command"];
+        [GlobalKeys.Undo, GlobalKeys.ActiveChanges, HealKey.Name, "command"];
 
     private HeldMessageView? _shown;
     private JsonTree? _tree;

@@ -45,7 +45,7 @@ internal static class GlobalKeys
         new(Trial, "X", "checks", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),
-        new("panic", "!", "", "heals all but drains, deactivations and ratios for jobs", HealAll),
+        new(HealKey.Name, "!", "", HealKey.Help, context => context.Heal.Press()),
         new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
             context => StartDemo(app, context)),
         new("command", ": Ctrl-K Ctrl-P", "command", "runs or finds a command; finds web-1 or S2",
@@ -82,19 +82,6 @@ internal static class GlobalKeys
         KeyBinding.Rare("suspend", "Ctrl-Z", "pressed twice, suspends the process and the master",
             _ => app.AskToSuspend()),
     ];
-
-    private static void HealAll(ConsoleContext context)
-    {
-        // The heal action covers only the cluster, so bring back the framework's process
-        // separately.
-        var changes = context.View?.ActiveChanges ?? [];
-        foreach (var stop in changes.Where(change => change.Kind == ActiveChangeKind.Scheduler))
-        {
-            context.Act(stop.EndLine);
-        }
-
-        context.Act(HealAllAction.Name);
-    }
 
     private static void StartDemo(ConsoleApp app, ConsoleContext context)
     {

@@ -68,7 +68,7 @@ internal static class MainKeys
         new("Space", "mark the row", ["mark"], $"nothing to mark here; {InLists}"),
         new("u", "undo", [GlobalKeys.Undo]),
         new("F", "what is active", [GlobalKeys.ActiveChanges]),
-        new("!", "heal all", ["panic"]),
+        new("!", "heal all", [HealKey.Name]),
         new("A", "do as suggested", [GlobalKeys.Suggested]),
     ]);
 
