@@ -12,6 +12,9 @@ internal static class StatusLine
     private const int Essential = 0;
     private const int Summary = -1;
 
+    // Ratios give way to the parts up to this rank, which include the address.
+    private const int Clock = 5;
+
     public static bool Write(ConsoleApp app, TextLine line)
     {
         var room = line.Room;
@@ -20,7 +23,7 @@ internal static class StatusLine
             room -= ReadOnly.Length + 1;
         }
 
-        var parts = PartsOf(app.Context);
+        var parts = FitRatios(app.Context, room);
         while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Essential))
         {
             var highest = parts.Max(part => part.Rank);
@@ -61,11 +64,27 @@ internal static class StatusLine
     private static int WidthOf(List<Part> parts) =>
         parts.Sum(part => part.Text.Text.Length + 2) - 1;
 
-    private static List<Part> PartsOf(ConsoleContext context)
+    /// <summary>The parts, with as many badges of ratios as leave room for the clock. The other
+    /// ratios are only counted.</summary>
+    private static List<Part> FitRatios(ConsoleContext context, int room)
+    {
+        var ratios = context.View?.ActiveChanges.Count(item => item.Ratio is not null) ?? 0;
+        var parts = PartsOf(context, namedRatios: ratios);
+        for (var named = ratios - 1; ratios > 1 && named >= 0 && !Fits(); named--)
+        {
+            parts = PartsOf(context, named);
+        }
+
+        return parts;
+
+        bool Fits() => WidthOf(parts.FindAll(part => part.Rank <= Clock)) <= room;
+    }
+
+    private static List<Part> PartsOf(ConsoleContext context, int namedRatios)
     {
         List<Part> parts =
         [
-            new(Rank: 5, ToneText.Of(Tone.Title, "MesosMock")),
+            new(Rank: 6, ToneText.Of(Tone.Title, "MesosMock")),
             ConnectionOf(context.Sources),
         ];
         if (context.Sources.Problem.Length > 0 || context.View is not { } view)
@@ -75,9 +94,9 @@ internal static class StatusLine
 
         var uptime = new TextLine().Add(Tone.Dim, "up ").In(Tone.Text)
             .AddTime(view.Now - view.StartedAt);
-        parts.Add(new Part(Rank: 6, uptime.Finish()));
+        parts.Add(new Part(Clock, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
-        parts.AddRange(ActiveChangesOf(view));
+        parts.AddRange(ActiveChangesOf(view, namedRatios));
 
         // A check keeps its limits.
         if (view.Options.Design.HasNoTimeLimit
@@ -128,13 +147,13 @@ internal static class StatusLine
 
     /// <summary>The clock comes first in the status line, since it explains why nothing else
     /// moves.</summary>
-    private static IEnumerable<Part> ActiveChangesOf(ClusterView view)
+    private static IEnumerable<Part> ActiveChangesOf(ClusterView view, int namedRatios)
     {
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
-        var ofClock = view.ActiveChanges.Where(item => item.Kind == ActiveChangeKind.Clock);
-        var others = view.ActiveChanges.Where(item => item.Kind != ActiveChangeKind.Clock);
-        foreach (var item in ofClock.Concat(others))
+        var byIsRatio = view.ActiveChanges.ToLookup(item => item.Ratio is not null);
+        var others = byIsRatio[false].OrderBy(item => item.Kind != ActiveChangeKind.Clock);
+        foreach (var item in others.Concat(JoinRatios([.. byIsRatio[true]], namedRatios)))
         {
             var text = Summarize(item, view, counts[item.Kind]);
             if (shown.Add(text))
@@ -145,6 +164,22 @@ internal static class StatusLine
                     IsActive = true,
                 };
             }
+        }
+    }
+
+    /// <summary>Such as <c>failing 20%, losing 5% of jobs</c> and <c>+1 ratio</c>.</summary>
+    private static IEnumerable<ActiveChange> JoinRatios(ActiveChange[] ratios, int named)
+    {
+        foreach (var alike in ratios[..named].GroupBy(item => (item.Ratio?.Whole, item.Until)))
+        {
+            var parts = string.Join(", ", alike.Select(item => item.Ratio?.Part));
+            yield return alike.First() with { Text = $"{parts} {alike.Key.Whole}" };
+        }
+
+        if (named < ratios.Length)
+        {
+            var count = Counts.Of(ratios.Length - named, "ratio");
+            yield return ratios[^1] with { Text = named > 0 ? $"+{count}" : count, Until = null };
         }
     }
 

@@ -11,9 +11,10 @@ public sealed class ActiveChangeTests
     [InlineData("agents partition agent(S0,S1)", "? S0, S1 cut off 0:59")]
     [InlineData("agents restart agent(S0)", "S0 restarting 0:04")]
     [InlineData("agents deactivate agent(S0)", "S0 deactivated")]
-    [InlineData("offers withhold agent(S0)", "S0 withheld")]
+    [InlineData("offers withhold agent(S0)", "no offers from S0")]
     [InlineData("frameworks no-offers all --for 30s", "no offers to flawed 0:29")]
-    [InlineData("fault add update.lost --for 2m", "fault 1 update.lost 1:59")]
+    [InlineData("fault add update.lost --for 2m", "fault update.lost 1:59")]
+    [InlineData("master failover", "master failover 0:04")]
     [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs 0:59")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
     [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
@@ -88,6 +89,59 @@ public sealed class ActiveChangeTests
         Assert.Equal(
             ["time stop", "time step 1s", "time step 1s", "time resume"], console.Lines[1..^1]);
         Assert.Empty(console.Run.Cluster.View.ActiveChanges);
+    }
+
+    [Theory]
+    [InlineData("; u")]
+    [InlineData("; ; u")]
+    [InlineData("f f ; u")]
+    public void Console_undo_resumes_time_after_steps_if_there_is_no_failure_to_undo(string keys)
+    {
+        var console = new PlayedConsole().Press(keys);
+
+        Assert.Equal("time resume", console.Lines[^1]);
+        Assert.Empty(console.Run.Cluster.View.ActiveChanges);
+    }
+
+    [Fact]
+    public void A_failover_counts_down_to_the_next_leader_everywhere()
+    {
+        var console = new PlayedConsole(120, 35).Press("m f");
+        Assert.Contains("leads in 5s", console.Screen);
+
+        var screen = console.Wait(1).Screen;
+
+        Assert.Contains("master failover 0:04", screen);
+        Assert.Contains("a master leads in 0:04", screen);
+    }
+
+    [Fact]
+    public void The_usual_screen_has_no_number_of_a_fault_or_of_an_undone_action()
+    {
+        var console = new PlayedConsole(120, 35);
+
+        var screens = console.Press("x u").Wait(1).Screen + console.Press(";").Screen
+            + console.Press("u ,").Wait(1).Screen;
+
+        Assert.Contains("fault update.duplicate", screens);
+        Assert.Contains("u undoes tasks duplicate", screens);
+        Assert.DoesNotMatch(@"fault \d|undo \d|undoes #|repair of", screens);
+    }
+
+    [Theory]
+    [InlineData(80, "task_failed=0.2 task_lost=0.1", "failing 20%, losing 10% of jobs")]
+    [InlineData(80, "task_failed=0.2 agent_partitioned=0.1", "failing 20% of jobs .* \\+1 ratio")]
+    [InlineData(120, "task_failed=0.2 agent_partitioned=0.1", "jobs .* cutting off 10% of agents")]
+    [InlineData(50, "task_failed=0.2 agent_partitioned=0.1", " 2 ratios")]
+    public void Ratios_leave_room_for_the_address_and_the_clock(
+        int width, string ratios, string badges)
+    {
+        var console = new PlayedConsole(width, 24);
+        console.Terminal.App.Context.Sources.Url = "http://127.0.0.1:5050";
+
+        console.Run.Act($"ratio set {ratios}", 0);
+
+        Assert.Matches($"127.0.0.1:5050  up .*{badges}", console.Wait(0).Screen.Split('\n')[0]);
     }
 
     [Fact]
