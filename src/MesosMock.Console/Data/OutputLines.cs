@@ -1,13 +1,21 @@
+using System.Text.RegularExpressions;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Data;
 
 /// <summary>Relates the lines of the framework's output to the cluster.</summary>
-internal static class OutputLines
+internal static partial class OutputLines
 {
     public const string TimeFormat = "HH:mm:ss.fff";
 
     private const int NamingMax = 30;
+
+    // A log's date, level and name may come before its time.
+    [GeneratedRegex("^.{0,32}[0-9]{2}:[0-9]{2}:[0-9]{2}")]
+    private static partial Regex OwnTime { get; }
+
+    /// <summary>Whether the framework has begun the line with a time of its own.</summary>
+    public static bool HasOwnTime(OutputLine line) => OwnTime.IsMatch(line.Text);
 
     public static Tone ToneOf(OutputLine line) =>
         line.Source == OutputSource.Mock ? Tone.Accent : Tone.Text;
@@ -33,7 +41,9 @@ internal static class OutputLines
         var lines = (view.Scheduler?.Output ?? []).Where(line =>
             HasWord(line.Text, task.Id.Value) || (hasOwnName && HasWord(line.Text, name)));
         return lines.TakeLast(NamingMax)
-            .Select(line => $"{WriteTime(line, new TextLine())} {line.Text}".TrimStart());
+            .Select(line => HasOwnTime(line)
+                ? line.Text
+                : $"{WriteTime(line, new TextLine())} {line.Text}".TrimStart());
     }
 
     /// <summary>Whether a text has a name that is no part of a longer one: <c>web-1</c> is in

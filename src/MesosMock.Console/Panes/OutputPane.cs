@@ -9,11 +9,16 @@ internal sealed record OutputRow(OutputLine Line, int Part, string Text);
 /// <summary>Shows the output of the framework's process, and wraps long lines.</summary>
 internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets: null)
 {
+    private const int TimeColumn = 0;
     private const int TextColumn = 1;
+    private const int LinesExaminedMax = 100;
 
     private Func<string, int, IReadOnlyList<string>> _wrap = (text, _) => [text];
     private int _width = TextLine.LengthMax;
     private bool _hasProcess;
+
+    // Null before the first line.
+    private bool? _hasOwnTimes;
 
     // The rows, and the lines that they were made of.
     private IReadOnlyList<OutputRow> _rows = [];
@@ -31,6 +36,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         new("CLUSTER TIME", 12, WriteTime)
         {
             FileTitle = "cluster_time",
+            IsHiddenAtFirst = true,
             Priority = 1,
             WriteShown = OnFirstRow(WriteTime),
         },
@@ -83,11 +89,11 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         }
         else if (first == Model.Count)
         {
-            context.Notify($"the framework has written nothing since #{story.Sequence}", Tone.Lost);
+            context.Notify($"the framework has written nothing since then", Tone.Lost);
         }
         else if (first == 0 && _lines[0].Number > 1)
         {
-            context.Notify($"the first lines since #{story.Sequence} may be dropped", Tone.Lost);
+            context.Notify($"the first lines since then may be dropped", Tone.Lost);
         }
     }
 
@@ -98,6 +104,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         {
             _lines = lines;
             _rows = Wrap(lines);
+            ChooseTimeColumn();
         }
 
         return _rows;
@@ -134,6 +141,24 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
             OutputSource.Stderr => "stderr",
             _ => "mock",
         });
+
+    /// <summary>Shows the cluster's time unless the framework writes its own. A stack trace does
+    /// not bring the column back, and the user's choice holds until the output changes its form.
+    /// </summary>
+    private void ChooseTimeColumn()
+    {
+        var lines = _lines.TakeLast(LinesExaminedMax)
+            .Where(line => line.Source != OutputSource.Mock)
+            .ToList();
+        var timed = lines.Count(OutputLines.HasOwnTime);
+        var hasOwnTimes = timed > 0 && (_hasOwnTimes is true || 2 * timed >= lines.Count);
+        if (hasOwnTimes != _hasOwnTimes && hasOwnTimes != Model.IsHidden(TimeColumn))
+        {
+            Model.ToggleHidden(TimeColumn);
+        }
+
+        _hasOwnTimes = hasOwnTimes;
+    }
 
     /// <summary>Wraps only the lines that are new.</summary>
     private List<OutputRow> Wrap(IReadOnlyList<OutputLine> lines)

@@ -84,7 +84,7 @@ public sealed class SchedulerConsoleTests
         Show(Running with { State = SchedulerState.Killed });
 
         Assert.Equal(Verdict.Unclear, _console.Run.Wait(200).Judgement?.Verdict);
-        Assert.Contains("scheduler killed", _console.Screen);
+        Assert.Contains("framework killed", _console.Screen);
     }
 
     [Fact]
@@ -147,6 +147,36 @@ public sealed class SchedulerConsoleTests
         Show(Running with { State = SchedulerState.Paused });
 
         Assert.Equal(["scheduler resume", "heal"], _console.Press("!").Lines);
+    }
+
+    [Theory]
+    [InlineData("scheduler pause", "Paused")]
+    [InlineData("scheduler kill", "Killed")]
+    public void Bringing_the_process_back_gets_no_verdict_of_its_own(string line, string state)
+    {
+        var stop = _console.Run.Act(line, 0);
+        Show(Running with { State = Enum.Parse<SchedulerState>(state) });
+
+        _console.Press("F a");
+
+        Assert.Single(_console.Lines);
+        var listed = _console.Run.Cluster.View.StoriesByLastAction;
+        Assert.Equal(stop.Sequence, Assert.Single(listed).Sequence);
+    }
+
+    [Theory]
+    [InlineData("hello", true)]
+    [InlineData("2027-01-02 14:03:07,120 INFO hello", false)]
+    [InlineData("I0102 14:03:07.120000 17 sched.cpp:1] hello", false)]
+    [InlineData("the operator has planned the next window for 14:03:07", true)]
+    public void The_output_has_the_time_of_the_cluster_unless_it_has_its_own(
+        string text, bool hasColumn)
+    {
+        OutputLine[] output = [.. Running.Output, new(3, OutputSource.Stderr, text)];
+
+        Show(Running with { Output = output });
+
+        Assert.Equal(hasColumn, _console.Press("0").Screen.Contains("CLUSTER TIME"));
     }
 
     [Fact]
