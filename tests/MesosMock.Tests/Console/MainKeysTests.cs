@@ -109,6 +109,19 @@ public sealed class MainKeysTests
     }
 
     [Fact]
+    public void Only_lists_have_keys_in_a_menu_since_no_other_menu_shows_them()
+    {
+        var app = new PlayedConsole().Terminal.App;
+        var lists = app.Deck.Panes.Where(pane => pane != app.Deck.Board).Select(pane => pane.Title);
+        var inMenu = KeyTable.Rows().Where(row => row.Binding.MenuLetter is not null).ToList();
+
+        Assert.NotEmpty(inMenu);
+        Assert.All(inMenu, row => Assert.True(
+            lists.Contains(row.Place),
+            $"{row.Binding.Name} ({row.Place}): KeyBinding.InMenu is for lists; give it a key"));
+    }
+
+    [Fact]
     public void No_action_uses_the_shortcut_letter_reserved_for_the_list_menu() =>
         Assert.DoesNotContain(ActionCatalogue.Infos, info => info.Key == ListMenu.Letter);
 }
