@@ -26,9 +26,7 @@ public sealed class VerdictLineTests
     [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
     [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
     [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0")]
-    [InlineData(
-        Bug.None, "master failover", 2,
-        "◐ open: the next master does not lead yet; a master leads in 0:03")]
+    [InlineData(Bug.None, "master failover", 2, "◐ open: a master leads in 0:03")]
     [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running")]
     public void The_screen_and_the_results_have_the_same_word_and_reason(
         Bug bug, string action, int seconds, string line)

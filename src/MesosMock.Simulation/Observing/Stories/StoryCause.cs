@@ -314,7 +314,7 @@ internal sealed class StoryCause(Simulator simulator)
 
         return new("the master has yet to miss an agent", first)
         {
-            Coming = "the master misses an agent",
+            Coming = "the master notices the outage",
             Change = ActiveChangeKind.Agent,
         };
     }

@@ -76,8 +76,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Whether the story's cause has failed something, and will do so again.</summary>
     public bool KeepsFailing => End.HasCountedFailures && cause.FindLasting() is not null;
 
-    public bool HasFailed => HasFailedByMistake || End.Judgement.Verdict == Verdict.Fail;
-
     /// <summary>The first of the worst lint findings; null without a warning or an error.</summary>
     private Finding? Worst => _findings.Select(kept => kept.Finding)
         .Where(finding => finding.Severity > Severity.Hint)

@@ -281,6 +281,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             (StoryState.Missed, _, { } doubt) when facts.Missed is not null => Describe(doubt),
             (StoryState.Missed, _, _) when cause.FindDelay() is { } delay =>
                 new(delay) { Awaits = cause.FindOpenEnd() },
+
+            // The countdown to the next leader says all of it.
+            (StoryState.Excused, _, { Kind: DoubtKind.NoLeader } doubt)
+                when facts is { IsWatched: true, Planned: { ComesAt: not null } leader } =>
+                AddWait(Describe(doubt), leader) with { Summary = leader.Describe(simulator.Now) },
             (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
                 AddWait(Describe(doubt), facts.IsWatched ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
