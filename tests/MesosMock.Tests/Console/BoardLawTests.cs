@@ -25,7 +25,7 @@ public sealed class BoardLawTests
     ];
 
     private static readonly string[] Moves =
-        ["Up", "Down", "Left", "Right", "Right", "End", "PgUp", "PgDn", "n"];
+        ["Up", "Down", "Left", "Right", "Right", "End", "n"];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 

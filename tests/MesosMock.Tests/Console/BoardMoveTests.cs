@@ -3,8 +3,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>How the keys move the board's cursor among many agents.</summary>
 public sealed class BoardMoveTests
 {
-    private static readonly string[] Moves =
-        ["Up", "Down", "Left", "Right", "Home", "End", "PgUp", "PgDn"];
+    private static readonly string[] Moves = ["Up", "Down", "Left", "Right", "Home", "End"];
 
     [Theory]
     [InlineData(5, 1, 100, 30, "Card")]
@@ -23,7 +22,7 @@ public sealed class BoardMoveTests
 
         var presses = CountMostPresses(console, [.. goals]);
 
-        Assert.InRange(presses, 1, 10);
+        Assert.InRange(presses, 1, size == "Tile" ? 10 : 11);
     }
 
     [Fact]
@@ -33,7 +32,7 @@ public sealed class BoardMoveTests
         Assert.Equal(AgentSize.Cell, console.Board.Layout.Size);
         var goals = console.Board.Layout.Groups.Select(BoardTarget.Of);
 
-        Assert.InRange(CountMostPresses(console, [.. goals]), 1, 4);
+        Assert.InRange(CountMostPresses(console, [.. goals]), 1, 5);
     }
 
     [Theory]
@@ -41,10 +40,6 @@ public sealed class BoardMoveTests
     [InlineData("S18", "Left", "S16")]
     [InlineData("S16", "Left", "rack r2")]
     [InlineData("S16", "Left Down", "rack r3")]
-    [InlineData("S28", "PgUp", "rack r2")]
-    [InlineData("S28", "PgUp PgUp", "rack r1")]
-    [InlineData("S28", "PgDn", "rack r3")]
-    [InlineData("S50", "PgDn", "S59")]
     [InlineData("S16", "Enter", "web-16.0")]
     [InlineData("S16", "Enter Right", "web-16.1")]
     [InlineData("S16", "Enter Left Left", "S16")]

@@ -269,10 +269,8 @@ internal sealed class BoardPane : Pane
         KeyBinding.Rare("down", "Down j", "moves down", _ => StepVertically(1)),
         KeyBinding.Rare("left", "Left h", "moves left", _ => StepSideways(-1)),
         KeyBinding.Rare("right", "Right l", "moves right", _ => StepSideways(1)),
-        KeyBinding.Rare("page-up", "PgUp", "moves to the previous label", _ => StepToLabel(-1)),
-        KeyBinding.Rare("page-down", "PgDn", "moves to the next label", _ => StepToLabel(1)),
-        KeyBinding.Rare("first", "Home g", "moves to the start", _ => MoveToStop(0)),
-        KeyBinding.Rare("last", "End G", "moves to the end", _ => MoveToStop(^1)),
+        KeyBinding.Rare("first", "Home g PgUp", "moves to the start", _ => MoveToStop(0)),
+        KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToStop(^1)),
     ];
 
     [MemberNotNull(nameof(_head), nameof(_agents), nameof(_scope), nameof(_cursor))]
@@ -421,15 +419,6 @@ internal sealed class BoardPane : Pane
         var place = tasks.IndexOrEnd(task => TaskRows.KeyOf(task) == Cursor.Task);
         var next = tasks.ElementAtOrDefault(place + step);
         return next is null ? null : BoardTarget.Of(agent, next);
-    }
-
-    private void StepToLabel(int step)
-    {
-        var picture = Picture;
-        if (picture.Selected is { } from)
-        {
-            Move(picture.FindLabel(from, step));
-        }
     }
 
     private void MoveToStop(Index index) => Move(Picture.Stops.ElementAtOrDefault(index));

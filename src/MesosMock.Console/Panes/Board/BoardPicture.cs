@@ -117,19 +117,6 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
         .ThenBy(spot => HorizontalDistance(from.Bounds, spot.Bounds))
         .FirstOrDefault();
 
-    /// <summary>The next label of a group; beyond the labels, the first or the last position.
-    /// </summary>
-    public BoardSpot? FindLabel(BoardSpot from, int step)
-    {
-        var labels = _spots.FindAll(spot => spot.Target.Kind == BoardKind.Group);
-
-        // An agent belongs to the nearest label to its left. The frameworks stand before all.
-        var own = labels.FindLastIndex(label => label.IsInRow(from.Row) && label.X <= from.X);
-        var isBackToOwn = step < 0 && from.Target.Kind != BoardKind.Group;
-        return labels.ElementAtOrDefault(isBackToOwn ? own : own + step)
-            ?? (step > 0 ? Stops.LastOrDefault() : Stops.FirstOrDefault());
-    }
-
     /// <summary>The first task in the tile under the cursor, or else its offers; null unless the
     /// cursor is on the name of a tile that has either.</summary>
     public BoardSpot? FindInsideTile() => cursor.Kind == BoardKind.Agent
