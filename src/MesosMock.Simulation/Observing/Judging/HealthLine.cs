@@ -50,7 +50,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     /// longer than a framework usually needs; else null.</summary>
     public OngoingFailures? Lasting =>
         _ofStories?.Judge is { } judge && ProblemOrSuspicionOf(judge) is { } problem
-        && Age >= LastingProblem.LengthMin
+        && Age >= OngoingFailures.UsualGap
             ? new(problem, judge.Doubt)
             : null;
 
@@ -172,7 +172,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
             && stories.HasUnfailedStory;
         var timeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null;
-        var usual = LastingProblem.LengthMin;
+        var usual = OngoingFailures.UsualGap;
         var isFailing = hasFailed || IsPastPass(problem);
         return health with
         {

@@ -143,8 +143,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     public int TasksHit { get; init; }
 
     /// <summary>The time from the failure until the work that it has hit ran again, or else until
-    /// the recovery; of many failures, the longest. Null for neither, and while a problem lasts.
-    /// </summary>
+    /// the recovery; of many failures, the longest. Null for neither, and while a problem lasts
+    /// that may be its own.</summary>
     public TimeSpan? TimeToRecover { get; init; }
 
     /// <summary>The rest of the failure, if the verdict waits for that; else null.</summary>
@@ -337,7 +337,6 @@ internal sealed record Suggestion(string Reason, string Text, string Line);
 /// <param name="Text">What was wrong.</param>
 internal sealed record LastingProblem(TimeSpan From, TimeSpan Length, string Text)
 {
-    /// <summary>The minimum duration of a lasting problem. A shorter one may only be the
-    /// framework's usual delay in reacting.</summary>
-    public static readonly TimeSpan LengthMin = TimeSpan.FromSeconds(15);
+    /// <summary>The minimum duration of a lasting problem.</summary>
+    public static readonly TimeSpan LengthMin = OngoingFailures.UsualGap;
 }

@@ -378,13 +378,14 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var soFar = SoFarLine.Find(decision, facts, End, ongoing);
         line = End.Show(line, soFar, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
-        var isUnrecovered = cause.HasHitNothing || decision.Recovery.Outcome == StoryOutcome.Failed
-            || (decision.Recovery.Outcome == StoryOutcome.Disturbed && soFar is null);
+        var isBad = soFar is null
+            && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
+        var isUnrecovered = cause.HasHitNothing || (isBad && !End.LacksOnlyOtherWork);
         List<StoryStep> steps = [.. Steps.ToList(), .. _output];
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = head with
         {
-            Steps = [.. steps, .. NotesOf(decision.Recovery, soFar, lastTime)],
+            Steps = [.. steps, .. NotesOf(decision.Recovery, isBad, lastTime)],
             Outcome = decision.Outcome,
             End = StorySteps.Keep(line.Text),
             Summary = StorySteps.Keep(line.Summary),
@@ -435,11 +436,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
     /// verdict rests.</summary>
-    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, SoFarLine? soFar, TimeSpan after)
+    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, bool isBad, TimeSpan after)
     {
         var (verdict, problem, doubt) = recovery.Judgement;
-        var isBad = soFar is null
-            && recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {

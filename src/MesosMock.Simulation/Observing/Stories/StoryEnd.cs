@@ -1,28 +1,5 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>The last line of an action's story, which states the outcome.</summary>
-internal sealed record LastLine(string Text)
-{
-    /// <inheritdoc cref="ActionStory.Summary"/>
-    public string Summary { get; init; } = Text;
-
-    /// <inheritdoc cref="ActionStory.Awaits"/>
-    public StoryWait? Awaits { get; init; }
-
-    /// <inheritdoc cref="ActionStory.Missed"/>
-    public StoryWait? Missed { get; init; }
-
-    /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>
-    public LastLine Await(string wait, StoryWait? end = null) =>
-        this with { Summary = $"{Summary}; {wait}", Awaits = end };
-
-    public LastLine With(params IReadOnlyList<string> clauses) => this with
-    {
-        Text = JudgementText.Join(Text, clauses),
-        Summary = JudgementText.Join(Summary, clauses),
-    };
-}
-
 /// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
 /// story.</summary>
 /// <param name="start">When the action ran.</param>
@@ -105,6 +82,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
         : (Failures.BackAt ?? (_firstRecovery ?? _recovery)?.At) - (FailedAt ?? start);
+
+    /// <summary>Whether the work that is missing is not that of this story's one failure.</summary>
+    public bool LacksOnlyOtherWork =>
+        Problem is { Damage: Damage.Lost } && Failures.BackAt is not null && !cause.MayRepeat;
 
     public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
 
