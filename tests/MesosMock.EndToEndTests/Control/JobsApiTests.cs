@@ -47,7 +47,7 @@ public sealed class JobsApiTests
         await stop.CancelAsync();
         await work;
 
-        Assert.True(Regex.IsMatch(notes, "^weak: .*held.*; if that is intended, set retries_jobs"), notes);
+        Assert.True(Regex.IsMatch(notes, "^weak: .*held.* set retries_jobs"), notes);
         Assert.Matches(@"(?s)^jobs: .* 1 lost.*held is lost.*on S\d: TASK_FAILED", printed);
         Assert.Equal(1, state.GetProperty("jobs").GetProperty("lost").GetInt32());
         Assert.Equal("held", Assert.Single(typed.Listed).Launches[0].TaskId);

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class HintKeyTests
 {
     [Theory]
-    [InlineData("stories", "1", " F5)")]
+    [InlineData("stories", "1", "F5 all")]
     [InlineData("back", "3 / z z z Enter", "F5 clears it")]
     [InlineData("all", "4 / F A I L Enter", "F5 shows ended ones")]
     [InlineData("command", "?", "F5 finds failures")]

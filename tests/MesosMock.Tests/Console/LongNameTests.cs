@@ -14,7 +14,7 @@ public sealed class LongNameTests
 
     [Fact]
     public void A_narrow_verdict_keeps_the_part_of_a_name_that_differs() =>
-        Assert.Matches(@"still missing: .*work-0.* W\)", Fail(width: 80).Screen);
+        Assert.Matches(@"still missing: .*work-0", Fail(width: 80).Screen);
 
     [Fact]
     public void The_board_and_the_list_of_tasks_keep_the_part_of_an_id_that_differs()

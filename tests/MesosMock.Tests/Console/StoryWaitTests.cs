@@ -18,7 +18,7 @@ public sealed class StoryWaitTests
 
     [Theory]
     [InlineData("agents partition agent({agent})", "S0 returns in 0:45, F brings it back now")]
-    [InlineData("agents partition agent({agent}) --detect 40s", "misses an agent in 0:25, F ends")]
+    [InlineData("agents partition agent({agent}) --detect 40s", "the outage in 0:25, F ends")]
     [InlineData("fault add update.duplicate --for 1m", "has not fired yet, F ends it now")]
     [InlineData("master failover --gap 30s", "a master leads in 0:15, F ends it now")]
     [InlineData("agents maintenance agent({agent}) --in 1m", "window begins in 0:45")]

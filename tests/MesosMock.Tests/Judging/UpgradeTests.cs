@@ -80,7 +80,7 @@ public sealed class UpgradeTests
     [Theory]
     [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
-    [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*state replicas")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*set replicas")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "replicas = 3", "Fail .*runs twice")]
     public void An_upgrade_that_hangs_after_an_early_failure_does_not_pass(
         RollingBug bug, string statement, string expected)
@@ -93,8 +93,8 @@ public sealed class UpgradeTests
     }
 
     [Theory]
-    [InlineData("nothing", RollingBug.None, "", "Weak .*state replicas")]
-    [InlineData("port", RollingBug.None, "", "Weak .*state replicas")]
+    [InlineData("nothing", RollingBug.None, "", "Weak .*set replicas")]
+    [InlineData("port", RollingBug.None, "", "Weak .*set replicas")]
     [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
     [InlineData("nothing", RollingBug.StopsLaunchingAtFailure, "", "Fail")]
     [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Fail")]
@@ -132,7 +132,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.StopsKillingAtFailure, "Weak .*upgrade is unfinished.*state healthy")]
+    [InlineData(RollingBug.StopsKillingAtFailure, "Weak .*upgrade is unfinished.*set healthy")]
     public void An_upgrade_that_stops_with_the_right_number_of_tasks_does_not_pass(
         RollingBug bug, string expected)
     {
