@@ -305,9 +305,15 @@ internal sealed class ConsoleCommands(
 
     private IEnumerable<PaletteEntry> FindTargets(string typed)
     {
-        if (context.View is not { } view || typed.Contains(' '))
+        if (context.View is not { } view)
         {
             return [];
+        }
+
+        if (typed.Contains(' '))
+        {
+            var called = TaskRows.AllOf(view).Where(task => task.Label.IsCalled(typed));
+            return called.Take(TargetsMax).Select(TaskEntryOf);
         }
 
         bool Matches(string text) => text.Contains(typed, StringComparison.OrdinalIgnoreCase);
@@ -341,7 +347,7 @@ internal sealed class ConsoleCommands(
 
     private PaletteEntry TaskEntryOf(TaskView task) => TargetEntryOf(
         TargetKind.Task,
-        ShortNames.Of(task.Id.Value),
+        task.Label.Text,
         TaskRows.KeyOf(task),
         $"tasks /{task.Id.Value}");
 

@@ -10,6 +10,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     private readonly List<Intent> _intents = [];
     private readonly List<IDialog> _dialogs = [];
     private readonly List<LogLine> _log = [];
+    private ViewLabels? _labels;
     private LastAction? _lastDoneAction;
     private LastAction? _refusedAction;
     private bool _isUndoRefused;
@@ -205,9 +206,16 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Refuse(string line, string reason)
     {
         Heal.OnRefusal();
-        var effect = $"✖ {RefusalText.Of(reason)}";
+        var effect = $"✖ {RefusalText.Of(WithLabels(reason))}";
         Show(new LastAction(ShortNames.Of(line), effect, Undo: "", IsRefused: true));
     }
+
+    /// <inheritdoc cref="ViewLabels.In"/>
+    public string WithLabels(string answer) => FindLabels()?.In(answer) ?? answer;
+
+    /// <inheritdoc cref="ViewLabels.Of"/>
+    public TaskLabel[] LabelsOf(IReadOnlyList<string> tasks) =>
+        FindLabels()?.Of(tasks) ?? [.. tasks.Select(id => new TaskLabel(id))];
 
     public void DropRefusal()
     {
@@ -367,7 +375,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Act(ChaosRequest request)
     {
         var title = request.Title;
-        var subject = request.Subject;
+        var subject = request.SubjectIn(this);
         var hidden = HiddenMarks();
         if (hidden > 0)
         {
@@ -403,7 +411,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         Ask(
             request.Line,
-            accept => new Question($"again: {request.Title}", request.Subject, accept),
+            accept => new Question($"again: {request.Title}", request.SubjectIn(this), accept),
             request);
     }
 
@@ -446,7 +454,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
 
         void ShowEffect(IReadOnlyList<string?> effects) =>
-            question.Effect = ShortId.Words(effects[0] ?? "");
+            question.Effect = ShortId.Words(WithLabels(effects[0] ?? ""));
     }
 
     private Question CreateFinalQuestion(
@@ -473,22 +481,32 @@ internal sealed class ConsoleContext(TimeProvider time)
         Send(new Intent.Act(line));
     }
 
+    private ViewLabels? FindLabels()
+    {
+        if (View is { } view && _labels?.View != view)
+        {
+            _labels = new(view);
+        }
+
+        return _labels;
+    }
+
     private static bool IsFinal(string line) =>
         ActionCatalogue.Read(line, out _) is { Danger: Danger.Final };
 
-    private static void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
+    private void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
     {
         foreach (var (choice, reason) in choices.Zip(reasons))
         {
-            choice.Reason = ShortNames.Of(reason ?? "");
+            choice.Reason = ShortNames.Of(WithLabels(reason ?? ""));
         }
     }
 
-    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
+    private void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
     {
         foreach (var (entry, effect) in entries.Zip(effects))
         {
-            entry.Effect = ShortId.Words(effect ?? "");
+            entry.Effect = ShortId.Words(WithLabels(effect ?? ""));
         }
     }
 }

@@ -106,7 +106,7 @@ internal static class JournalTrail
     public static string LineOf(JournalEntry entry)
     {
         var line = new TextLine();
-        WriteLine(entry, StorySteps.Clip(entry.Text), line);
+        WriteLine(entry, StorySteps.Clip(entry.WithLabel().Text), line);
         return line.ToString();
     }
 

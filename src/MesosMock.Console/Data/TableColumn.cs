@@ -72,6 +72,10 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     /// their names; null for none.</summary>
     public Func<TRow, KeyValuePair<string, string>[]>? Attributes { get; init; }
 
+    /// <summary>The tasks behind the text, which a filter finds by name, id or label; null for
+    /// none.</summary>
+    public Func<TRow, IReadOnlyList<TaskLabel>>? Tasks { get; init; }
+
     /// <summary>The number behind the text, for filters such as <c>size:&gt;10k</c>; null for
     /// none.</summary>
     public Func<TRow, double>? Number { get; init; }

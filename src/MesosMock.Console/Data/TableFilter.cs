@@ -177,7 +177,7 @@ internal sealed class TableFilter<TRow>
     private bool CellMatches(TableColumn<TRow> column, TRow row, Word word)
     {
         column.Write(row, _line.Clear());
-        if (LineMatches(word))
+        if (LineMatches(word) || (column.Tasks?.Invoke(row) is { } tasks && Finds(word, tasks)))
         {
             return true;
         }
@@ -197,6 +197,17 @@ internal sealed class TableFilter<TRow>
         }
 
         return false;
+    }
+
+    /// <summary>Each word of a task's label is part of its name or its id.</summary>
+    private static bool Finds(Word word, IReadOnlyList<TaskLabel> tasks)
+    {
+        const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
+        var isWhole = word is { Column: not AllColumns, Text: ['=', ..] };
+        return tasks.Any(task => Has(task.Name ?? "") || Has(task.Id));
+
+        bool Has(string text) =>
+            isWhole ? text.Equals(word.Text[1..], AnyCase) : text.Contains(word.Text, AnyCase);
     }
 
     private bool LineMatches(Word word) => word is { Column: not AllColumns, Text: ['=', ..] }

@@ -9,6 +9,9 @@ internal sealed class TimelineRow(JournalEntry entry)
     private readonly List<JournalEntry> _entries = [entry];
     private int _count = 1;
     private string? _text;
+    private string? _shownText;
+    private IReadOnlyList<TaskLabel>? _tasks;
+    private TaskLabel[] _hit = [];
     private string _effect = "";
 
     /// <summary>The journal entry, or the first of several.</summary>
@@ -24,11 +27,23 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     public string KindWord => Output is null ? JournalTrail.WordOf(entry.Kind) : "output";
 
-    public string Text => _text ??= CreateText();
+    /// <summary>The text with ids, which files get.</summary>
+    public string Text => _text ??= CreateText(entry, _effect);
+
+    /// <summary>The text with the labels of its tasks.</summary>
+    public string ShownText => Output is not null ? Text : _shownText ??= CreateShownText();
+
+    /// <summary>The tasks of its first few entries, or those that its action hit.</summary>
+    public IReadOnlyList<TaskLabel> Tasks => _tasks ??=
+        [.. _entries.Select(one => one.Label).OfType<TaskLabel>(), .. _hit];
 
     /// <summary>The timeline row's subject: that of its journal entry, or the framework if it
     /// merges several entries.</summary>
     public string Subject => _count == 1 ? entry.Subject : entry.Framework ?? "";
+
+    /// <summary>The subject, with a task's label in place of its id.</summary>
+    public string ShownSubject =>
+        _count == 1 && entry.Label is { } task ? task.Text : ShortNames.Of(Subject);
 
     /// <summary>A row for a line of output. Its entry only gives it a time and a place.</summary>
     public static TimelineRow Of(OutputLine line)
@@ -52,7 +67,9 @@ internal sealed class TimelineRow(JournalEntry entry)
 
         var sign = effect.IsRefusal ? '✖' : '✓';
         _effect = $" {sign} {effect.Text}";
-        _text = null;
+        var hit = (note.Content as ActionSummary)?.Facts.Tasks ?? [];
+        _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];
+        OnChange();
         return true;
     }
 
@@ -64,10 +81,30 @@ internal sealed class TimelineRow(JournalEntry entry)
         }
 
         _count++;
-        _text = null;
+        OnChange();
     }
 
-    private string CreateText()
+    private void OnChange()
+    {
+        _text = null;
+        _shownText = null;
+        _tasks = null;
+    }
+
+    private string CreateShownText()
+    {
+        if (_count > 1 && _count <= EntriesMax && Tasks.Count == _count)
+        {
+            return $"{Text}: {TaskLabel.List(Tasks, countMax: 1)}";
+        }
+
+        var effect = _hit is [var task]
+            ? _effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal)
+            : _effect;
+        return CreateText(entry.WithLabel(), effect);
+    }
+
+    private string CreateText(in JournalEntry first, string effect)
     {
         if (entry.KillsUnknownTask)
         {
@@ -76,7 +113,7 @@ internal sealed class TimelineRow(JournalEntry entry)
 
         if (_count == 1)
         {
-            return ShortNames.OfAgents(entry.Text + _effect);
+            return ShortNames.OfAgents(first.Text + effect);
         }
 
         return entry.Kind == JournalKind.Note

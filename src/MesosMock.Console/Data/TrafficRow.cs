@@ -25,6 +25,10 @@ internal sealed class TrafficRow(TrafficRecord record, string? sender = null)
 
     public IReadOnlyList<string> TaskIds => Parsed.TaskIds;
 
+    /// <summary>The first of the message's tasks, with their names as far as they are known.
+    /// </summary>
+    public IReadOnlyList<TaskLabel> Tasks { get; set; } = [];
+
     /// <summary>Time until a call was answered or an update was acknowledged; null if not
     /// yet.</summary>
     public TimeSpan? Delay { get; set; } = record.IsCall ? record.Latency : null;

@@ -4,6 +4,8 @@ namespace MesosMock.Console.Data;
 
 internal static class TrafficTexts
 {
+    private const int TasksInLineMax = 3;
+
     private const string Watch = """{"type":"SUBSCRIBE"}""";
 
     private const string Subscribe = """
@@ -25,9 +27,9 @@ internal static class TrafficTexts
             line.Add(' ').Add(row.State);
         }
 
-        for (var i = 0; i < row.TaskIds.Count; i++)
+        if (row.Tasks.Count > 0)
         {
-            line.Add(' ').Add(ShortNames.Of(row.TaskIds[i]));
+            line.Add(' ').Add(TasksOf(row, TasksInLineMax));
         }
 
         if (row.Framework.Length > 0)
@@ -45,6 +47,13 @@ internal static class TrafficTexts
             var tone = record.Status >= 400 ? Tone.Failed : Tone.Dim;
             line.Add(' ').In(tone).Add(record.Status).Add(' ').Add(record.Answer);
         }
+    }
+
+    /// <summary>The message's tasks: up to a number one by one, and more by name.</summary>
+    public static string TasksOf(TrafficRow row, int countMax)
+    {
+        var unnamed = row.TaskIds.Count - row.Tasks.Count;
+        return TaskLabel.List(row.Tasks, countMax) + (unnamed > 0 ? $" +{unnamed:N0}" : "");
     }
 
     public static string LineOf(TrafficRow row)

@@ -213,7 +213,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
             return false;
         }
 
-        line.Add(Tone.Dim, "task  ").Add(Tone.Text, ShortNames.Of(task.Id.Value)).Add(' ');
+        line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Label.Text).Add(' ');
         TaskStateText.WriteState(task.State, line);
         if (agent.UnknownTasks.Contains(task))
         {

@@ -205,6 +205,8 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override string IdOf(TaskView row) => row.Id.Value;
 
+    protected override void WriteTitle(TaskView row, TextLine line) => line.Add(row.Label.Text);
+
     protected override TargetKey KeyOf(TaskView row) => TaskRows.KeyOf(row);
 
     protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TaskView> rows) =>

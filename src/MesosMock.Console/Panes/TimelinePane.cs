@@ -62,11 +62,19 @@ internal sealed class TimelinePane(ConsoleSources sources)
         },
         new("KIND", 8, (row, line) =>
             line.In(JournalTrail.ToneOf(row.Entry)).Add(row.KindWord)),
-        new("WHAT", 45, WriteText) { IsWide = true, HasShortNames = true },
+        new("WHAT", 45, (row, line) => WriteText(row, row.Text, line))
+        {
+            IsWide = true,
+            HasShortNames = true,
+            Tasks = row => row.Tasks,
+            WriteShown = (row, line) => WriteText(row, row.ShownText, line),
+        },
         new("SUBJECT", 18, (row, line) => line.Add(ShortNames.OfAgents(row.Subject)))
         {
             HasShortNames = true,
             Priority = 3,
+            Tasks = row => row.Tasks,
+            WriteShown = (row, line) => line.Add(row.ShownSubject),
         },
         new("CAUSE", 8, WriteCause)
         {
@@ -264,7 +272,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override void WriteTitle(TimelineRow row, TextLine line) => line
         .Add(row.KindWord)
-        .Add(row.Subject.Length > 0 ? " " : "").Add(ShortNames.Of(row.Subject));
+        .Add(row.Subject.Length > 0 ? " " : "").Add(row.ShownSubject);
 
     protected override bool WriteDetail(TimelineRow row, int index, TextLine line)
     {
@@ -307,7 +315,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
             shown = _effects[index - _causes.Count];
         }
 
-        JournalTrail.WriteLine(shown.Entry, shown.Text, line);
+        JournalTrail.WriteLine(shown.Entry, shown.ShownText, line);
         return true;
     }
 
@@ -415,16 +423,16 @@ internal sealed class TimelinePane(ConsoleSources sources)
         Show(_shownRows);
     }
 
-    private static void WriteText(TimelineRow row, TextLine line)
+    private static void WriteText(TimelineRow row, string text, TextLine line)
     {
         if (row.Output is { } output)
         {
-            line.Add(Tone.Dim, "│ ").Add(OutputLines.ToneOf(output), row.Text);
+            line.Add(Tone.Dim, "│ ").Add(OutputLines.ToneOf(output), text);
             return;
         }
 
         var isColored = row.Entry.Kind is JournalKind.Lint or JournalKind.Event;
-        line.Add(isColored ? JournalTrail.ToneOf(row.Entry) : Tone.Text, row.Text);
+        line.Add(isColored ? JournalTrail.ToneOf(row.Entry) : Tone.Text, text);
     }
 
     private static void WriteCause(TimelineRow row, TextLine line)

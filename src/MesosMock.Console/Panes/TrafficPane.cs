@@ -15,6 +15,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     private readonly TrafficMeter _meter = new(sources);
     private readonly List<TrafficRow> _rows = [];
+    private readonly TaskNames _earlierTasks = new();
     private readonly Dictionary<Bytes, TrafficRow> _unacknowledged = [];
     private IReadOnlyList<TrafficRow> _shown = [];
     private (TrafficRow? Row, IReadOnlyList<TrafficRow>? Shown, IReadOnlyList<TrafficRow> Rows)
@@ -40,7 +41,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
         new("DIR", 5, (row, line) => line.Add(row.Record.IsCall ? "→ in" : "← out")),
         new("TYPE", 12, (row, line) => line.In(ToneOf(row)).Add(row.Type)),
         new("FRAMEWORK", 12, (row, line) => line.Add(row.Framework)) { Priority = 3 },
-        new("TASK", 18, WriteTasks) { WidthMin = 11, HasShortNames = true },
+        new("TASK", 18, WriteTasks)
+        {
+            WidthMin = 11,
+            HasShortNames = true,
+            Tasks = row => row.Tasks,
+            WriteShown = WriteLabels,
+        },
         new("STATE", 11, (row, line) =>
             line.Add(TaskStateText.ProblemToneOf(row.State), row.State)),
         new("CODE", 4, WriteStatus) { Priority = 2 },
@@ -138,12 +145,14 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
         // Sort by time: a call is recorded only when it is answered, possibly after the events that
         // it caused.
+        var firstNew = _rows.Count;
         foreach (var record in records.OrderBy(record => record.Time))
         {
             var isKnown = record.Framework is not null || record.Message is not null;
             Add(new TrafficRow(record, isKnown ? null : RefusedCall.SenderOf(record, view)));
         }
 
+        NameTasks(_rows[firstNew..], view);
         _lastReadSequence = records[^1].Sequence;
         Forget(traffic.First);
         return RefreshShown();
@@ -159,9 +168,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
             line.Add(' ');
         }
 
-        var tasks = new TextLine();
-        WriteTasks(row, tasks);
-        line.Add(ShortNames.Of(tasks.ToString()));
+        WriteLabels(row, line);
     }
 
     protected override string? JsonOf(TrafficRow row)
@@ -374,6 +381,38 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
     }
 
+    /// <summary>Most messages have only ids. A snapshot has the names, unless it is older than the
+    /// launch, or the master has forgotten the task.</summary>
+    private void NameTasks(List<TrafficRow> rows, ClusterView view)
+    {
+        var ids = rows.SelectMany(row => row.TaskIds.Take(DescribedMax)).ToHashSet();
+        var listed = new ViewLabels(view).FindAll(ids);
+        foreach (var row in rows)
+        {
+            if (row.Record.Message is TrafficMessage.OfScheduler { Call.Accept: { } accept })
+            {
+                foreach (var task in TaskNames.LaunchedBy(accept).Take(DescribedMax))
+                {
+                    _earlierTasks.Remember(task);
+                }
+            }
+
+            row.Tasks = [.. row.TaskIds.Take(DescribedMax).Select(id => Find(id, row.Framework))];
+        }
+
+        TaskLabel Find(string id, string framework)
+        {
+            // An operator's stream has no framework.
+            var own = listed[id].Where(task => framework is "" || task.Framework == framework);
+            if (own.Select(task => task.Label).ToArray() is [var label, ..])
+            {
+                _earlierTasks.Remember(label);
+            }
+
+            return _earlierTasks.Find(id);
+        }
+    }
+
     /// <summary>Drops the calls and events that the server's size-limited traffic log has
     /// dropped.</summary>
     private void Forget(long first)
@@ -445,6 +484,19 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
     }
 
+    private static void WriteLabels(TrafficRow row, TextLine line)
+    {
+        if (row.Tasks.Count > 0)
+        {
+            line.Add(TrafficTexts.TasksOf(row, countMax: 1));
+        }
+        else
+        {
+            WriteTasks(row, line);
+        }
+    }
+
+    /// <summary>Writes ids, which files get.</summary>
     private static void WriteTasks(TrafficRow row, TextLine line)
     {
         if (row.TaskIds.Count > 0)

@@ -431,7 +431,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
 
     private static string NameOf(Lane lane)
     {
-        var name = HtmlText.Cut(ShortNames.Of(lane.Name), NameLengthMax);
+        var name = HtmlText.Cut(lane.Label.Text, NameLengthMax);
         var agent = HtmlText.Cut(lane.Agent, NameLengthMax);
         return agent.Length > 0 ? $"{name} on {agent}" : name;
     }

@@ -136,7 +136,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
     public static Evidence EvidenceOf(JournalEntry entry)
     {
         var time = DateTime.UnixEpoch.AddTicks(entry.Time.Ticks);
-        var text = PrefixOf(entry.Kind) + ShortId.Shorten(WithShortIds(entry).Text);
+        var text = PrefixOf(entry.Kind) + ShortId.Shorten(WithShortIds(entry).WithLabel().Text);
         return new Evidence(entry.Sequence, time, text, LeftOut: 0);
     }
 

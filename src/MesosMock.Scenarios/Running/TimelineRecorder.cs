@@ -71,6 +71,7 @@ internal sealed class TimelineRecorder(Instant start)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
                 TaskName = task.Info.Name,
+                TaskHasTwin = task.HasTwin,
                 IsLaunch = _hasPolled,
             };
             _live[task] = lane;

@@ -106,7 +106,8 @@ internal sealed class Watch(
         return met.Select(counter => counter.Last).MaxBy(entry => entry?.Sequence) switch
         {
             { Kind: JournalKind.Lint } found => $"{found.Detail} (lint {found.State} {found.Type})",
-            { } entry => $"{ShortId.Shorten(entry.Text)}; the scenario forbids {text}",
+            { } entry =>
+                $"{ShortId.Shorten(entry.WithLabel().Text)}; the scenario forbids {text}",
             null => $"{text} became true, which the scenario forbids",
         };
     }

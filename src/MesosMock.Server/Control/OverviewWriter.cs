@@ -218,7 +218,7 @@ internal sealed class OverviewWriter(
             json.WriteString("kind"u8, JournalJson.NameOf(entry.Kind));
             json.WriteString("type"u8, entry.Type);
             json.WriteString("state"u8, entry.State);
-            json.WriteString("text"u8, Clip(entry.Text));
+            json.WriteString("text"u8, Clip(entry.WithLabel().Text));
         });
     }
 
@@ -229,8 +229,14 @@ internal sealed class OverviewWriter(
     private bool Matches(TaskView task) =>
         MatchesTaskId(task.Id.Value)
         || MatchesText(task.Info.Name)
+        || (query.Match.Contains(' ') && MatchesLabel(task.Label))
         || MatchesId(task.AgentId)
         || MatchesText(EnumNames<TaskState>.Name(task.State));
+
+    /// <summary>A label is only built if the search begins with the task's name.</summary>
+    private bool MatchesLabel(TaskLabel task) => task.IsCalled(query.Match)
+        || (query.Match.StartsWith($"{task.Name} ", StringComparison.OrdinalIgnoreCase)
+            && MatchesText(task.Text));
 
     private bool MatchesText(string text) =>
         text.Contains(query.Match, StringComparison.OrdinalIgnoreCase);
@@ -276,6 +282,7 @@ internal sealed class OverviewWriter(
     private void Write(TaskView task)
     {
         json.WriteString("id"u8, task.Id.Value);
+        json.WriteString("label"u8, Clip(task.Label.Text));
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
         json.WriteBoolean("twice"u8, Copies.Contains((task.FrameworkId, task.Id)));

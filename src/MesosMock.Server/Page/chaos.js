@@ -104,7 +104,7 @@ function buildGroup(group) {
     };
     groupUpdates.push(() => {
       const item = chosen[group.kind];
-      setText(note, item ? item.name || shorten(item.id) : "a random one");
+      setText(note, item ? item.label || item.name || shorten(item.id) : "a random one");
       setClass(note, item ? "chosen" : "");
       clear.hidden = !item;
     });
@@ -186,7 +186,7 @@ async function mayRun(line, warning, noTargetText) {
 function ask(line, text) {
   const dialog = byId("ask");
   setText(byId("ask-line"), shorten(line));
-  setText(byId("ask-text"), shorten(text));
+  setText(byId("ask-text"), shorten(withLabels(text)));
   dialog.returnValue = "";
   dialog.showModal();
   return new Promise(resolve => {
@@ -218,12 +218,20 @@ function forgetActions() {
   if (shownLine !== RESET) clearResult();
 }
 
+/** Puts labels in place of the ids of listed tasks in the answer to an action. */
+function withLabels(answer) {
+  return answer.replace(/(?<=\btask )[^\s,;]+/g, id => {
+    const tasks = latest?.tasks.items.filter(task => task.id === id) ?? [];
+    return tasks.length === 1 ? tasks[0].label : id;
+  });
+}
+
 function showResult(tone, line, text) {
   clearTimeout(resultTimer);
   shownLine = line;
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
-  setText(byId("result-text"), shorten(text));
+  setText(byId("result-text"), shorten(withLabels(text)));
   byId("result").scrollIntoView({ block: "nearest" });
 }
 

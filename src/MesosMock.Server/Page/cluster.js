@@ -162,7 +162,7 @@ function taskCell() {
     const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
     const tone = task.twice ? "bad" : toneOf(task.state);
     const state = task.twice ? "runs twice" : task.state;
-    const name = count <= NAMED_CELLS_MAX ? shorten(task.id) : "";
+    const name = count <= NAMED_CELLS_MAX ? task.label : "";
     setClass(node, task.unknown ? "cell good unknown" : `cell ${tone}`);
     setText(node, task.twice && name ? `${name} twice` : name);
     node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : state}`;
@@ -179,7 +179,7 @@ function taskRow() {
   const node = element("tr", "", element("td", "", button), element("td", "", badge));
   node.append(agent, framework);
   return [node, task => {
-    pick(task, shorten(task.id));
+    pick(task, task.label);
     button.title = `Select task ${task.id}`;
     if (task.unknown) {
       setBadge(badge, "over", "unknown to the master");

@@ -1,4 +1,4 @@
-// Shortens ids as the console does. ShortNames.cs explains the rules.
+// Shortens ids as the console does. ShortNames.cs explains the rules. Tasks come with their labels.
 
 const UUID = "(?<uuid>[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})";
 const ID_START = "(?<![\\w.-])";

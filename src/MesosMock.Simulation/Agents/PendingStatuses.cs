@@ -166,6 +166,8 @@ internal sealed class ResendTimer(ClusterTask task, StatusUpdateStream updates)
         new(WaitKind.Acknowledge, task.Framework.Id, task.Framework.Info.Name, Since)
         {
             TaskId = task.Id,
+            TaskName = task.Info.Name,
+            TaskHasTwin = task.HasTwin,
             AgentId = task.Agent.Id,
             State = updates.InFlight.State,
             Reason = updates.InFlight.Reason,

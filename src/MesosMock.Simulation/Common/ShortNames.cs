@@ -6,6 +6,7 @@ namespace MesosMock.Simulation.Common;
 /// Shortens ids for the screen. A short name consists of pieces of its id, so that a search in the
 /// framework's log finds them. It depends on nothing but the id, so it is the same in every text,
 /// even after the master has forgotten the task. The web page has the same rules in names.js.
+/// <see cref="TaskLabel"/> adds a task's name.
 /// </summary>
 internal static partial class ShortNames
 {
@@ -27,7 +28,12 @@ internal static partial class ShortNames
 
     /// <summary>Shortens an id, or all ids in a text.</summary>
     public static string Of(string text) =>
-        text.Length < LengthMin ? text : ShortenOtherIds(SwanId().Replace(text, "${task}"));
+        MayShorten(text) ? ShortenOtherIds(SwanId().Replace(text, "${task}")) : text;
+
+    public static bool MayShorten(string text) => text.Length >= LengthMin;
+
+    /// <summary>Whether a UUID is of a kind whose members all begin alike.</summary>
+    public static bool BeginsLikeOthers(string uuid) => BeginsAlike().IsMatch(uuid);
 
     /// <summary>The short forms that select an id: today's, and those of released versions.
     /// </summary>

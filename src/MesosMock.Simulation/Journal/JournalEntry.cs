@@ -70,9 +70,19 @@ public readonly record struct JournalEntry
     /// omits them.</summary>
     internal OperationTypes Operations { get; init; }
 
-    /// <summary>The name of the entry's task; null without one, or if it is not known. Only wait
-    /// expressions read it.</summary>
+    /// <summary>The name of the entry's task; null without one, or if it is not known.</summary>
     internal string? TaskName { get; init; }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    internal bool TaskHasTwin { get; init; }
+
+    /// <summary>The entry's task; null without one.</summary>
+    internal TaskLabel? Label => Task is null ? null : new(Task, TaskName, TaskHasTwin);
+
+    /// <summary>The entry for a reader: with its task's label in place of an id that does not say
+    /// the name.</summary>
+    internal JournalEntry WithLabel() =>
+        Label is { IsNameInId: false } label ? this with { Task = label.Text } : this;
 
     /// <summary>The names of the tasks that an ACCEPT launches; empty for other entries. Only wait
     /// expressions read them.</summary>

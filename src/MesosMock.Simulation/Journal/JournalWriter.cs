@@ -72,6 +72,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
                 Kind = JournalKind.Draw,
                 Type = rule,
                 Task = task.Id.Value,
+                TaskName = task.Info.Name,
+                TaskHasTwin = task.HasTwin,
                 Framework = task.Framework.Info.Name,
                 State = EnumNames<TaskState>.Name(state),
                 Value = value,

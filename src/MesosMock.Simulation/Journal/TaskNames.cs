@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Runtime.InteropServices;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
@@ -13,11 +14,15 @@ internal sealed class TaskNames
     private const int GenerationMax = 2_000;
     private const long CharactersMax = 2_000_000;
 
-    private Dictionary<string, string> _newer = [];
-    private Dictionary<string, string> _older = [];
-    private long _characters;
+    // The size of the table of labels. When it fills, more labels have the digits of a twin.
+    private const int LabelBits = 1 << 20;
 
-    public IEnumerable<KeyValuePair<string, string>> Remembered => _newer.Concat(_older);
+    private Dictionary<string, TaskLabel> _newer = [];
+    private Dictionary<string, TaskLabel> _older = [];
+    private long _characters;
+    private BitArray? _takenLabels;
+
+    public IEnumerable<TaskLabel> Remembered => _newer.Values.Concat(_older.Values);
 
     public static IEnumerable<TaskInfo> LaunchedBy(AcceptCall accept) =>
         accept.Operations.SelectMany(operation => operation switch
@@ -27,7 +32,33 @@ internal sealed class TaskNames
             _ => [],
         });
 
-    public void Remember(TaskInfo task)
+    /// <summary>Takes the label of a new task.</summary>
+    /// <returns>Whether an earlier task may have the same one.</returns>
+    public bool TakeLabel(TaskInfo task)
+    {
+        var label = new TaskLabel(task.TaskId.Value, task.Name);
+        if (!label.HasRandomId)
+        {
+            return false;
+        }
+
+        var hash = StableHash.Add(StableHash.Seed, task.Name);
+        hash = StableHash.Add(hash, label.Id[..TaskLabel.Digits]);
+        var place = (hash ^ (hash >>> 16)) & (LabelBits - 1);
+        _takenLabels ??= new(LabelBits);
+        var hasTwin = _takenLabels[place];
+        _takenLabels[place] = true;
+        if (hasTwin)
+        {
+            Remember(label with { HasTwin = true });
+        }
+
+        return hasTwin;
+    }
+
+    public void Remember(TaskInfo task) => Remember(new TaskLabel(task.TaskId.Value, task.Name));
+
+    public void Remember(TaskLabel task)
     {
         if (_newer.Count == GenerationMax || _characters > CharactersMax)
         {
@@ -36,11 +67,26 @@ internal sealed class TaskNames
             _characters = 0;
         }
 
-        ref var name = ref CollectionsMarshal.GetValueRefOrAddDefault(
-            _newer, task.TaskId.Value, out _);
-        var added = name is null ? task.TaskId.Value.Length : -name.Length;
-        _characters += added + task.Name.Length;
-        name = task.Name;
+        ref var known = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _newer, task.Id, out var wasKnown);
+        var added = wasKnown ? -(known.Name?.Length ?? 0) : task.Id.Length;
+        _characters += added + (task.Name?.Length ?? 0);
+        known = task;
+    }
+
+    /// <summary>The label of a task, without a name if that is not known.</summary>
+    /// <param name="id">The task's id.</param>
+    /// <param name="framework">The task's framework; null if it is not known.</param>
+    public TaskLabel Find(string id, Framework? framework = null)
+    {
+        var task = framework?.Tasks.Find(new(id)) ?? framework?.UnreachableTasks.Find(new(id));
+        if (task is not null)
+        {
+            return task.Label;
+        }
+
+        var isKnown = _newer.TryGetValue(id, out var label) || _older.TryGetValue(id, out label);
+        return isKnown ? label : new(id);
     }
 
     /// <summary>Adds the name of its task to an entry.</summary>
@@ -53,8 +99,7 @@ internal sealed class TaskNames
             return entry;
         }
 
-        var task = framework?.Tasks.Find(new(id)) ?? framework?.UnreachableTasks.Find(new(id));
-        var name = task?.Info.Name ?? _newer.GetValueOrDefault(id) ?? _older.GetValueOrDefault(id);
-        return entry with { TaskName = name };
+        var label = Find(id, framework);
+        return entry with { TaskName = label.Name, TaskHasTwin = label.HasTwin };
     }
 }

@@ -44,6 +44,11 @@ internal sealed class ClusterTask
 
     public TaskId Id => Info.TaskId;
 
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    public bool HasTwin { get; set; }
+
+    public TaskLabel Label => new(Id.Value, Info.Name, HasTwin);
+
     // ---- the master's record ----
 
     /// <summary>

@@ -134,6 +134,7 @@ internal sealed class Inheritance(Simulator simulator)
             Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),
             IdUse = 0,
         };
+        task.HasTwin = simulator.Journal.TaskNames.TakeLabel(task.Info);
         var lastStatus = record.Statuses.IsEmpty ? null : record.Statuses[^1];
         simulator.TaskLifecycle.Inherit(task, lastStatus);
         if (executor is { IsDefault: true })

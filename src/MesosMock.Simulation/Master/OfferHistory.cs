@@ -89,7 +89,7 @@ internal sealed class OfferUse
     private const int TasksMax = 8;
 
     /// <summary>The first tasks that the ACCEPT launched.</summary>
-    public List<TaskId> Tasks { get; } = [];
+    public List<TaskLabel> Tasks { get; } = [];
 
     public int TaskCount { get; private set; }
 
@@ -100,7 +100,7 @@ internal sealed class OfferUse
     /// <summary>The ACCEPT's last refused launch; null for none.</summary>
     public RefusedLaunch? Refused { get; set; }
 
-    public void Add(TaskId task)
+    public void Add(TaskLabel task)
     {
         TaskCount++;
         if (TaskCount <= TasksMax)
@@ -124,6 +124,14 @@ internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Fr
 
     /// <summary>The id, cut if it is too long to be valid.</summary>
     public TaskId Task { get; } = new(TextLengths.Clip(Task.Value, TextLengthMax));
+
+    public required string TaskName
+    {
+        get;
+        init => field = TextLengths.Clip(value, TextLengthMax);
+    }
+
+    public TaskLabel Label => new(Task.Value, TaskName);
 
     public string Message { get; } = TextLengths.Clip(Message, TextLengthMax);
 

@@ -181,6 +181,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
                 IsReplacement = task.Replaces is not null,
                 Replica = task.Replica,
                 RanAt = task.RanAt,
+                HasTwin = task.HasTwin,
             };
         }
     }
@@ -260,4 +261,9 @@ internal sealed record TaskIdentity(string Id, string Name, string Selector)
 
     /// <inheritdoc cref="ClusterTask.RanAt"/>
     public Instant? RanAt { get; init; }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    public bool HasTwin { get; init; }
+
+    public TaskLabel Label => new(Id, Name, HasTwin);
 }

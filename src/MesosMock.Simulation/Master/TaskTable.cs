@@ -463,7 +463,7 @@ internal sealed class TaskTable(Simulator simulator)
         var completed = task.Framework.CompletedTasks;
         task.Place = TaskPlace.Completed;
         task.PageSlot = completed.Add(task);
-        simulator.Journal.TaskNames.Remember(task.Info);
+        simulator.Journal.TaskNames.Remember(task.Label);
         Large.OnEnded(task);
         while (completed.Count > simulator.Options.CompletedTasksPerFrameworkMax)
         {

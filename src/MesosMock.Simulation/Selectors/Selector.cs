@@ -14,9 +14,14 @@ namespace MesosMock.Simulation.Targets;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Selector
 {
+    // Each is compared with every task. More names than anybody types are ids or names, not labels.
+    private const int LabelsMax = 20;
+
     // A set of the selector's exact names, so that many names, as from rows marked in the console,
     // are not each compared with every target.
     private readonly HashSet<string>? _exactNames;
+
+    private readonly string[] _possibleLabels;
 
     internal Selector(
         TargetKind? kind, ImmutableArray<Glob> names, ImmutableArray<FieldCondition> fields)
@@ -26,6 +31,8 @@ public sealed class Selector
             _exactNames = names.Select(name => name.Text).ToHashSet(StringComparer.Ordinal);
         }
 
+        var withBlank = names.Select(name => name.Text).Where(name => name.Contains(' '));
+        _possibleLabels = names.Length > LabelsMax ? [] : [.. withBlank];
         Kind = kind;
         Names = names;
         Fields = fields;
@@ -90,7 +97,7 @@ public sealed class Selector
     /// <param name="task">The task.</param>
     /// <param name="view">The snapshot that contains the task.</param>
     public bool IsFor(TaskView task, ClusterView view) => Kind == TargetKind.Task
-        && MatchesName(task.Info.Name, task.Id.Value)
+        && IsNamed(task.Label)
         && Fields.All(field => SelectorMatcher.Matches(task, field, view));
 
     /// <summary>Whether the selector is for frameworks and matches this one; an agent named in the
@@ -158,7 +165,7 @@ public sealed class Selector
         _ => false,
     };
 
-    internal bool IsNamed(ClusterTask task) => MatchesName(task.Info.Name, task.Id.Value);
+    internal bool IsNamed(ClusterTask task) => IsNamed(task.Label);
 
     /// <returns>Null if the selector does not have the field.</returns>
     internal FieldCondition? Find(TargetField field) =>
@@ -200,6 +207,19 @@ public sealed class Selector
         }
 
         return isNamed && Fields.All(field => SelectorMatcher.Matches(framework, field));
+    }
+
+    private bool IsNamed(TaskLabel task)
+    {
+        foreach (var label in _possibleLabels)
+        {
+            if (task.IsCalled(label))
+            {
+                return true;
+            }
+        }
+
+        return MatchesName(task.Name, task.Id);
     }
 
     private bool MatchesName(string? first, string? second = null, string? third = null)

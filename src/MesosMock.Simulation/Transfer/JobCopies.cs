@@ -32,5 +32,9 @@ internal static class JobCopies
         codec.Text(source?.Agent),
         codec.Number(source?.At),
         codec.NumberOrNull(source?.State),
-        codec.NumberOrNull(source?.EndedAt));
+        codec.NumberOrNull(source?.EndedAt))
+    {
+        TaskName = codec.TextOrNull(source?.TaskName),
+        TaskHasTwin = codec.Flag(source?.TaskHasTwin),
+    };
 }

@@ -77,7 +77,14 @@ internal static class RecordCopies
         HeldBack = codec.Number(source?.HeldBack),
         WrongAcknowledgements = codec.Number(source?.WrongAcknowledgements),
         Until = codec.NumberOrNull(source?.Until),
+        TaskName = codec.TextOrNull(source?.TaskName),
+        TaskHasTwin = codec.Flag(source?.TaskHasTwin),
     };
+
+    public static TaskLabel CopyLabel(ViewCodec codec, TaskLabel source) => new(
+        codec.Text(source.Id),
+        codec.TextOrNull(source.Name),
+        codec.Flag(source.HasTwin));
 
     public static FrameworkRoleView Of(ViewCodec codec, FrameworkRoleView? source) => new(
         codec.Name(source?.Role),
@@ -218,6 +225,8 @@ internal static class RecordCopies
         Content = CopyNoteContent(codec, source.Content),
         KillsUnknownTask = codec.Flag(source.KillsUnknownTask),
         Healthy = codec.FlagOrNull(source.Healthy),
+        TaskName = codec.TextOrNull(source.TaskName),
+        TaskHasTwin = codec.Flag(source.TaskHasTwin),
     };
 
     /// <summary>Serializes a note's content with one optional property per type of content; at most
@@ -260,6 +269,7 @@ internal static class RecordCopies
         IsReplacement = codec.Flag(source?.IsReplacement),
         Replica = codec.Number(source?.Replica),
         RanAt = codec.NumberOrNull(source?.RanAt),
+        HasTwin = codec.Flag(source?.HasTwin),
     };
 
     private static AgentChange CopyAgentChange(ViewCodec codec, AgentChange? source) => new(

@@ -137,6 +137,7 @@ internal static class StoryCopies
         Guess = codec.Number(source?.Guess),
         Output = codec.List(source?.Output, (part, item) => part.Text(item, "line")),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
+        Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
     };
 
     public static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(

@@ -26,6 +26,7 @@ internal static class TimelineCopies
         WasKilled = codec.Flag(source?.WasKilled),
         IsService = codec.Flag(source?.IsService),
         LaunchedAt = codec.Real(source?.LaunchedAt),
+        TaskHasTwin = codec.Flag(source?.TaskHasTwin),
     };
 
     private static Stretch CopyStretch(ViewCodec codec, Stretch? source) => new(

@@ -40,7 +40,11 @@ internal static class TrafficCopies
         codec.Number(source?.Rule),
         codec.Number(source?.Since),
         CopyTrafficMessage(codec, source?.Message)
-            ?? throw new FormatException("a held message is missing"));
+            ?? throw new FormatException("a held message is missing"))
+    {
+        TaskName = codec.TextOrNull(source?.TaskName),
+        TaskHasTwin = codec.Flag(source?.TaskHasTwin),
+    };
 
     public static BreakView CopyBreaks(ViewCodec codec, BreakView? source) => new(
         codec.List(source?.Breakpoints, CopyBreakpoint),

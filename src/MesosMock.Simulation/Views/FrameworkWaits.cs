@@ -127,6 +127,14 @@ public sealed record FrameworkWait(
     /// <summary>The task whose update is not acknowledged; null without one.</summary>
     public TaskId? TaskId { get; init; }
 
+    /// <summary>The task's name; null without a task, or from an older mock.</summary>
+    internal string? TaskName { get; init; }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    internal bool TaskHasTwin { get; init; }
+
+    internal TaskLabel Label => new(TaskId?.Value ?? "", TaskName, TaskHasTwin);
+
     /// <summary>The task state in the unacknowledged update; null without one.</summary>
     public TaskState? State { get; init; }
 
@@ -223,7 +231,7 @@ public static class WaitWords
 
     private static string Describe(FrameworkWait wait) => wait.Kind switch
     {
-        WaitKind.Acknowledge => $"{wait.TaskId?.Value} waits for ACKNOWLEDGE of "
+        WaitKind.Acknowledge => $"{wait.Label.Text} waits for ACKNOWLEDGE of "
             + EnumNames<TaskState>.Name(wait.State ?? default),
         WaitKind.AcknowledgeOperationStatus =>
             $"operation {wait.OperationId?.Value} waits for ACKNOWLEDGE_OPERATION_STATUS",

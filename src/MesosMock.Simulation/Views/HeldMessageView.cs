@@ -27,18 +27,27 @@ public sealed record HeldMessageView(
 
     internal bool IsAtBreakpoint => Rule == NoRule;
 
+    /// <summary>The name of the message's task; null without one, or if it is not known.</summary>
+    internal string? TaskName { get; init; }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    internal bool TaskHasTwin { get; init; }
+
+    /// <summary>The message and its direction for a reader, with the label of its task.</summary>
+    internal string Title
+    {
+        get
+        {
+            var entry = Message.Describe() with { TaskName = TaskName, TaskHasTwin = TaskHasTwin };
+            return $"{TextOf(entry with { Task = entry.Label?.Text })} {Way}";
+        }
+    }
+
     /// <summary>Whether the message is a call; else it is an event.</summary>
     public bool IsCall => Message is TrafficMessage.OfScheduler;
 
     /// <summary>The message in short, such as <c>UPDATE web-1 TASK_RUNNING</c>.</summary>
-    public string Text
-    {
-        get
-        {
-            var entry = Message.Describe();
-            return string.Join(' ', new[] { entry.Type, entry.Task, entry.State }.OfType<string>());
-        }
-    }
+    public string Text => TextOf(Message.Describe());
 
     /// <summary>The message's direction in words: <c>to demo</c> or <c>of demo</c>.</summary>
     public string Way => IsCall ? $"of {FrameworkName}" : $"to {FrameworkName}";
@@ -46,4 +55,7 @@ public sealed record HeldMessageView(
     /// <summary>The message as JSON on one line.</summary>
     public string ToJson() =>
         System.Text.Encoding.UTF8.GetString(Message.Encode(WireFormat.Json));
+
+    private static string TextOf(in JournalEntry entry) =>
+        string.Join(' ', new[] { entry.Type, entry.Task, entry.State }.OfType<string>());
 }

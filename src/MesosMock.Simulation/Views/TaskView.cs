@@ -32,7 +32,13 @@ public sealed partial class TaskView
         HoldsResources = task.HoldsResources;
         Process = task.Process?.View;
         Replica = task.Replica;
+        HasTwin = task.HasTwin;
     }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    internal bool HasTwin { get; }
+
+    internal TaskLabel Label => new(Id.Value, Info.Name, HasTwin);
 
     /// <summary>The number that the task shares with its replacements; 0 from an older mock.
     /// </summary>

@@ -151,6 +151,7 @@ public sealed partial class TaskView
         _earlier = codec.List(source?._earlier, RecordCopies.Of);
         Process = codec.PartOrNull(source?.Process, CopyProcess);
         Replica = codec.Number(source?.Replica);
+        HasTwin = codec.Flag(source?.HasTwin);
     }
 
     private static ProcessView CopyProcess(ViewCodec codec, ProcessView? process) => new(

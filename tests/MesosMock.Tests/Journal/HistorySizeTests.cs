@@ -53,9 +53,9 @@ public sealed class HistorySizeTests
 
         for (var i = 0; i < 100; i++)
         {
-            names.Remember(new() { TaskId = new($"t{i}"), Name = name, AgentId = new("a") });
+            names.Remember(new TaskLabel($"t{i}", name));
         }
 
-        Assert.Equal(["t96", "t97", "t98", "t99"], names.Remembered.Select(one => one.Key).Order());
+        Assert.Equal(["t96", "t97", "t98", "t99"], names.Remembered.Select(one => one.Id).Order());
     }
 }

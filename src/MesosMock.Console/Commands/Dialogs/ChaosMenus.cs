@@ -49,9 +49,12 @@ internal static class ChaosMenus
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
 
     /// <summary>Names one target or a group, and counts others.</summary>
-    public static string Describe(string noun, IReadOnlyList<TargetKey> ids) => ids switch
+    public static string Describe(
+        string noun, IReadOnlyList<TargetKey> ids, ConsoleContext context) => ids switch
     {
         TargetGroup { Group.Name: var name } => GroupNames.WithCount(name, ids.Count, noun),
+        [var only] when noun == NounOf(TargetKind.Task) =>
+            $"{noun} {context.LabelsOf([only.Id])[0].Text}",
         [var only] => $"{noun} {ShortNames.Of(only.Id)}",
         _ => $"{ids.Count:N0} {noun}s",
     };
@@ -77,7 +80,7 @@ internal static class ChaosMenus
             ? $"! asks first · else {Note(ids)}"
             : Note(ids);
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
-        var title = $"chaos · {Describe(noun, ids)}";
+        var title = $"chaos · {Describe(noun, ids, context)}";
         var usualCount = usual.Count();
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
         context.Check(all);
@@ -123,7 +126,7 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
         var selected = Array.FindIndex(entries, entry => entry.Title == lastState);
-        var title = $"force state · {Describe("task", ids)}";
+        var title = $"force state · {Describe("task", ids, context)}";
         return Fold(new(title, Note(ids), entries) { First = selected }, UsualStates, context);
 
         MenuEntry CreateEntry(char letter, string state)
@@ -257,7 +260,7 @@ internal static class ChaosMenus
         }
 
         var deed = info.Title.TrimEnd('…');
-        var title = kind == NoTargets ? deed : $"{deed} · {Describe(kind, ids)}";
+        var title = kind == NoTargets ? deed : $"{deed} · {Describe(kind, ids, context)}";
         return new Form(title, fields, filled =>
         {
             var arguments = ArgumentsOf(parameters, filled);
@@ -340,24 +343,27 @@ internal sealed record ChaosRequest(
         ? Action.Title
         : $"{Action.Title.TrimEnd('…')}: {Arguments}";
 
-    public string Subject
-    {
-        get
-        {
-            if (Targets is TargetGroup or { Count: 1 })
-            {
-                return $"on {ChaosMenus.Describe(Kind, Targets)}";
-            }
-
-            var names = Targets.Take(NamesMax).Select(key => ShortNames.Of(key.Id));
-            var more = Targets.Count > NamesMax ? ", …" : "";
-            return $"on {Targets.Count:N0} {Kind}s: {string.Join(", ", names)}{more}";
-        }
-    }
-
     /// <summary>Whether the damage is permanent, so that Enter alone must not confirm it.</summary>
     public bool IsFinal => Action.Danger == Danger.Final
         || (Action.Danger == Danger.Lasting && Targets.Count > LastingMax);
+
+    public string SubjectIn(ConsoleContext context)
+    {
+        if (Targets is TargetGroup or { Count: 1 })
+        {
+            return $"on {ChaosMenus.Describe(Kind, Targets, context)}";
+        }
+
+        if (Kind == ChaosMenus.NounOf(TargetKind.Task))
+        {
+            var tasks = context.LabelsOf([.. Targets.Select(key => key.Id)]);
+            return $"on {Targets.Count:N0} tasks: {TaskLabel.List(tasks, NamesMax)}";
+        }
+
+        var names = Targets.Take(NamesMax).Select(key => ShortNames.Of(key.Id));
+        var more = Targets.Count > NamesMax ? ", …" : "";
+        return $"on {Targets.Count:N0} {Kind}s: {string.Join(", ", names)}{more}";
+    }
 
     public string Line =>
         $"{Action.Name} {SelectorOf(Kind, Targets)} {Arguments}".TrimEnd();

@@ -22,7 +22,7 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
             }
 
             var state = _shown.IsAtBreakpoint ? "stopped at" : "held:";
-            var title = $"{state} {ShortNames.Of(_shown.Text)} {_shown.Way}";
+            var title = $"{state} {_shown.Title}";
             var others = console.View?.HeldMessages.Count - 1;
             return others > 0 ? $"{title} · {others:N0} more" : title;
         }
@@ -112,11 +112,11 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
             entries.Add(new('r', "drop message and retries", () => DropWithRetries(held)));
         }
 
-        console.Open(new Menu($"{held.Text} {held.Way}", "Esc closes", entries));
+        console.Open(new Menu(held.Title, "Esc closes", entries));
     }
 
     private void Edit(HeldMessageView held) => console.Open(new Draft(
-        $"edit {held.Text} {held.Way}",
+        $"edit {held.Title}",
         JsonTree.Indent(held.ToJson()),
         json => console.Act($"messages send {held.Number} {json}")));
 

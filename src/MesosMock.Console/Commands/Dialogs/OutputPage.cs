@@ -25,7 +25,7 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
         get
         {
             var state = DescribeFollowing(_isFollowing, context);
-            return $"output of {ShortNames.Of(task.Id.Value)} · {state}";
+            return $"output of {task.Label.Text} · {state}";
         }
     }
 

@@ -4,7 +4,7 @@ internal static class TaskDescription
 {
     public static void Open(TaskView task, ClusterView view, ConsoleContext context)
     {
-        var page = new DescriptionPage($"task {ShortNames.Of(task.Id.Value)}");
+        var page = new DescriptionPage($"task {task.Label.Text}");
         AddFacts(task, view, page);
         Explanations.AddFindings(page, [.. FindingText.About(task, view)], view, context);
 

@@ -181,8 +181,8 @@ internal sealed class CheckSentences(
             return "";
         }
 
-        var tasks = result.Timeline.Launches.Select(lane => lane.Name).ToList();
-        return tasks.Count > 0 ? $"; new: {JudgementText.List(tasks)}" : "";
+        var tasks = result.Timeline.Launches.Select(lane => lane.Label).ToList();
+        return tasks.Count > 0 ? $"; new: {TaskLabel.List(tasks, JudgementText.NamesMax)}" : "";
     }
 
     /// <summary>Distinguishes a framework that has forgotten its work from one that got no

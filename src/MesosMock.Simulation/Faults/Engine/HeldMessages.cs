@@ -42,13 +42,18 @@ internal sealed class HeldMessages(Simulator simulator)
     public HeldMessage Hold(TrafficMessage message, Framework framework, MessageHeld? holder)
     {
         _lastNumber++;
+        var entry = simulator.Journal.TaskNames.AddTo(message.Describe(), framework);
         var view = new HeldMessageView(
             _lastNumber,
             framework.Id,
             framework.Info.Name,
             holder?.Rule.Number ?? HeldMessageView.NoRule,
             simulator.Now,
-            message);
+            message)
+        {
+            TaskName = entry.TaskName,
+            TaskHasTwin = entry.TaskHasTwin,
+        };
         var held = new HeldMessage(view, framework, holder) { Cause = simulator.Timers.Cause };
         held.PageSlot = _held.Add(held);
         return held;

@@ -223,7 +223,7 @@ internal static class TaskLauncher
         simulator.TaskIdentities.Add(task);
         task.IdUse = simulator.TaskIdUses.Next(task.Subject);
         grant.Use(task.Resources);
-        grant.Result.Add(task.Id);
+        grant.Result.Add(task.Label);
         executor?.LiveTasks.Add(task);
         simulator.TaskRules.Apply(task, simulator);
         ReplaceOnAgent(task, simulator);
@@ -252,6 +252,7 @@ internal static class TaskLauncher
             LaunchedAt = simulator.Now,
             Subject = DeterministicRandom.Subject(grant.Framework.Info.Name, info.TaskId.Value),
             IdUse = 0,
+            HasTwin = simulator.Journal.TaskNames.TakeLabel(info),
         };
         simulator.TaskIdentities.Prepare(task);
         return task;
@@ -341,6 +342,7 @@ internal static class TaskErrors
     {
         framework.RefusedLaunch = new(task.TaskId, message, framework.Id, simulator.Now)
         {
+            TaskName = task.Name,
             LaunchesBefore = framework.Launches,
         };
         if (simulator.AgentTable.TryFind(task.AgentId, out var agent))

@@ -78,8 +78,9 @@ internal sealed class ExpectedWork(
         if (ofServices is { IsOfStatedHealth: true })
         {
             // Known copies are the evidence of why a statement does not hold.
-            var copies = ofHistory is { Kind: ProblemKind.WorkTwice } ? ofHistory.Tasks : [];
-            return ofServices with { Tasks = copies };
+            return ofHistory is { Kind: ProblemKind.WorkTwice }
+                ? ofServices with { Tasks = ofHistory.Tasks, Labels = ofHistory.Labels }
+                : ofServices.About();
         }
 
         var eviction = tasks.Evicted is { } task ? WorkComparison.Changing(task) : null;
@@ -177,8 +178,8 @@ internal sealed class ExpectedWork(
             return null;
         }
 
-        string[] ids = [older.Id.Value, newer.Id.Value];
-        var twice = new Problem(ProblemKind.WorkTwice, framework.Info.Name) { Tasks = ids };
+        var twice = new Problem(ProblemKind.WorkTwice, framework.Info.Name)
+            .About(older.Label, newer.Label);
         var isReplacedTwice = lost.Exists(task => task.OverAt <= older.LaunchedAt
             && ServiceCopies.WorkOf(task) == ServiceCopies.WorkOf(older));
         if (older.OverAt is not null || isReplacedTwice)

@@ -130,7 +130,7 @@ internal static class HealthText
 
     private static string Describe(Problem problem, IReadOnlyList<TaskCopy> copies)
     {
-        var tasks = JudgementText.List(problem.Tasks, NamesMax);
+        var tasks = problem.ListTasks(NamesMax);
         var state = EnumNames<TaskState>.ShortName(problem.State);
         return problem.Kind switch
         {

@@ -118,7 +118,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             return null;
         }
 
-        _harm = DescribeHarm(framework, hasKilledHealthyTask ? killed : [], copies);
+        _harm = DescribeHarm(presence, hasKilledHealthyTask ? killed : [], copies);
         return _harm;
     }
 
@@ -131,23 +131,21 @@ internal sealed class HealthyTasks(Simulator simulator)
         return _wasUnhealthyAfterKill && framework.Launches != _launchesWhenSteady;
     }
 
-    private Problem? DescribeHarm(
-        Framework framework, string[] killed, IReadOnlyList<string> copies)
+    private Problem? DescribeHarm(Presence presence, string[] killed, IReadOnlyList<string> copies)
     {
-        var harm = new Problem(ProblemKind.HealthyTaskKilled, framework.Info.Name)
+        var harm = new Problem(ProblemKind.HealthyTaskKilled, presence.Framework.Info.Name)
         {
-            Tasks = killed,
             IsFinal = true,
             Guess = Design.ReplacesHealthyTasks is null ? Guess.KeepsHealthyTasks : Guess.None,
         };
         if (killed is not [])
         {
-            return harm;
+            return harm.About(presence.LabelsOf(killed));
         }
 
         return copies is []
             ? null
-            : harm with { Kind = ProblemKind.HealthyTaskCopied, Tasks = copies };
+            : harm.About(presence.LabelsOf(copies)) with { Kind = ProblemKind.HealthyTaskCopied };
     }
 
     private static bool HasComeBack(ClusterTask task) =>

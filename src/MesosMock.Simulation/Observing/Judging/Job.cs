@@ -95,7 +95,18 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
     public int Stream { get; init; }
 
     /// <summary>The task while it is live; else null, so that its memory is freed.</summary>
-    public ClusterTask? Task { get; set; }
+    public ClusterTask? Task
+    {
+        get;
+        set
+        {
+            field = value;
+            HasTwin = value?.HasTwin ?? HasTwin;
+        }
+    }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    public bool HasTwin { get; private set; }
 
     /// <summary>Null if the launch has made no task.</summary>
     public Agent? Agent { get; set; }
@@ -139,7 +150,11 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
     public bool IsAgentLost => Agent is not null && job.Account.FindLoss(Agent) >= At;
 
     public JobLaunchView View =>
-        new(Id, Agent is null ? "" : SelectorMatcher.ShortIdOf(Agent), At, State, EndedAt);
+        new(Id, Agent is null ? "" : SelectorMatcher.ShortIdOf(Agent), At, State, EndedAt)
+        {
+            TaskName = Name,
+            TaskHasTwin = HasTwin,
+        };
 
     public static string KeptPartOf(string text) => TextLengths.Clip(text, TextLengthMax);
 }

@@ -322,7 +322,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             launch => launch.EndedAt >= _since && rules.OfKilledWhenBack(launch) == Verdict.Weak);
         return killed is null
             ? null
-            : new(ProblemKind.WorkMissing, Name) { Tasks = [Account.NameOf(killed.Job)] };
+            : new Problem(ProblemKind.WorkMissing, Name)
+                .About(presence.LabelsOf(Account.NameOf(killed.Job)));
     }
 
     private Problem? ExamineLost(JobRules rules)
@@ -360,9 +361,11 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var mayStillRun = _design.UnreachableWait is null
             && jobs.TrueForAll(job => job.Failed?.State == TaskState.Unreachable);
         var ofRetries = _design.RetriesJobs is null ? Guess.RetriesJobs : Guess.None;
+        var names = jobs.ConvertAll(Account.NameOf);
         return new(ProblemKind.WorkMissing, Name)
         {
-            Tasks = jobs.ConvertAll(Account.NameOf),
+            Tasks = names,
+            Labels = presence.LabelsOf(names),
             Guess = mayStillRun ? Guess.ReplacesUnreachable : ofRetries,
         };
     }
@@ -373,6 +376,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         return new(isGivenUp ? ProblemKind.JobGivenUp : ProblemKind.WorkMissing, Name)
         {
             Tasks = [Account.NameOf(job)],
+            Labels = presence.LabelsOf(Account.NameOf(job)),
             Found = isGivenUp ? job.Failures : 0,
             Guess = isGivenUp || _design.RetriesJobs is not null ? Guess.None : Guess.RetriesJobs,
         };
@@ -388,6 +392,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         return new(ProblemKind.WorkFinishedTwice, Name)
         {
             Tasks = [Account.NameOf(repeat.First.Job)],
+            Labels = presence.LabelsOf(Account.NameOf(repeat.First.Job)),
             Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
         };
     }
@@ -451,6 +456,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             return new(ProblemKind.JobRepeated, Name)
             {
                 Tasks = [Account.NameOf(repeat.First.Job)],
+                Labels = presence.LabelsOf(Account.NameOf(repeat.First.Job)),
                 Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
             };
         }
@@ -460,6 +466,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         return new(isCopy ? ProblemKind.HealthyTaskCopied : ProblemKind.WorkTwice, Name)
         {
             Tasks = [repeat.First.Id, repeat.Second.Id],
+            Labels = presence.LabelsOf(repeat.First.Id, repeat.Second.Id),
             Guess = isGuessed ? Guess.KeepsHealthyTasks : Guess.None,
         };
     }

@@ -97,17 +97,17 @@ internal static class JobsText
 
     public static string Of(JobView job) => job switch
     {
-        { IsWaiting: true } => $"{job.Name} waits for its retry",
+        { IsWaiting: true } => $"{job.Title} waits for its retry",
         { Fate: JobFate.Lost, Failures: > 1 } =>
-            $"{job.Name} is lost: no further retry so far, after {job.Failures} failures",
-        { Fate: JobFate.Lost } => $"{job.Name} is lost: no retry so far",
-        _ => $"{job.Name} has finished more than once",
+            $"{job.Title} is lost: no further retry so far, after {job.Failures} failures",
+        { Fate: JobFate.Lost } => $"{job.Title} is lost: no retry so far",
+        _ => $"{job.Title} has finished more than once",
     };
 
     /// <summary>Such as <c>job-3.1 on S2: TASK_FAILED after 2.5 s</c>.</summary>
     public static string Of(JobLaunchView launch)
     {
-        var task = launch.Agent is "" ? launch.Task : $"{launch.Task} on {launch.Agent}";
+        var task = launch.Label.Text + (launch.Agent is "" ? "" : $" on {launch.Agent}");
         if (launch.State is not { } state)
         {
             return $"{task}: the master has not accepted the launch";
@@ -125,7 +125,7 @@ internal static class JobsText
     {
         var names = jobs.Listed
             .Where(job => job.Fate == fate && !job.IsWaiting)
-            .Select(job => job.Name)
+            .Select(job => job.Title)
             .TakeLast(NamesMax)
             .ToList();
         var more = count > names.Count ? $" and {count - names.Count:N0} more" : "";

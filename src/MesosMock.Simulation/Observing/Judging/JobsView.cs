@@ -58,6 +58,10 @@ internal sealed record JobsView(long Finished, long Retried, long Lost, long Twi
 /// <param name="Launches">Its newest launches, the oldest first.</param>
 internal sealed record JobView(string Name, JobFate Fate, IReadOnlyList<JobLaunchView> Launches)
 {
+    /// <summary>Its name for a reader, with a label in place of an id.</summary>
+    public string Title =>
+        Launches is [.., var newest] && newest.Task == Name ? newest.Label.Text : Name;
+
     /// <summary>How many of its launches have failed in a row, as far as its framework can know.
     /// </summary>
     public int Failures { get; init; }
@@ -73,4 +77,13 @@ internal sealed record JobView(string Name, JobFate Fate, IReadOnlyList<JobLaunc
 /// sent no update about it.</param>
 /// <param name="EndedAt">When it ended or was lost; null while it is live.</param>
 internal sealed record JobLaunchView(
-    string Task, string Agent, Instant At, TaskState? State, Instant? EndedAt);
+    string Task, string Agent, Instant At, TaskState? State, Instant? EndedAt)
+{
+    /// <summary>The task's name; null from an older mock.</summary>
+    public string? TaskName { get; init; }
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    public bool TaskHasTwin { get; init; }
+
+    public TaskLabel Label => new(Task, TaskName, TaskHasTwin);
+}

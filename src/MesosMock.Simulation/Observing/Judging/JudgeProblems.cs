@@ -29,7 +29,7 @@ internal sealed partial class Judge
         {
             // A framework that has only jobs may leave or exit when they are done.
             var isDone = HasNoWork || (Jobs.HasGivenUp && absence.Kind == ProblemKind.Left);
-            var undone = isDone ? null : absence with { Tasks = [.. Undone] };
+            var undone = isDone ? null : absence.About(_presence.LabelsOf(Undone));
             return undone ?? Jobs.Harm ?? FindUnmetCondition();
         }
 
@@ -169,7 +169,7 @@ internal sealed partial class Judge
     }
 
     private Problem? FindAgentAway() => _tasks.Away is { } task
-        ? new(ProblemKind.AgentAway, Name) { Tasks = [task.Id.Value] }
+        ? new Problem(ProblemKind.AgentAway, Name).About(task.Label)
         : null;
 
     private Problem? FindRecentChange(TimeSpan calm)

@@ -53,6 +53,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// work.</summary>
     public IReadOnlyList<string> Tasks { get; init; } = [];
 
+    /// <summary>The labels of <see cref="Tasks"/>, as far as they are known.</summary>
+    public IReadOnlyList<TaskLabel> Labels { get; init; } = [];
+
     /// <summary>The value found, depending on the problem's kind: tasks, calls per second, seconds,
     /// or an exit code.</summary>
     public double Found { get; init; }
@@ -152,6 +155,24 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public string Text => JudgementText.Of(this);
 
     public Problem AsWeakAtWorst() => this with { AtWorst = this };
+
+    /// <summary>The same problem, about these tasks or pieces of work.</summary>
+    public Problem About(params TaskLabel[] tasks) => this with
+    {
+        Tasks = Array.ConvertAll(tasks, task => task.Id),
+        Labels = tasks,
+    };
+
+    public Problem WithFirstTasks(int count) =>
+        this with { Tasks = [.. Tasks.Take(count)], Labels = [.. Labels.Take(count)] };
+
+    /// <summary>Its tasks in words: up to a number one by one, and more by name.</summary>
+    public string ListTasks(int countMax)
+    {
+        var known = Labels.DistinctBy(task => task.Id).ToDictionary(task => task.Id);
+        var tasks = Tasks.Select(id => known.GetValueOrDefault(id, new(id)));
+        return TaskLabel.List([.. tasks], countMax);
+    }
 }
 
 /// <summary>The kinds of reasons why a framework is not steady. <see cref="JudgementText"/> has the

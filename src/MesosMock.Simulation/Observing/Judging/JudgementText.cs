@@ -18,7 +18,7 @@ internal static class JudgementText
     public const string Slow = "recovered, but slowly";
     public const string AllowedExit = "its process has exited, as it may after this failure";
 
-    private const int NamesMax = 5;
+    public const int NamesMax = 5;
 
     /// <summary>The first few names, with commas between them.</summary>
     public static string List(IReadOnlyList<string> names, int countMax = NamesMax)
@@ -99,7 +99,7 @@ internal static class JudgementText
     public static string Of(Problem problem)
     {
         var name = problem.Framework;
-        var tasks = List(problem.Tasks);
+        var tasks = problem.ListTasks(NamesMax);
         var found = Counts.Of((int)problem.Found, "task");
         var running = $"{found} running, not {problem.Expected}";
         var state = EnumNames<TaskState>.Name(problem.State);
@@ -167,7 +167,7 @@ internal static class JudgementText
     public static string Still(Problem problem, string time = "")
     {
         var name = problem.Framework;
-        var tasks = List(problem.Tasks, countMax: 3);
+        var tasks = problem.ListTasks(countMax: 3);
         var which = problem.Tasks is [] ? "" : $": {tasks}";
         var state = EnumNames<TaskState>.ShortName(problem.State);
         return problem.Kind switch

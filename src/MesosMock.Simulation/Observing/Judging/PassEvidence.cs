@@ -38,7 +38,8 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
         List<string> clauses = [.. Notes, .. ofWork];
         if (ToleratedKills is not [])
         {
-            clauses.Add($"that it meant to kill {JudgementText.List(ToleratedKills)}");
+            var killed = TaskLabel.List(presence.LabelsOf(ToleratedKills), JudgementText.NamesMax);
+            clauses.Add($"that it meant to kill {killed}");
         }
 
         if (tasks.Unhealthy is not [])

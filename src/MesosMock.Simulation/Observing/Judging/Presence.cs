@@ -37,6 +37,11 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// </summary>
     public bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
+    /// <summary>The labels for ids of the framework's tasks. A name of work stays as it is.
+    /// </summary>
+    public TaskLabel[] LabelsOf(params IEnumerable<string> ids) =>
+        [.. ids.Select(id => simulator.Journal.TaskNames.Find(id, Framework))];
+
     private bool IsRemoved => Framework.UnregisteredAt is not null;
 
     private string Name => Framework.Info.Name;

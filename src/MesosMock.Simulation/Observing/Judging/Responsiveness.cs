@@ -135,8 +135,8 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
             return null;
         }
 
-        var subject = late.TaskId?.Value ?? "an operation";
-        return new(ProblemKind.UpdateUnacknowledged, Framework.Info.Name) { Tasks = [subject] };
+        var subject = late.TaskId is null ? new("an operation") : late.Label;
+        return new Problem(ProblemKind.UpdateUnacknowledged, Framework.Info.Name).About(subject);
     }
 
     private bool MustAnswer()

@@ -57,7 +57,7 @@ internal sealed class StatedHealth(Simulator simulator)
         if (mayStillStart && _starting.Find(Steadiness.IsBusy) is { } task)
         {
             OnChange();
-            return $"{task.Id.Value} is still starting or ending";
+            return $"{task.Label.Text} is still starting or ending";
         }
 
         var awaitsProbe = Probe is { } probe && probe.Number < Math.Max(1, _runNeeded);

@@ -93,6 +93,7 @@ internal sealed class TaskSurvey
         return new(ProblemKind.TaskUnhealthy, _framework.Info.Name)
         {
             Tasks = [.. Unhealthy.Take(NamesMax).Select(task => task.Id.Value)],
+            Labels = [.. Unhealthy.Take(NamesMax).Select(task => task.Label)],
             Found = Unhealthy.Count,
             Expected = Running,
             Guess = Guess.MayKeepTasks,

@@ -123,6 +123,7 @@ internal sealed class WorkComparison
         new(ProblemKind.TaskChanging, task.Framework.Info.Name)
         {
             Tasks = [task.Id.Value],
+            Labels = [task.Label],
             State = task.Kill is null ? task.State : TaskState.Killing,
         };
 
@@ -273,7 +274,7 @@ internal sealed class WorkComparison
         };
         if (tasks.Running + tasks.Starting < Replicas)
         {
-            return problem with { Tasks = NameMissing(tasks) };
+            return problem.About(_presence.LabelsOf(NameMissing(tasks)));
         }
 
         var hasInstances = _countsByName?.Count < Replicas;
@@ -285,7 +286,7 @@ internal sealed class WorkComparison
 
         if (Copies is not [])
         {
-            return problem with { Kind = ProblemKind.WorkTwice, Tasks = Copies };
+            return problem.About(_presence.LabelsOf(Copies)) with { Kind = ProblemKind.WorkTwice };
         }
 
         if (hasSurplus && !mayGrow)

@@ -76,8 +76,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
 
     private void ReportOverdue(string id, PendingStatus status, TimeSpan waited, Severity severity)
     {
-        var message = $"{Name} has not acknowledged {status.State} of {id} for {Text(waited)}, "
-            + "so later updates of it are held back";
+        var message = $"{Name} has not acknowledged {status.State} of {LabelOf(id)} for "
+            + $"{Text(waited)}, so later updates of it are held back";
         Report(new Claim(id, message, status.Entry) { Severity = severity });
     }
 

@@ -107,6 +107,12 @@ internal abstract class FrameworkRule : LintRule
     /// no such time runs.</summary>
     public virtual TimeSpan? FindTimeToError(SeenStream stream) => null;
 
+    /// <summary>How a message names a task. The finding's subject has its id.</summary>
+    protected string LabelOf(string id) =>
+        Simulator.Journal.TaskNames.Find(id, Framework.Record) is { IsNameInId: false } task
+            ? task.Text
+            : id;
+
     /// <summary>How much of a time limit has passed, such as <c>40 s of 2 min</c>.</summary>
     protected string Progress(TimeSpan passed, TimeSpan limit) => AreLimitsOff
         ? ExpectationText.NoTimeLimit

@@ -491,7 +491,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
 
     private static Judgement Shorten(Judgement judgement) => judgement.Problem is { } problem
-        ? judgement with { Problem = problem with { Tasks = [.. problem.Tasks.Take(NamesMax)] } }
+        ? judgement with { Problem = problem.WithFirstTasks(NamesMax) }
         : judgement;
 
     /// <summary>Names the call that the linter still waits for.</summary>

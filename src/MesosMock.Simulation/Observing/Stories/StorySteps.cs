@@ -53,7 +53,7 @@ internal sealed class StorySteps(Instant start)
             _lines.Insert(previous + 1, line);
         }
 
-        line.Add(time, text.Name);
+        line.Add(time, text);
         if (_lines.Count > LinesMax)
         {
             _lines.RemoveAt(FirstLinesKept);
@@ -83,8 +83,17 @@ internal sealed class StorySteps(Instant start)
 
     private sealed class Line(Instant first, StepText text, bool isCaused)
     {
+        // A later step about a further task counts as a new task, even if it is a repetition.
+        private const int KnownTasksMax = 256;
+
         private readonly List<string> _names = [];
+        private readonly NameCounts _groups = new();
+        private readonly HashSet<int> _knownTasks = [];
         private int _count;
+        private int _steps;
+
+        // The agent of all launches; empty if there are several, and for other steps.
+        private string _agent = text.Agent;
 
         public Instant First => first;
 
@@ -94,36 +103,67 @@ internal sealed class StorySteps(Instant start)
 
         public bool IsCaused => isCaused;
 
-        public void Add(Instant time, string name)
+        public void Add(Instant time, StepText step)
         {
             Last = time;
-            _count++;
-            if (name.Length > 0 && _names.Count < NamesMax)
+            _steps++;
+            _agent = step.Agent == _agent ? _agent : "";
+            if (step.Task is { } task)
             {
-                _names.Add(Keep(name));
+                if (!IsNew(task, step.Agent))
+                {
+                    return;
+                }
+
+                _groups.Add(task);
+            }
+
+            _count++;
+            if (_names.Count < NamesMax && (step.Task?.Text ?? step.Name) is { Length: > 0 } name)
+            {
+                _names.Add(Keep(Join(name, On(step.Agent))));
             }
         }
 
         public string ToText()
         {
             var length = Last - first >= LengthMin ? $"within {SpanText.Rough(Last - first)}" : "";
+            var times = $"({_steps:N0} times)";
             if (_names.Count == 0)
             {
-                var times = _count > 1 ? $"({_count:N0} times)" : "";
-                return Keep(Join(text.Before, text.After, times, length));
+                return Keep(Join(text.Before, text.After, _steps > 1 ? times : "", length));
             }
 
+            var repeats = _steps > _count ? times : "";
             if (_count == 1 && !text.NamesTaskState)
             {
                 var noun = text.NeedsNoun ? text.Noun : "";
-                return Keep(Join(text.Before, noun, _names[0], text.After));
+                return Keep(Join(text.Before, noun, _names[0], text.After, repeats, length));
+            }
+
+            if (_count > NamesMax && text is { Task: not null, NeedsNoun: false })
+            {
+                var after = Join(text.PluralAfter, On(_agent), repeats, length);
+                return Keep(Join(text.Before, _groups.Text, after));
             }
 
             // Ids come last, since they may be longer than the screen is wide.
-            var news = Join(text.Before, Counts.Of(_count, text.Noun), text.PluralAfter, length);
+            var counted = Counts.Of(_count, text.Noun);
+            var news = Join(text.Before, counted, text.PluralAfter, repeats, length);
             var more = _count > _names.Count ? ", …" : "";
             return Keep($"{news}: {string.Join(", ", _names)}{more}");
         }
+
+        /// <summary>Keeps only a hash, since an id may have any length.</summary>
+        private bool IsNew(TaskLabel task, string agent)
+        {
+            var hash = StableHash.Add(StableHash.Add(StableHash.Seed, task.Id), agent);
+            return _knownTasks.Count < KnownTasksMax
+                ? _knownTasks.Add(hash)
+                : !_knownTasks.Contains(hash);
+        }
+
+        private static string On(string agent) => agent is "" ? "" : $"on {agent}";
 
         private static string Join(params string[] parts) =>
             string.Join(' ', parts.Where(part => part.Length > 0));
@@ -134,7 +174,7 @@ internal sealed class StorySteps(Instant start)
 /// a line.</summary>
 /// <param name="Kind">Who acted.</param>
 /// <param name="Before">The words before the name.</param>
-/// <param name="Name">A task, an agent or an offer; may be empty.</param>
+/// <param name="Name">An agent, an executor or an offer; may be empty.</param>
 /// <param name="After">The words after the name.</param>
 internal sealed partial record StepText(
     StoryStepKind Kind, string Before, string Name = "", string After = "")
@@ -160,6 +200,12 @@ internal sealed partial record StepText(
     /// <summary>Whether the noun also stands before a single name.</summary>
     public bool NeedsNoun { get; private init; }
 
+    /// <summary>The task that stands in place of the name; null for other steps.</summary>
+    public TaskLabel? Task { get; private init; }
+
+    /// <summary>The short id of a launch's agent; empty for other steps.</summary>
+    public string Agent { get; private init; } = "";
+
     public bool NamesTaskState { get; private init; }
 
     private bool IsRepair { get; init; }
@@ -175,12 +221,12 @@ internal sealed partial record StepText(
         return entry switch
         {
             { Kind: JournalKind.Event } => OfEvent(entry, arrives ? $"told {who}:" : "not told:"),
-            { KillsUnknownTask: true } => OfCall($"{who} sent KILL for", entry.Task ?? "") with
+            { KillsUnknownTask: true } => OfCall($"{who} sent KILL for", entry.Label) with
             {
                 Noun = "unknown task",
                 NeedsNoun = true,
             },
-            { CallType: CallType.Kill } => OfCall($"{who} sent KILL for", entry.Task ?? ""),
+            { CallType: CallType.Kill } => OfCall($"{who} sent KILL for", entry.Label),
             { CallType: CallType.Reconcile } =>
                 OfCall($"{who} sent RECONCILE") with { IsReconciliation = true },
             { CallType: CallType.Teardown or CallType.Shutdown or CallType.Subscribe } =>
@@ -203,12 +249,14 @@ internal sealed partial record StepText(
         };
     }
 
-    public static StepText OfLaunch(ClusterTask task) => OfCall(
-        $"{task.Framework.Info.Name} launched",
-        $"{task.Id.Value} on {SelectorMatcher.ShortIdOf(task.Agent)}");
+    public static StepText OfLaunch(ClusterTask task) =>
+        OfCall($"{task.Framework.Info.Name} launched", task.Label) with
+        {
+            Agent = SelectorMatcher.ShortIdOf(task.Agent),
+        };
 
     public static StepText OfIgnoredWindow(ClusterTask task) =>
-        OfCall($"{task.Framework.Info.Name} had launched", task.Id.Value) with
+        OfCall($"{task.Framework.Info.Name} had launched", task.Label) with
         {
             After = "on an offer that announced the window",
             PluralAfter = "on offers that announced the window",
@@ -217,16 +265,18 @@ internal sealed partial record StepText(
     public static StepText OfRepair(string title) =>
         new(StoryStepKind.Cluster, title) { IsRepair = true };
 
-    public bool EqualsExceptForName(StepText other) => Equals(other with { Name = Name });
+    public bool EqualsExceptForName(StepText other) =>
+        Equals(other with { Name = Name, Task = Task, Agent = Agent });
 
-    private static StepText OfCall(string words, string name = "") =>
-        new(StoryStepKind.Did, words, name);
+    private static StepText OfCall(string words, TaskLabel? task = null) =>
+        new(StoryStepKind.Did, words) { Task = task };
 
     private static StepText? OfEvent(in JournalEntry entry, string prefix) => entry switch
     {
-        { Task: { } task, State: { } state } =>
-            new(StoryStepKind.Told, prefix, task, state["TASK_".Length..] + HealthOf(entry))
+        { Label: { } task, State: { } state } =>
+            new(StoryStepKind.Told, prefix, After: state["TASK_".Length..] + HealthOf(entry))
             {
+                Task = task,
                 NamesTaskState = true,
             },
         { EventType: EventType.Rescind } =>

@@ -79,7 +79,7 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         return matches switch
         {
             [] => string.Join(' ', action.Selectors),
-            [ClusterTask task] => $"{noun} {task.Id.Value}",
+            [ClusterTask task] => $"{noun} {task.Label.Text}",
             [Agent agent] => $"{noun} {agent.Id.Value}",
             [Framework framework] => $"{noun} {framework.Info.Name}",
             _ => Counts.Of(matches.Count, noun),
@@ -98,6 +98,11 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
 
     private string NameOf(TouchedTarget target)
     {
+        if (target.Kind == TargetKind.Task)
+        {
+            return LabelOf(target.Id).Text;
+        }
+
         if (target.Kind != TargetKind.Framework)
         {
             return target.Id;
@@ -106,6 +111,14 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
         var frameworks = simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
         var framework = frameworks.FirstOrDefault(known => known.Id.Value == target.Id);
         return framework?.Info.Name ?? target.Id;
+    }
+
+    private TaskLabel LabelOf(string id)
+    {
+        var owner = simulator.FrameworkTable.Known
+            .FirstOrDefault(known => known.Tasks.Find(new(id)) is not null);
+        return result.Facts.Tasks.FirstOrDefault(task => task.Id == id)?.Label
+            ?? simulator.Journal.TaskNames.Find(id, owner);
     }
 
     private string Describe(ActionParameter parameter)

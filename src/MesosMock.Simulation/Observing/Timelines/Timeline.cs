@@ -87,7 +87,8 @@ internal sealed record Timeline(
             lane.Kind == LaneKind.Stream && (!HasSeveralStreams || lane.Name == problem.Framework),
         { Kind: ProblemKind.CallFlood } =>
             lane is { Kind: LaneKind.Stream, Stretches: [.., { Phase: Phase.Changing }] },
-        _ => problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work),
+        _ => problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work)
+            || problem.Labels.Any(task => task.IsCalled(lane.Work)),
     };
 
     private static Lane Crop(Lane lane, TimeWindow part)
@@ -123,6 +124,11 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     /// <summary>A task's name; else empty.</summary>
     public string TaskName { get; init; } = "";
+
+    /// <inheritdoc cref="TaskLabel.HasTwin"/>
+    public bool TaskHasTwin { get; init; }
+
+    public TaskLabel Label => new(Name, TaskName, TaskHasTwin);
 
     /// <summary>Whether this timeline row is for a task that did not exist at the start.</summary>
     public bool IsLaunch { get; init; }

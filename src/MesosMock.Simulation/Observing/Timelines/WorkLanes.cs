@@ -21,6 +21,9 @@ internal sealed class WorkLanes(Simulator simulator)
     // How many of the oldest pieces of work are searched for one that runs again.
     private const int CandidatesMax = 16;
 
+    // How many of a framework's tasks are searched for one with the same name.
+    private const int NamesakesMax = 200;
+
     private readonly Dictionary<(FrameworkId Framework, int Replica), Work> _byReplica = [];
     private readonly HashSet<string> _names = [];
     private readonly Pool _services = new();
@@ -152,13 +155,14 @@ internal sealed class WorkLanes(Simulator simulator)
         return work;
     }
 
-    /// <summary>The task's name. If another piece of work has it, the task's id, which the stories
-    /// use too.</summary>
+    /// <summary>The task's name. If other work has it, the task's label, which the stories use too.
+    /// </summary>
     private string ChooseName(ClusterTask task)
     {
-        var id = TimelineHistory.Clip(task.Id.Value);
+        var label = task.Label;
+        var id = TimelineHistory.Clip(label.IsNameInId ? label.Id : label.Text);
         var name = TimelineHistory.Clip(task.Info.Name);
-        if (name is "" || _names.Contains(name))
+        if (name is "" || _names.Contains(name) || (!label.IsNameInId && HasNamesake(task)))
         {
             name = id;
         }
@@ -170,6 +174,10 @@ internal sealed class WorkLanes(Simulator simulator)
 
         return name;
     }
+
+    private static bool HasNamesake(ClusterTask task) => task.Framework.Tasks.Take(NamesakesMax)
+        .Concat(task.Framework.UnreachableTasks.Take(NamesakesMax))
+        .Any(other => other.Replica != task.Replica && other.Info.Name == task.Info.Name);
 
     private Pool PoolOf(Work work) => work.IsService ? _services : _jobs;
 
@@ -214,6 +222,7 @@ internal sealed class WorkLanes(Simulator simulator)
         {
             Agent = SelectorMatcher.ShortIdOf(task.Agent),
             TaskName = TimelineHistory.Clip(task.Info.Name),
+            TaskHasTwin = task.HasTwin,
             IsService = work.IsService,
             LaunchedAt = launchedAt,
         };

@@ -141,14 +141,15 @@ internal sealed class EntryCondition(
         }
     }
 
-    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold)
+    public override IEnumerable<Unmatched> FindUnmatched(KnownNames known, bool mustHold)
     {
         if (Count > 0 || comparison.Holds(0) != mustHold)
         {
             return [];
         }
 
-        return fields.Select(pair => FindUnmatched(pair.Field, pair.Glob, known)).OfType<string>();
+        return fields.Select(pair => FindUnmatched(pair.Field, pair.Glob, known))
+            .OfType<Unmatched>();
     }
 
     public override string ToString()
@@ -158,7 +159,7 @@ internal sealed class EntryCondition(
         return $"{function}({string.Join(", ", arguments)})";
     }
 
-    private string? FindUnmatched(string field, Glob glob, KnownNames known)
+    private Unmatched? FindUnmatched(string field, Glob glob, KnownNames known)
     {
         // An update may lack a reason, and so may all updates of a run.
         var isAbsent = _hasSeenType && !_presentFields.Contains(field)
@@ -166,7 +167,7 @@ internal sealed class EntryCondition(
         if (isAbsent)
         {
             var other = field == Task && type == "ACCEPT" ? $"{Name}={glob}" : null;
-            return KnownNames.Describe($"{field}={glob}", $"no {type} has had that field", other);
+            return new($"{field}={glob}", $"no {type} has had that field", other);
         }
 
         return known.FindUnmatched(field, glob);
@@ -207,7 +208,7 @@ internal sealed class EntryCondition(
     {
         Framework => glob.Matches(entry.Framework),
         Agent => glob.Matches(entry.Agent) || glob.Matches(ShortIdOf(entry.Agent)),
-        Task => glob.Matches(entry.Task),
+        Task => glob.Matches(entry.Task) || entry.Label?.IsCalled(glob.Text) is true,
         Name => glob.Matches(entry.TaskName)
             || entry.LaunchedNames.Any(name => glob.Matches(name)),
         State => IsState(entry.State, glob),

@@ -16,25 +16,16 @@ internal sealed class KnownNames(Simulator simulator)
 
     private IEnumerable<ClusterTask> Tasks => Frameworks.SelectMany(known => known.ListedTasks);
 
-    private IEnumerable<string> TaskIds => Tasks.Select(task => task.Id.Value)
-        .Concat(simulator.Journal.TaskNames.Remembered.Select(task => task.Key));
+    private IEnumerable<TaskLabel> Labels =>
+        Tasks.Select(task => task.Label).Concat(simulator.Journal.TaskNames.Remembered);
 
-    private IEnumerable<string> TaskNames => Tasks.Select(task => task.Info.Name)
-        .Concat(simulator.Journal.TaskNames.Remembered.Select(task => task.Value));
+    private IEnumerable<string> TaskIds => Labels.Select(task => task.Id);
 
-    /// <summary>A clause for <see cref="Judgement.Unverified"/>.</summary>
-    /// <param name="written">The part of the condition.</param>
-    /// <param name="reason">Why that part cannot hold.</param>
-    /// <param name="meant">What was probably meant; null if nothing is near.</param>
-    public static string Describe(string written, string reason, string? meant)
-    {
-        var advice = meant is null ? "" : $"; did you mean {meant}?";
-        return $"that {written} is right ({reason}{advice})";
-    }
+    private IEnumerable<string> TaskNames => Labels.Select(task => task.Name ?? "");
 
     /// <summary>Checks each name and field of a selector alone. States are left out, since a test
     /// may be meant to show that one never comes.</summary>
-    public IEnumerable<string> FindUnmatched(Selector selector)
+    public IEnumerable<Unmatched> FindUnmatched(Selector selector)
     {
         if (selector.Kind is not { } kind)
         {
@@ -47,23 +38,24 @@ internal sealed class KnownNames(Simulator simulator)
             where !TargetFields.IsStatus(condition.Field)
             from glob in condition.Globs
             select FindUnmatched(kind, condition with { Globs = [glob] });
-        return ofNames.Concat(ofFields).OfType<string>();
+        return ofNames.Concat(ofFields).OfType<Unmatched>();
     }
 
     /// <summary>Checks one field of a condition on events or calls.</summary>
     /// <returns>Null if the pattern has matched something, or nothing is known of the field.
     /// </returns>
-    public string? FindUnmatched(string field, Glob glob)
+    public Unmatched? FindUnmatched(string field, Glob glob)
     {
         var agentIds = simulator.AgentTable.All
             .SelectMany(agent => new[] { SelectorMatcher.ShortIdOf(agent), agent.Id.Value });
         var names = Frameworks.Select(framework => framework.Info.Name);
         return field switch
         {
+            EntryCondition.Task when IsLabel(glob) => null,
             EntryCondition.Task when !Matches(glob, TaskIds) && Matches(glob, TaskNames) =>
-                Describe($"{field}={glob}", "no task has had that id", $"name={glob}"),
+                new($"{field}={glob}", "no task has had that id", $"name={glob}"),
             EntryCondition.Name when !Matches(glob, TaskNames) && Matches(glob, TaskIds) =>
-                Describe($"{field}={glob}", "no task has had that name", $"task={glob}"),
+                new($"{field}={glob}", "no task has had that name", $"task={glob}"),
             EntryCondition.Task => Check(field, glob, TaskIds, NoTask),
             EntryCondition.Name => Check(field, glob, TaskNames, NoTask),
             EntryCondition.Agent => Check(field, glob, agentIds, "no agent has had that id"),
@@ -79,7 +71,8 @@ internal sealed class KnownNames(Simulator simulator)
     private static string? FindNearest(Glob glob, IEnumerable<string> values) =>
         NearestName.Find(glob.Text.Trim('*'), values.Distinct().Take(CandidatesMax));
 
-    private static string? Check(string field, Glob glob, IEnumerable<string> values, string reason)
+    private static Unmatched? Check(
+        string field, Glob glob, IEnumerable<string> values, string reason)
     {
         if (Matches(glob, values))
         {
@@ -87,21 +80,22 @@ internal sealed class KnownNames(Simulator simulator)
         }
 
         var meant = FindNearest(glob, values) is { } nearest ? $"{field}={nearest}" : null;
-        return Describe($"{field}={glob}", reason, meant);
+        return new($"{field}={glob}", reason, meant);
     }
 
-    private static string? CheckReason(Glob glob)
+    private static Unmatched? CheckReason(Glob glob)
     {
         var all = EnumNames<TaskStatusReason>.Spellings;
         var inCapitals = new Glob(glob.Text.ToUpperInvariant());
         return Check(EntryCondition.Reason, inCapitals, all, "no update can have it");
     }
 
-    private string? FindUnmatchedName(TargetKind kind, Glob name)
+    private Unmatched? FindUnmatchedName(TargetKind kind, Glob name)
     {
         // The ids of offers are not kept.
         var candidates = NamesOf(kind);
-        if (kind is TargetKind.Offer or TargetKind.Stream || Matches(name, candidates))
+        if (kind is TargetKind.Offer or TargetKind.Stream || Matches(name, candidates)
+            || (kind == TargetKind.Task && IsLabel(name)))
         {
             return null;
         }
@@ -112,8 +106,10 @@ internal sealed class KnownNames(Simulator simulator)
         var meant = listed.Length > 1 ? string.Join(',', listed) : FindNearest(name, candidates);
         meant = isState ? $"state={name}" : meant;
         var advice = meant is null ? null : $"{word}({meant})";
-        return Describe($"{word}({name})", $"it has matched no {word}", advice);
+        return new($"{word}({name})", $"it has matched no {word}", advice);
     }
+
+    private bool IsLabel(Glob glob) => Labels.Any(task => task.IsCalled(glob.Text));
 
     private IEnumerable<string> NamesOf(TargetKind kind) => kind switch
     {
@@ -126,7 +122,7 @@ internal sealed class KnownNames(Simulator simulator)
         }),
     };
 
-    private string? FindUnmatched(TargetKind kind, FieldCondition condition)
+    private Unmatched? FindUnmatched(TargetKind kind, FieldCondition condition)
     {
         var glob = condition.Globs[0];
         var field = TargetFields.NameOf(condition.Field, condition.Key);
@@ -137,7 +133,7 @@ internal sealed class KnownNames(Simulator simulator)
             var other = isId ? TaskNames : TaskIds;
             var otherField = isId ? "name" : "id";
             return !Matches(glob, own) && Matches(glob, other)
-                ? Describe($"{field}={glob}", NoTask, $"{otherField}={glob}")
+                ? new($"{field}={glob}", NoTask, $"{otherField}={glob}")
                 : Check(field, glob, own, NoTask);
         }
 
@@ -169,6 +165,22 @@ internal sealed class KnownNames(Simulator simulator)
         var meant = isByName && FindNearest(glob, NamesOf(owner)) is { } nearest
             ? $"{field}={nearest}"
             : null;
-        return hasMatched ? null : Describe($"{field}={glob}", reason, meant);
+        return hasMatched ? null : new($"{field}={glob}", reason, meant);
     }
+}
+
+/// <summary>A pattern of a condition that has matched nothing.</summary>
+/// <param name="Written">The part of the condition.</param>
+/// <param name="Reason">Why that part cannot hold.</param>
+/// <param name="Meant">What was probably meant; null if nothing is near.</param>
+internal sealed record Unmatched(string Written, string Reason, string? Meant)
+{
+    /// <summary>A clause for <see cref="Judgement.Unverified"/>.</summary>
+    public string Clause => $"that {Written} is right ({Reason}{Advice})";
+
+    /// <summary>For a breakpoint, which is set all the same, since a match may still come.
+    /// </summary>
+    public string Warning => $"{Written} matches nothing so far{Advice}";
+
+    private string Advice => Meant is null ? "" : $"; did you mean {Meant}?";
 }

@@ -124,8 +124,17 @@ public sealed class WaitExpression
     /// <inheritdoc cref="WaitNode.FindUnmatched"/>
     /// <param name="simulator">The cluster.</param>
     /// <param name="isNever">Whether the test passes if the expression does not hold.</param>
+    /// <returns>Clauses for <see cref="Judgement.Unverified"/>.</returns>
     internal IReadOnlyList<string> FindUnmatched(Simulator simulator, bool isNever) =>
-        [.. _root.FindUnmatched(new KnownNames(simulator), mustHold: !isNever).Distinct()];
+    [
+        .. _root.FindUnmatched(new KnownNames(simulator), mustHold: !isNever)
+            .Select(part => part.Clause).Distinct(),
+    ];
+
+    /// <summary>The first pattern that keeps the expression from holding, since it has matched
+    /// nothing so far; null for none.</summary>
+    internal Unmatched? FindObstacle(Simulator simulator) =>
+        _root.FindUnmatched(new KnownNames(simulator), mustHold: false).FirstOrDefault();
 
     /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

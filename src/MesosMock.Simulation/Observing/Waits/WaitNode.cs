@@ -34,8 +34,7 @@ internal abstract class WaitNode(params WaitNode[] parts)
     /// <param name="known">The names of the run.</param>
     /// <param name="mustHold">Whether the test passes if this condition holds, and not if it does
     /// not.</param>
-    /// <returns>Clauses for <see cref="Judgement.Unverified"/>.</returns>
-    public virtual IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+    public virtual IEnumerable<Unmatched> FindUnmatched(KnownNames known, bool mustHold) =>
         parts.SelectMany(part => part.FindUnmatched(known, mustHold));
 
     protected static Truth ToTruth(bool holds) => holds ? Truth.True : Truth.False;
@@ -117,7 +116,7 @@ internal sealed class NotOf(WaitNode part, string text) : WaitNode(part)
 
     public override bool AwaitsExit => false;
 
-    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+    public override IEnumerable<Unmatched> FindUnmatched(KnownNames known, bool mustHold) =>
         base.FindUnmatched(known, !mustHold);
 
     public override Truth Evaluate(in WaitFacts facts)
@@ -152,7 +151,7 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
     private int _lastCount;
     private bool _hasMatched;
 
-    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+    public override IEnumerable<Unmatched> FindUnmatched(KnownNames known, bool mustHold) =>
         !_hasMatched && comparison.Holds(0) == mustHold ? known.FindUnmatched(selector) : [];
 
     public override Truth Evaluate(in WaitFacts facts)

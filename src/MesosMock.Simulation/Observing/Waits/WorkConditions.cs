@@ -77,7 +77,7 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
         return ToTruth(isMet);
     }
 
-    public override IEnumerable<string> FindUnmatched(KnownNames known, bool mustHold) =>
+    public override IEnumerable<Unmatched> FindUnmatched(KnownNames known, bool mustHold) =>
         comparison.Holds(0) == mustHold ? known.FindUnmatched(selector) : [];
 
     private string Describe(IReadOnlyList<string> names, string? naming)

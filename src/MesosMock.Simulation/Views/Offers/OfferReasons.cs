@@ -110,7 +110,7 @@ internal sealed class OfferReasons(Simulator simulator)
     public AgentOfferNote Abbreviate(Agent agent)
     {
         var refused = agent.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
-            ? OfferWords.NameOf(launch.Task)
+            ? OfferWords.NameOf(launch.Label)
             : null;
         if (agent.Offers.Count > 0
             || Frameworks is not [var framework, ..]

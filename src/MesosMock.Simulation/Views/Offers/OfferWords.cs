@@ -15,7 +15,7 @@ internal static class OfferWords
         ? $"framework {ShortNames.Of(framework.Id.Value)}"
         : Clip(framework.Info.Name);
 
-    public static string NameOf(TaskId task) => Clip(ShortNames.Of(Clip(task.Value, MessageMax)));
+    public static string NameOf(TaskLabel task) => Clip(task.Text);
 
     /// <summary>The framework's name, with the role if it has several.</summary>
     public static string NameOf(RoleSubscription role) => role.Framework.Roles.Count == 1
@@ -32,7 +32,7 @@ internal static class OfferWords
         Clip(resources.Replace("; ", ";", StringComparison.Ordinal), ResourcesMax);
 
     public static string Describe(RefusedLaunch launch) =>
-        $"refused {NameOf(launch.Task)}: {ShortId.Shorten(Clip(launch.Message, MessageMax))}";
+        $"refused {NameOf(launch.Label)}: {ShortId.Shorten(Clip(launch.Message, MessageMax))}";
 
     /// <summary>Joins some names with commas, and says how many of the total are left
     /// out.</summary>

@@ -29,7 +29,8 @@ internal sealed class AckUnknown : FrameworkRule
         if (HasUnknownUuid(acknowledge) && !HadCorruptedStream())
         {
             var id = SubjectOf(acknowledge.TaskId);
-            Report(id, $"{Name} acknowledged {id} with a uuid that it never got", seen.Entry);
+            var message = $"{Name} acknowledged {LabelOf(id)} with a uuid that it never got";
+            Report(id, message, seen.Entry);
         }
     }
 

@@ -53,7 +53,8 @@ internal sealed class KillEnded : FrameworkRule
         if (count >= KillsMin || RepeatsSuccessfulKill(task))
         {
             var what = task.LaunchedAt is null ? "is unknown to the master" : "has ended";
-            Report(id, $"{id} {what}, and {Name} still kills it", task.StateEntry, seen.Entry);
+            var message = $"{LabelOf(id)} {what}, and {Name} still kills it";
+            Report(id, message, task.StateEntry, seen.Entry);
         }
     }
 

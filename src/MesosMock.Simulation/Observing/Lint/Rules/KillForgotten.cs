@@ -86,7 +86,8 @@ internal sealed class KillForgotten : FrameworkRule
             if (Framework.Tasks.Find(id) is { State: TaskState.Running } task
                 && Framework.Tasks.FindRunning(task) is not null)
             {
-                Report(id.Value, $"{Name} asked once to kill {id.Value}, which still runs", entry);
+                var message = $"{Name} asked once to kill {LabelOf(id.Value)}, which still runs";
+                Report(id.Value, message, entry);
             }
         }
     }

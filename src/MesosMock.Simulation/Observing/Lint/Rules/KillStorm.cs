@@ -25,5 +25,6 @@ internal sealed class KillStorm() : RepeatRule(KillsMin)
         }
     }
 
-    protected override string Describe(string subject) => $"sent {KillsMin} KILLs for {subject}";
+    protected override string Describe(string subject) =>
+        $"sent {KillsMin} KILLs for {LabelOf(subject)}";
 }

@@ -67,7 +67,7 @@ internal sealed class LaunchInvalid : FrameworkRule
 
             var id = SubjectOf(task.TaskId);
             var cause = refusal.Summary ?? $"\"{refusal.Message}\"";
-            Report(new Claim(id, $"{id} was refused: {cause}", seen.Entry)
+            Report(new Claim(id, $"{LabelOf(id)} was refused: {cause}", seen.Entry)
             {
                 Remedy = FindRemedy(refusal.Kind),
             });

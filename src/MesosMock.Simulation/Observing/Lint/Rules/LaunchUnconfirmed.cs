@@ -86,7 +86,8 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
             {
                 _unconfirmed.Remove(id);
                 var task = SubjectOf(id);
-                var message = $"{task} was launched {Text(Now - at)} ago, and has had no update";
+                var message =
+                    $"{LabelOf(task)} was launched {Text(Now - at)} ago, and has had no update";
                 Report(task, message, entry);
             }
         }

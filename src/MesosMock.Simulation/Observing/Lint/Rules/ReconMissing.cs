@@ -61,7 +61,7 @@ internal sealed class ReconMissing : FrameworkRule
         var ended = Framework.Tasks.FindUnreportedEnd();
         if (ended is not null && ended.LastUpdateAt < stream.SubscribedAt)
         {
-            message += $", and does not know that {ended.Id.Value} has ended";
+            message += $", and does not know that {LabelOf(ended.Id.Value)} has ended";
             Report(new Claim(NoSubject, message, ended.StateEntry, stream.SubscribedEntry)
             {
                 Severity = Severity.Error,

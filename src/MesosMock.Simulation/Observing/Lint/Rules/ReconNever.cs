@@ -41,7 +41,7 @@ internal sealed class ReconNever : FrameworkRule
         if (Framework.Tasks.FindUnreportedEnd() is { } task)
         {
             var id = task.Id.Value;
-            Report(id, $"{Name} missed the terminal update of {id}", task.StateEntry);
+            Report(id, $"{Name} missed the terminal update of {LabelOf(id)}", task.StateEntry);
             _quietSince = Now;
         }
     }

@@ -49,7 +49,7 @@ internal sealed class ReconStorm() : RepeatRule(CallsMin)
     }
 
     protected override string Describe(string subject) =>
-        $"reconciled {(subject == AllTasks ? "all tasks" : subject)} {CallsMin} times";
+        $"reconciled {(subject == AllTasks ? "all tasks" : LabelOf(subject))} {CallsMin} times";
 
     private void CountCall(string id, bool isAnswered, long entry)
     {

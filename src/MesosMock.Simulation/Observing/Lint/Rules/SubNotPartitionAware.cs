@@ -24,7 +24,7 @@ internal sealed class SubNotPartitionAware : FrameworkRule
         {
             Report(
                 task.Id.Value,
-                $"{task.Id.Value} was reported lost, and runs again",
+                $"{LabelOf(task.Id.Value)} was reported lost, and runs again",
                 task.StateEntry,
                 seen.Entry);
         }

@@ -112,8 +112,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
             _returned.Remove(old);
             Report(
                 old.Id.Value,
-                $"{old.Id.Value} came back {Text(Now - back.At)} ago, and {copy.Id.Value}, which "
-                    + "replaced it, runs too",
+                $"{LabelOf(old.Id.Value)} came back {Text(Now - back.At)} ago, and "
+                    + $"{LabelOf(copy.Id.Value)}, which replaced it, runs too",
                 back.LostEntry,
                 copy.LaunchEntry,
                 back.Entry);

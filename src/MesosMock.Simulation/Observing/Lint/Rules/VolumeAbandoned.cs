@@ -267,8 +267,9 @@ internal sealed class VolumeAbandoned : FrameworkRule
         var storage = placement.Volumes.Length > 0 ? "on an empty volume" : "without a volume";
         var claim = new Claim(
             previous.Task.Info.Name,
-            $"{Name} launched {placement.Task.Id.Value} {storage}"
-                + $", but the data of {previous.Task.Id.Value} is still in the volume {left.Id} on "
+            $"{Name} launched {LabelOf(placement.Task.Id.Value)} {storage}"
+                + $", but the data of {LabelOf(previous.Task.Id.Value)} is still in the "
+                + $"volume {left.Id} on "
                 + Short(previous.Task.Agent.Id.Value),
             previous.Entry,
             predecessor.StateEntry,

@@ -1,0 +1,55 @@
+using System.Text.RegularExpressions;
+
+namespace MesosMock.Console.Data;
+
+/// <summary>Finds the labels of tasks of which the console has only the ids.</summary>
+internal sealed partial class ViewLabels(ClusterView view)
+{
+    // A menu asks for the same task once for each entry, and a search reads all tasks.
+    private readonly Dictionary<string, TaskLabel> _found = [];
+
+    public ClusterView View => view;
+
+    /// <summary>The listed tasks with these ids, each with the name of its framework. Those that
+    /// have not ended come first.</summary>
+    public ILookup<string, (string Framework, TaskLabel Label)> FindAll(IReadOnlySet<string> ids)
+    {
+        var frameworks = ids.Count == 0
+            ? []
+            : view.Frameworks.Concat(view.UnrecoveredFrameworks).Concat(view.CompletedFrameworks);
+        var found =
+            from framework in frameworks
+            from task in framework.Tasks.Concat(framework.UnreachableTasks)
+                .Concat(framework.CompletedTasks)
+            where ids.Contains(task.Id.Value)
+            select (Framework: framework.Info.Name, task.Label);
+        return found.ToLookup(task => task.Label.Id);
+    }
+
+    /// <summary>The labels in the order of the ids. One has no name if no task has its id, or if
+    /// tasks with different names do.</summary>
+    public TaskLabel[] Of(IReadOnlyList<string> ids)
+    {
+        var wanted = ids.Where(id => !_found.ContainsKey(id)).ToHashSet();
+        var tasks = FindAll(wanted);
+        foreach (var id in wanted)
+        {
+            var labels = tasks[id].Select(task => task.Label).DistinctBy(label => label.Name);
+            _found[id] = labels.ToArray() is [var only] ? only : new(id);
+        }
+
+        return [.. ids.Select(id => _found[id])];
+    }
+
+    /// <summary>Puts labels in place of the tasks' ids in the answer to an action. The mock cannot,
+    /// since its answers are part of the digests in record files.</summary>
+    public string In(string answer) =>
+        PossibleId().Replace(answer, id => Of([id.Value])[0] is { IsNameInId: false } task
+            ? task.Text
+            : id.Value);
+
+    /// <summary>Matches a UUID that stands alone, or a word with a digit after "task".</summary>
+    [GeneratedRegex(@"(?<=^| )([0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}"
+        + @"|(?<=\btask )[^\s,;0-9]*[0-9][^\s,;]*)(?=$|[ ,;])")]
+    private static partial Regex PossibleId();
+}
