@@ -260,7 +260,7 @@ public sealed class BoardSizeTests
 
     [Theory]
     [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "etl-18", "● etl-18")]
-    [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "task", "● 3f2a9c1e")]
+    [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "task", "● task 3f2a")]
     [InlineData("payments-gateway-116.3f2a9c1e", "payments-gateway-116", "● payments-gateway-116 ")]
     public void A_row_prefers_a_telling_name_to_a_random_id(string id, string name, string shown)
     {

@@ -32,7 +32,7 @@ internal sealed class CardTaskRows
         // A long task name may extend into the card's margin.
         var mark = TaskLook.MarkOf(task);
         var nameRoom = _width + 1 - SignWidth - mark.Length;
-        var name = TaskLook.Fit(ShortNames.Of(task.Id.Value), task, nameRoom, _view);
+        var name = TaskLook.Fit(task.Label.Text, task, nameRoom, _view);
         var look = TaskLook.Of(task, agent);
         var line = new TextLine().Add(look.Tone, look.Sign).Add(' ');
         if (agent.View.UnknownTasks.Contains(task))
@@ -44,7 +44,7 @@ internal sealed class CardTaskRows
         line.Add(Tone.Accent, mark).Add(look.NameTone, name);
         var cells = _columns.Select(column => column.TextOf(task).PadLeft(column.Width));
         var words = look.State is { } state
-            ? FitState(task, state, room: _width - line.Span.Length - 1)
+            ? FitState(state, room: _width - line.Span.Length - 1)
             : string.Join(Gap, cells);
         if (words.Length > 0 && line.Span.Length + words.Length < _width)
         {
@@ -59,11 +59,10 @@ internal sealed class CardTaskRows
     /// first.</summary>
     private void ChooseColumns(IReadOnlyList<TaskView> tasks)
     {
-        var names = Measure(0, task => TaskLook.MarkOf(task) + ShortNames.Of(task.Id.Value));
+        var names = Measure(0, task => TaskLook.MarkOf(task) + task.Label.Text);
 
         // One space is enough before the first column.
         var room = _width - SignWidth - names.Width + 1;
-        AddIfFits(Measure(1, TaskLook.NameBesideId));
         if (_view.Frameworks.Count > 1)
         {
             AddIfFits(Measure(2, task => _view.FindFrameworkName(task.FrameworkId) ?? ""));
@@ -89,16 +88,10 @@ internal sealed class CardTaskRows
         }
     }
 
-    /// <summary>The state, with the task's name if that fits, or else as much as fits.</summary>
-    private static string FitState(TaskView task, string state, int room)
+    /// <summary>As much of the state as fits.</summary>
+    private static string FitState(string state, int room)
     {
         const int LettersMin = 6;
-        var named = $"{TaskLook.NameBesideId(task)}{Gap}{state}".TrimStart();
-        if (named.Length <= room)
-        {
-            return named;
-        }
-
         return state.Length > room && room > LettersMin ? $"{state[..(room - 1)]}…" : state;
     }
 

@@ -65,8 +65,7 @@ internal sealed class CursorText(ClusterView view)
     private ToneText Describe(TaskView task, BoardAgent agent)
     {
         var look = TaskLook.Of(task, agent);
-        var name = $"{ShortNames.Of(task.Id.Value)} {TaskLook.NameBesideId(task)}".TrimEnd();
-        _line.Add(look.Tone, look.Sign).Add(' ').Add(Tone.Title, name)
+        _line.Add(look.Tone, look.Sign).Add(' ').Add(Tone.Title, task.Label.Text)
             .Add(Tone.Dim, $" on {agent.Name}");
         if (view.IsUnknown(task))
         {

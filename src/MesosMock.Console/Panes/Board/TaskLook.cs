@@ -42,13 +42,10 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 
     public static string MarkOf(TaskView task) => task.Process is null ? "" : RealMark;
 
-    /// <summary>What a row calls the task: its short id, or a telling name in place of an id that
-    /// is only a number or a UUID.</summary>
-    public static string LabelOf(TaskView task)
-    {
-        var name = NameBesideId(task);
-        return name.Length > 0 && HasTellingName(task) ? name : ShortNames.Of(task.Id.Value);
-    }
+    /// <summary>What a row calls the task: its label, or only a name that tells it apart.</summary>
+    public static string LabelOf(TaskView task) => HasTellingName(task) && !task.Label.IsNameInId
+        ? ShortNames.Of(task.Info.Name)
+        : task.Label.Text;
 
     /// <summary>Cuts a task's label so that it still differs from similar ones. The random end of
     /// an id goes before the name with which it begins.</summary>
@@ -63,14 +60,6 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
         }
 
         return IdText.FitAmong(label, room, others.Select(other => other.Id.Value));
-    }
-
-    /// <summary>The task's name if its id is only a number or a UUID; otherwise empty.</summary>
-    public static string NameBesideId(TaskView task)
-    {
-        var id = task.Id.Value;
-        var isNumber = id.All(char.IsAsciiDigit) || Guid.TryParse(id, out _);
-        return isNumber && task.Info.Name != id ? ShortNames.Of(task.Info.Name) : "";
     }
 
     public static string AgeOf(TaskView task, Instant now) => (now - task.LaunchedAt) switch
