@@ -273,6 +273,9 @@ internal sealed class Breakpoint(
             : null;
     }
 
+    /// <returns>Null unless a pattern of the expression has matched nothing so far.</returns>
+    public string? FindWarning() => expression.FindObstacle(simulator)?.Warning;
+
     public void Observe(in JournalEntry entry) => expression.Observe(entry);
 
     /// <summary>Feeds a call or event in transit to the breakpoint; true if that makes its

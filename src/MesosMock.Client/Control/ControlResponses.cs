@@ -20,6 +20,11 @@ public sealed record ActionReport
     /// <summary>What the action did, in words.</summary>
     public string Effect { get; init; } = "";
 
+    /// <summary>Why the action may not do what was meant, such as a breakpoint whose pattern has
+    /// matched nothing so far.</summary>
+    /// <value>Null for no such reason.</value>
+    public string? Warning { get; init; }
+
     /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];
 

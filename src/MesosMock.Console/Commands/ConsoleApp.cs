@@ -335,7 +335,9 @@ internal sealed partial class ConsoleApp
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var line = noun == "undo" ? "undo" : ShortNames.Of(result.Line);
-        var effect = $"✓ {remark}{ShortId.Words(result.Effect)}";
+        var effect = result.Warning is { } warning
+            ? $"◐ {ShortId.Words(warning)}"
+            : $"✓ {remark}{ShortId.Words(Context.WithLabels(result.Effect))}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false)
         {
             IsOfTime = noun == "time",

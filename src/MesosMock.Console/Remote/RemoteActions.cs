@@ -30,7 +30,10 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
                 report.Effect,
                 [.. touched],
                 ParseEnum<UndoKind>(report.Undo),
-                report.UndoAction);
+                report.UndoAction)
+            {
+                Warning = report.Warning,
+            };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)

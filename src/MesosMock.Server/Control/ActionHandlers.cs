@@ -177,6 +177,11 @@ internal sealed class ActionHandlers(EndpointServices services)
         {
             json.WriteNumber("fault"u8, rule);
         }
+
+        if (result.Warning is { } warning)
+        {
+            json.WriteString("warning"u8, warning);
+        }
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

@@ -18,6 +18,10 @@ public sealed record ActionResult(
 {
     /// <summary>What the action did, in machine-readable form.</summary>
     internal ActionFacts Facts { get; init; } = ActionFacts.None;
+
+    /// <summary>Why the action may not do what was meant; null for no such reason. It is not part
+    /// of the effect, of which record files have a digest.</summary>
+    internal string? Warning { get; init; }
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
@@ -26,6 +30,9 @@ internal sealed record ActionOutcome
     public ActionRefusal? Refusal { get; private init; }
 
     public string Effect { get; init; } = "";
+
+    /// <inheritdoc cref="ActionResult.Warning"/>
+    public string? Warning { get; init; }
 
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 

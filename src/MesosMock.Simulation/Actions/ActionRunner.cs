@@ -42,6 +42,7 @@ internal sealed class ActionRunner(Simulator simulator)
             sequence, line, outcome.Effect, outcome.Touched, outcome.Undo, outcome.UndoAction)
         {
             Facts = outcome.Facts,
+            Warning = outcome.Warning,
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {

@@ -81,7 +81,8 @@ internal sealed class FakeTraffic : IClusterTraffic
                 : record.Time,
             Path = "/api/v1/scheduler",
             StreamId = record.Headers.Count > 0 ? null : "stream-1",
-            Framework = record.Headers.Count > 0 && record.Message is null ? null : "marathon",
+            Framework = record.Framework
+                ?? (record.Headers.Count > 0 && record.Message is null ? null : "marathon"),
         });
         _records.Add(_all[^1]);
     }

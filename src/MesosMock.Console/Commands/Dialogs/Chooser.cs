@@ -235,6 +235,12 @@ internal sealed class Palette(
         _found = [.. targets, .. names];
         if (_found.Count == 0)
         {
+            // The second word may be an argument of a command of one word.
+            _found = [.. _all.Where(entry => Begins(typed, entry.Name))];
+        }
+
+        if (_found.Count == 0)
+        {
             var near = NearestName.FindAll(
                 typed, _all.Select(entry => entry.Name));
             _found = [.. _all.Where(entry => near.Contains(entry.Name))];

@@ -121,7 +121,11 @@ internal static class BreakActions
             effect += "; that holds now, so it stops when it becomes true again";
         }
 
-        return ActionOutcome.Done(effect) with { UndoAction = added.View.ClearLine };
+        return ActionOutcome.Done(effect) with
+        {
+            UndoAction = added.View.ClearLine,
+            Warning = added.FindWarning(),
+        };
     }
 
     private static ActionOutcome DeliverNext(ActionContext context)

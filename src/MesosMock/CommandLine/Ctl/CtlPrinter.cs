@@ -72,6 +72,11 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private int PrintAction(ControlResponse answer) => PrintWith(answer, root =>
     {
         WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}");
+        if (root.TryGetProperty("warning", out var warning))
+        {
+            WriteLine($"warning: {warning}");
+        }
+
         if (root.GetProperty("undo_action").GetString() is { } undo)
         {
             WriteLine($"undo ({root.GetProperty("undo")}): {undo}");
