@@ -116,9 +116,10 @@ internal static class HealthText
             return null;
         }
 
-        if (problem is { Expected: 0, Tasks: [var oldest, ..] })
+        if (problem is { Expected: 0, Tasks: not [] })
         {
             // The account has their number, and the age is that of the oldest.
+            var oldest = problem.WithFirstTasks(1).ListTasks(NamesMax);
             var areAllWaiting = health.Jobs?.Waiting >= problem.Tasks.Count;
             return areAllWaiting ? $"{oldest} waiting" : $"{oldest} missing";
         }
