@@ -22,6 +22,7 @@ internal readonly partial record struct TaskLabel(
 
     // Frameworks choose ids and names of any length.
     private const int LengthMax = 2_000;
+    private const int KeptNameLengthMax = 255;
 
     private static readonly SearchValues<char> OfRandomId =
         SearchValues.Create("0123456789abcdefABCDEF-");
@@ -98,6 +99,10 @@ internal readonly partial record struct TaskLabel(
 
         return groups.Text;
     }
+
+    /// <summary>A copy that is small enough to keep after the task is forgotten.</summary>
+    public TaskLabel ToKept() =>
+        Name is null ? this : this with { Name = TextLengths.Clip(Name, KeptNameLengthMax) };
 
     /// <summary>Whether a typed text is the task's name with the start of its id.</summary>
     public bool IsCalled(string text)

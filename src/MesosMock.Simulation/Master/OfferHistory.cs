@@ -105,7 +105,7 @@ internal sealed class OfferUse
         TaskCount++;
         if (TaskCount <= TasksMax)
         {
-            Tasks.Add(task);
+            Tasks.Add(task.ToKept());
         }
     }
 }

@@ -163,8 +163,11 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
         Labels = tasks,
     };
 
-    public Problem WithFirstTasks(int count) =>
-        this with { Tasks = [.. Tasks.Take(count)], Labels = [.. Labels.Take(count)] };
+    public Problem WithFirstTasks(int count) => this with
+    {
+        Tasks = [.. Tasks.Take(count)],
+        Labels = [.. Labels.Take(count).Select(task => task.ToKept())],
+    };
 
     /// <summary>Its tasks in words: up to a number one by one, and more by name.</summary>
     public string ListTasks(int countMax)
