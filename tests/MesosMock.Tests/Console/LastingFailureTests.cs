@@ -1,5 +1,3 @@
-using MesosMock.Tests.Simulation;
-
 namespace MesosMock.Tests.Console;
 
 /// <summary><c>ActiveChange.FindAll</c> and <c>HealAllAction</c> each have a list of what lasts.

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using MesosMock.Simulation.Lint;
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Judging;
