@@ -84,6 +84,14 @@ public sealed class TrendChartTests
     }
 
     [Fact]
+    public void Two_cards_keep_their_height_beside_the_chart()
+    {
+        var layout = new BoardConsole(new(2), width: 100, height: 30).Board.Layout;
+
+        Assert.All(layout.Slots, slot => Assert.Equal(layout.Chart.Height, slot.Area.Height));
+    }
+
+    [Fact]
     public void Five_cards_have_a_chart_at_each_height_above_the_first_that_has_one()
     {
         var console = new BoardConsole(new(5));

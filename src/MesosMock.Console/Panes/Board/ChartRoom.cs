@@ -11,6 +11,9 @@ internal static class ChartRoom
     // A chart that takes room which the agents could use has at most this height.
     private const int LowChartHeight = 6;
 
+    // Narrow cards beside the chart name more tasks than wide ones above it.
+    private const int NarrowCardWidth = 31;
+
     // A card of this size names four tasks, with their ages.
     private static readonly Size GoodCard = new(40, 9);
 
@@ -67,10 +70,14 @@ internal static class ChartRoom
     /// tasks.</summary>
     private static IEnumerable<Rectangle> ListBeside(BoardLayout whole, Rectangle room)
     {
-        var cards = whole.Slots.Select(slot => slot.Area.X).Distinct().Count() * GoodCard.Width;
+        var columns = whole.Slots.Select(slot => slot.Area.X).Distinct().Count();
         int[] widths = whole.Size switch
         {
-            AgentSize.Card => [room.Width - Math.Max(cards, room.Width / 3)],
+            AgentSize.Card =>
+            [
+                room.Width - Math.Max(columns * GoodCard.Width, room.Width / 3),
+                room.Width - (columns * NarrowCardWidth),
+            ],
             AgentSize.Cell => [room.Width * 2 / 5, TrendChart.SizeMin.Width],
             _ => [],
         };
