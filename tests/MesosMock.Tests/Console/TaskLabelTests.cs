@@ -208,7 +208,7 @@ public sealed class TaskLabelTests : IDisposable
     [Fact]
     public void A_breakpoint_that_is_being_typed_shows_its_command()
     {
-        var screen = _console.Press(":").Type("break call(KILL, task=web-*)").Screen();
+        var screen = _console.Press(":").Type("break call(KILL, name=web*)").Screen();
 
         Assert.DoesNotContain("nothing matches", screen);
         Assert.Contains("Stops time whenever", screen);

@@ -75,7 +75,7 @@ internal static class BreakKeys
         }
 
         var field = new FormField(
-            "stop when", "call(KILL, task=web-*), count(task(*)) > 5", "event(UPDATE)");
+            "stop when", "call(KILL, name=web*), count(task(*)) > 5", "event(UPDATE)");
         context.Open(new Form("set a breakpoint", [field], texts => Set(texts[0], context)));
     }
 
