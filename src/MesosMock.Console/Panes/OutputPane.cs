@@ -89,11 +89,11 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         }
         else if (first == Model.Count)
         {
-            context.Notify($"the framework has written nothing since then", Tone.Lost);
+            context.Notify("the framework has written nothing since the story began", Tone.Lost);
         }
         else if (first == 0 && _lines[0].Number > 1)
         {
-            context.Notify($"the first lines since then may be dropped", Tone.Lost);
+            context.Notify("the story's first lines may be dropped", Tone.Lost);
         }
     }
 
