@@ -427,7 +427,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         // If stories are shown, only one line may be left for warnings. Show an overdue call there,
         // because the status line already counts the lint findings.
         var hidesFinding = hasStories && waits.Length > 0;
-        var told = view.Stories.SelectMany(story => story.Findings).Select(one => one.Rule);
+        var shown = view.StoriesByLastAction.TakeLast(1);
+        var told = shown.SelectMany(story => story.Findings).Select(one => one.Rule).ToList();
         var untold = view.Lint.From(Severity.Warning).Where(one => !told.Contains(one.Rule));
         if (!hidesFinding && untold.FirstOrDefault() is { } worst)
         {
@@ -443,10 +444,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         foreach (var wait in waits)
         {
-            var isTold = wait.Kind == WaitKind.Acknowledge
-                && view.StoriesByLastAction is [.., var newest]
-                && newest.Findings.Any(finding => finding.Rule == AckMissing.Id);
-            if (!isTold)
+            if (wait.Kind != WaitKind.Acknowledge || !told.Contains(AckMissing.Id))
             {
                 var overdue = ShortNames.Of(WaitWords.Tell(wait, view.Now));
                 yield return _fitter.Fit(ToneText.Of(Tone.Changing, overdue));

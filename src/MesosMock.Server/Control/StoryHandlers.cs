@@ -40,6 +40,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteBoolean("heal"u8, story.IsHeal);
         json.WriteNumber("tasks_hit"u8, story.TasksHit);
         json.WriteString("shown_verdict"u8, TextTypes.WordOf(story.ShownVerdict));
+        json.WriteBoolean("listed"u8, story.IsListed);
         json.WriteString("countdown"u8, story.Countdown);
     }
 
@@ -56,8 +57,10 @@ internal sealed class StoryHandlers(EndpointServices services)
         }
 
         var view = await services.Loop.TakeViewAsync();
-        ActionStory[] stories =
-            [.. view.Stories.Where(story => story.Sequence == seq || story.LastAction == seq)];
+        var own = view.Stories.FirstOrDefault(story => story.Sequence == seq);
+        ActionStory[] stories = own is not null
+            ? [own]
+            : [.. view.Stories.Where(story => story.LastAction == seq)];
         if (stories.Length == 0)
         {
             return ControlAnswer.Refuse(

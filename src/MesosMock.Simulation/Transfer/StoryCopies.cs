@@ -44,6 +44,8 @@ internal static class StoryCopies
         Moment = codec.PartOrNull(source?.Moment, CopyMoment),
         VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
         IsRepair = codec.Flag(source?.IsRepair),
+        IsStep = codec.Flag(source?.IsStep),
+        IsAmidFailures = codec.Flag(source?.IsAmidFailures),
     };
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(

@@ -105,7 +105,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         foreach (var windows in view.Maintenance.GroupBy(window => window.IsDown))
         {
             var (subject, selector) = NamesOf(windows.Select(window => window.Agent));
-            var text = windows.Key ? $"{subject} in maintenance" : $"maintenance of {subject} in";
+            var text = windows.Key ? $"{subject} in maintenance" : $"maintenance for {subject}";
             yield return new(ActiveChangeKind.Maintenance, text, $"agents heal {selector}")
             {
                 Until = windows.Min(window => window.Until),

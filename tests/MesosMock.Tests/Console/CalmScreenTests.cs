@@ -95,6 +95,33 @@ public sealed class CalmScreenTests
         Assert.All(times, time => Assert.Null(time));
     }
 
+    [Fact]
+    public void A_failure_amid_a_ratio_has_one_time_of_recovery()
+    {
+        var run = new HandRun();
+        run.Act("ratio set task_lost=0.9 --every 4s", 20);
+        run.AwaitRunningTask();
+
+        var during = run.Act(Fail, 40);
+        run.Act("heal", 60);
+
+        var story = run.Stories[1];
+        Assert.Equal("so far 1 of 1 recovered; other failures go on", during.Summary);
+        var time = SpanText.Tenths(story.TimeToRecover!.Value);
+        Assert.StartsWith($"recovered after {time}, 3 of 3", story.End);
+    }
+
+    [Fact]
+    public void A_fault_that_fails_no_task_leaves_a_lasting_problem_its_countdown()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act("fault add update.duplicate", 0);
+
+        run.Act(Fail, 20);
+
+        Assert.All(run.Stories, story => Assert.StartsWith("fails in", story.Countdown));
+    }
+
     [Theory]
     [InlineData(0.64, "0.6 s", "+0.6s")]
     [InlineData(149, "2 min 29 s", "+2:29")]

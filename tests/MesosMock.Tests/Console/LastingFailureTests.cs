@@ -68,7 +68,7 @@ public sealed class LastingFailureTests
 
     [Theory]
     [InlineData("tasks unready", "1 task unready: web-1")]
-    [InlineData("agents maintenance", "maintenance of S0, S1 in 1:00")]
+    [InlineData("agents maintenance", "maintenance for S0, S1 1:00")]
     public void Its_letter_in_the_list_ends_a_failure(string name, string badge)
     {
         using var console = DrivenConsole.ReadyFor(name);

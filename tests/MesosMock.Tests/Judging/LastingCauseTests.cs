@@ -25,7 +25,7 @@ public sealed class LastingCauseTests
 
         Assert.All(during, story => Assert.True(story.Outcome == StoryOutcome.Open, story.End));
         Assert.Matches(@"^\d+ of \d+ recovered(, in .* s)?; fault [a-z]", during[^1].End);
-        Assert.Matches(@"^recovered .*; (\d+) of \1 recovered, in", after.End);
+        Assert.Matches(@"^recovered.*; (\d+) of \1 recovered, in", after.End);
 
         ActionStory Wait(int seconds)
         {

@@ -72,6 +72,22 @@ public sealed class RatioLawTests
     }
 
     [Fact]
+    public void A_countdown_does_not_run_backwards_while_another_ratio_restarts_the_limit()
+    {
+        var console = new PlayedConsole(120, 35, traits: new() { ForgottenWork = "work-0" });
+        console.Run.Act("ratio set task_lost=0.9 --every 5s", 0);
+        console.Run.Act("tasks force task(work-0) FAILED", 0);
+
+        var countdowns = Enumerable.Range(0, 60)
+            .SelectMany(_ => Regex.Matches(console.Wait(1).Screen, @"fails in \d:\d\d"))
+            .Select(match => match.Value)
+            .ToList();
+
+        Assert.Contains("missing", console.Screen);
+        Assert.Equal(countdowns.OrderDescending(StringComparer.Ordinal), countdowns);
+    }
+
+    [Fact]
     public void A_problem_is_red_and_has_no_countdown_once_the_linter_has_failed_its_story()
     {
         var console = new PlayedConsole(width: 120, traits: new() { IdOf = (work, _) => work });

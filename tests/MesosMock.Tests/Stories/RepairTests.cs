@@ -18,8 +18,9 @@ public sealed class RepairTests
     public void Events_after_a_partition_is_healed_decide_the_verdict_on_that_partition(
         string line, string words, Bug bug, bool recovers)
     {
-        var story = Assert.Single(Play(bug, $"{Cut}@200;{line}@130").Stories);
+        var view = Play(bug, $"{Cut}@200;{line}@130").Cluster.View;
 
+        var story = Assert.Single(view.StoriesByLastAction);
         Assert.Contains(story.Steps, step => step.Text == words);
         Assert.Empty(story.Overlaps);
         Assert.Equal(recovers ? StoryOutcome.Recovered : StoryOutcome.Failed, story.Outcome);
@@ -62,7 +63,7 @@ public sealed class RepairTests
 
         run.Act(repair, 20);
 
-        var story = Assert.Single(run.Stories);
+        var story = Assert.Single(run.Cluster.View.StoriesByLastAction);
         Assert.Equal(number, story.LastAction);
         Assert.Contains(title, story.Repair?.Title);
         Assert.Contains(story.Steps, step => step.Text == story.Repair?.Title);
@@ -81,12 +82,19 @@ public sealed class RepairTests
         Assert.Equal(listed, run.Cluster.View.StoriesByLastAction.Count);
     }
 
-    [Fact]
-    public void An_undone_repair_has_a_story_for_programs_only()
+    [Theory]
+    [InlineData(Bug.None, "pass")]
+    [InlineData(Bug.KeepsReplacedTasks, "fail")]
+    public void A_repair_that_is_a_step_keeps_its_own_story_for_programs(Bug bug, string verdict)
     {
-        var run = Play(Bug.None, "ratio set task_lost=0.3@1;ratio set task_lost=0@1;undo@20");
+        var run = Play(bug, $"{Cut}@20");
+        var number = run.Journal.Last + 1;
 
-        Assert.Equal(["undo"], run.Stories.Where(one => !one.IsListed).Select(one => one.Title));
+        var own = run.Act("agents heal agent(S0)", 130);
+
+        Assert.Equal((number, verdict), (own.Sequence, TextTypes.WordOf(own.Verdict)));
+        Assert.Contains(own.Steps, step => step.IsCaused && step.Text.Contains("RUNNING"));
+        Assert.Equal(own.Verdict, Assert.Single(run.Cluster.View.StoriesByLastAction).Verdict);
     }
 
     [Fact]

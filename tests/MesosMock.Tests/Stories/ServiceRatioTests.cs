@@ -41,7 +41,7 @@ public sealed class ServiceRatioTests
         var run = RepairTests.Play(Bug.None, "ratio set task_failed=0.6 --every 2s@200");
         Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
 
-        Assert.Matches(@"^recovered .*; (\d+) of \1 recovered", run.Act("undo", 90).End);
+        Assert.Matches(@"^recovered.*; (\d+) of \1 recovered", run.Act("undo", 90).End);
     }
 
     [Theory]

@@ -17,17 +17,20 @@ internal static class WaitKeys
 
         var isOpen = story.Awaits is not null || StoryText.StateOf(story) == CheckState.Playing;
         if (context.IsReadOnly || context.View is not { } view || !isOpen || !story.HasFailure
-            || story.Verdict == Verdict.Fail)
+            || story.ShownVerdict is Verdict.Fail or Verdict.Weak)
         {
             return null;
         }
 
         if (story.Awaits is not { } wait)
         {
-            return SuggestForDoubt(story.Judgement?.Doubt, view, context);
+            // A line that counts does not name the doubt that the key would end.
+            var doubt = story.IsAmidFailures ? null : story.Judgement?.Doubt;
+            return SuggestForDoubt(doubt, view, context);
         }
 
-        var effect = $"{EffectOn(wait)} now";
+        var isOfRatio = wait.Change == ActiveChangeKind.Ratio && story.VerdictSoFar is not null;
+        var effect = isOfRatio ? "ends the ratio" : $"{EffectOn(wait)} now";
         if (context.UndoableAction == story.Sequence)
         {
             return Hint(context.FindKey(GlobalKeys.Undo, context.Everywhere), effect);

@@ -53,8 +53,8 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>Whether it may be in a debugger, and <c>timeout = "never"</c> would help.</summary>
     public bool MayTurnLimitsOff { get; init; }
 
-    /// <summary>Whether the problem is one of the short gaps that a ratio or a fault keeps causing.
-    /// </summary>
+    /// <summary>Whether a ratio or a fault keeps failing things, and it is too early to say where
+    /// the problem leads.</summary>
     public bool IsRoutine { get; init; }
 
     public bool HasServices => Running > 0 || Expected > 0;

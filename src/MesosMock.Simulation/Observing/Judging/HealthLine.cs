@@ -21,6 +21,10 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private (Judge Judge, TimeSpan? TimeLeft)? _ofStories;
     private Judge? _own;
 
+    // Further failures restart the time limit, and a countdown must not run backwards.
+    private (Judge? Judge, TimeSpan? TimeLeft) _lastLimit;
+    private TimeSpan _limitRestartedAt;
+
     // Whether the own judge keeps its baseline, since the framework has met a failure.
     private bool _isOwnDisturbed;
     private (long Launches, int Tasks, string? Stream) _polledFor;
@@ -61,6 +65,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     public void OnStoryPoll(Judge judge, Judgement judgement)
     {
+        if (judge == _lastLimit.Judge && judgement.TimeLeft > _lastLimit.TimeLeft)
+        {
+            _limitRestartedAt = RealNow;
+        }
+
+        _lastLimit = judgement.TimeLeft is null ? _lastLimit : (judge, judgement.TimeLeft);
+
         // A framework with a new id has a judge for each id.
         if (_ofStories is not { } other || ProblemOf(other.Judge) is null)
         {
@@ -172,7 +183,6 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
             && stories.HasUnfailedStory;
         var timeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null;
-        var usual = OngoingFailures.UsualGap;
         var isFailing = hasFailed || IsPastPass(problem);
         return health with
         {
@@ -181,13 +191,22 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             Doubt = judge.Doubt,
             Since = _trouble?.ProblemSince ?? simulator.Now,
             TimeLeft = timeLeft,
-            IsRoutine = stories.KeepsFailing && Age < usual && !(timeLeft < usual),
+            IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),
         };
     }
 
     /// <summary>Like a story, the line does not wait for the calm time.</summary>
     private static Problem? WithoutCalm(Problem? problem) =>
         problem is { Kind: ProblemKind.RecentChange } ? null : problem;
+
+    /// <summary>Amid many failures, an outlook is worth showing once the problem and its time limit
+    /// have lasted, or the limit is nearly over.</summary>
+    private bool IsRoutine(TimeSpan? timeLeft)
+    {
+        var usual = OngoingFailures.UsualGap;
+        var isLimitNew = timeLeft is not null && RealNow - _limitRestartedAt < usual;
+        return (Age < usual || isLimitNew) && !(timeLeft < usual);
+    }
 
     private FrameworkHealth WithSilence(FrameworkHealth health)
     {
@@ -353,6 +372,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         {
             // Under a stated condition the baseline does not follow the workload.
             var isFree = judge.HasStatedHealth && judge.Design.Replicas is null;
+
+            // Nor does that of a framework whose first tasks are still starting.
+            isFree |= problem.EndsByItself && judge.Steady is { MayGrow: true };
             return (judge.Running, isFree ? Math.Max(replicas, judge.Running) : replicas);
         }
 

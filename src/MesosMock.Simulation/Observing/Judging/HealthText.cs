@@ -111,6 +111,12 @@ internal static class HealthText
     /// <returns>Null if the problem's own words agree with them.</returns>
     private static string? DescribeGaps(FrameworkHealth health)
     {
+        var lack = health.Expected - health.Running;
+        if (health.Problem is { Kind: ProblemKind.TaskStarting } && lack > 1)
+        {
+            return $"{lack:N0} starting";
+        }
+
         if (health.Problem is not { Kind: ProblemKind.WorkMissing } problem)
         {
             return null;
@@ -125,7 +131,6 @@ internal static class HealthText
         }
 
         // The judge leaves out a replacement that is still starting.
-        var lack = health.Expected - health.Running;
         return lack > problem.Lack ? $"{lack:N0} missing" : null;
     }
 

@@ -131,9 +131,6 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 
     public bool IsRetry { get; init; }
 
-    /// <summary>Whether <see cref="RetryWaits"/> has found its retry overdue.</summary>
-    public bool IsOverdue { get; set; }
-
     /// <inheritdoc cref="JobMatch.IsCertain"/>
     public bool IsCertain { get; init; }
 

@@ -57,8 +57,7 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     public Instant SubscribedAt { get; private set; }
 
-    /// <summary>When a judge last found that the framework could not retry a job.</summary>
-    public Instant HinderedAt { get; set; }
+    public RetryWaits Waits => field ??= accounts.CreateWaits();
 
     /// <summary>How long the job that has finished last took; null before one has.</summary>
     public TimeSpan? RunTime { get; private set; }
@@ -429,7 +428,6 @@ internal sealed class JobAccount(JobAccounts accounts)
         FailedTasks++;
         launch.WasLost = true;
         launch.LostAt = now;
-        launch.IsOverdue = false;
         launch.BackAt = null;
         job.Failed = launch;
         job.Unanswered++;

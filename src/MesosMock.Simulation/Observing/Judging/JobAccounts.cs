@@ -58,8 +58,10 @@ internal sealed class JobAccounts(Simulator simulator)
         var entry = framework is { } id
             ? _entries.Find(id)
             : _entries.LastOrDefault(one => one.Account.Count > 0);
-        return entry is null ? null : new RetryWaits(simulator).Describe(entry.Account, entry.Id);
+        return entry?.Account.Waits.Describe(entry.Account, entry.Id);
     }
+
+    public RetryWaits CreateWaits() => new(simulator);
 
     /// <summary>When the master last lost an agent; null if it has not.</summary>
     public Instant? FindLoss(Agent agent) => _lostAgents.Find(agent.Id).At;

@@ -293,7 +293,7 @@ internal sealed partial class Judge
         Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
         if (Doubt is { IsOfRatio: false })
         {
-            Jobs.Account.HinderedAt = _simulator.Now;
+            Jobs.Account.Waits.OnHindered();
         }
 
         if (absence is null)

@@ -63,9 +63,10 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var lacksTasks = problem.Found < problem.Expected || problem.Expected == 0;
         if (needsOffers || (problem.IsOfStatedHealth && lacksTasks))
         {
-            // A ratio only excuses a backoff, so a lack of offers is the better explanation.
-            var mayLackOffers = doubt is null or { IsOfRatio: true };
-            doubt = (mayLackOffers ? FindLackOfOffers(findUnplaced()) : null) ?? doubt;
+            // A ratio only excuses a backoff, so a lack of room is the better explanation.
+            var mayLack = doubt is null or { IsOfRatio: true };
+            var lack = mayLack ? FindLackOfOffers(findUnplaced()) : null;
+            doubt = lack is { Kind: DoubtKind.NoRoom } ? lack : doubt ?? lack;
         }
 
         return doubt;

@@ -41,6 +41,12 @@ internal sealed class Trouble(Instant began)
             before.Remove(Unnamed);
         }
 
+        if (problem.Damage != Damage.Dead)
+        {
+            // Another problem may have ended, and come again for the same task much later.
+            _sinceByTask.Clear();
+        }
+
         var gap = FindOldestGap(problem, judge);
         IEnumerable<string> tasks = problem.Tasks is [] ? [Unnamed] : problem.Tasks.Distinct();
         var since = tasks.ToDictionary(

@@ -126,12 +126,16 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// its story by number, but people see no verdict on it.</summary>
     public bool IsHeal { get; init; }
 
-    /// <summary>Whether the action only ends failures, and is a step of no other story.</summary>
+    /// <summary>Whether the action only ends failures.</summary>
     public bool IsRepair { get; init; }
+
+    /// <summary>Whether people see the action as a step of the stories that it has repaired.
+    /// </summary>
+    public bool IsStep { get; init; }
 
     /// <summary>Whether people see the story and its verdict. A repair earns no pass, but what
     /// returns with it may reveal a bug.</summary>
-    public bool IsListed => !IsHeal && (!IsRepair
+    public bool IsListed => !IsHeal && !IsStep && (!IsRepair
         || Verdict is Verdict.Fail or Verdict.Weak
         || Unmended?.Length >= LastingProblem.LengthMin);
 
@@ -165,6 +169,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public Verdict? VerdictSoFar { get; init; }
 
+    /// <summary>Whether a ratio or a fault keeps failing things, and may restart the time limit.
+    /// </summary>
+    public bool IsAmidFailures { get; init; }
+
     /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
     /// </summary>
     public Verdict ShownVerdict => VerdictSoFar ?? Verdict switch
@@ -185,7 +193,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 
     /// <summary>Such as <c>fails in 1:28</c>; null unless a problem runs towards a time limit.
     /// </summary>
-    public string? Countdown => IsDisturbed && TimeLeft is { } left
+    public string? Countdown => IsDisturbed && !IsAmidFailures && TimeLeft is { } left
         ? HealthText.CountdownOf(left, Judgement?.Problem)
         : null;
 

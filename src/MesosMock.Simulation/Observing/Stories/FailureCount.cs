@@ -5,12 +5,11 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Counts the tasks and the streams that one story's cause has hit, and those whose work
 /// runs again. The judge cannot tell that: it also sees the failures of other stories.</summary>
-internal sealed class FailureCount
+internal sealed class FailureCount(Simulator simulator)
 {
     // Beyond these numbers the oldest task may count twice, and the oldest gap stays open for ever.
     private const int TasksMax = 20_000;
     private const int GapsMax = 20_000;
-    private const int ReturnsMax = 1_000;
 
     // Replicas count from 1.
     private const int Stream = 0;
@@ -22,7 +21,7 @@ internal sealed class FailureCount
     private readonly LinkedDictionary<Work, Gap> _gaps = new();
 
     // The gaps that a lost task has closed by its own return. Its framework may yet kill it.
-    private readonly LinkedDictionary<Work, (Gap Gap, ClusterTask Task)> _returns = new();
+    private readonly LinkedDictionary<Work, Return> _returns = new();
 
     private int _gapsOfTasks;
     private int _open;
@@ -67,7 +66,7 @@ internal sealed class FailureCount
     /// <summary>Whether the cause has hit a task's work, and that does not run yet.</summary>
     public bool Lacks(ClusterTask task) => _gaps.Contains(WorkOf(task));
 
-    public void OnHit(ClusterTask task, bool isService, Instant now)
+    public void OnHit(ClusterTask task)
     {
         var work = WorkOf(task);
         var isNew = TryRemember(task);
@@ -79,10 +78,10 @@ internal sealed class FailureCount
         }
 
         // The work of a replaced task goes on without it, and a known task needs only one recovery.
-        var hasReturned = _returns.Remove(work);
-        if (!task.IsReplaced && (isNew || hasReturned))
+        _returns.Remove(work);
+        if (!task.IsReplaced && (isNew || !_gaps.Contains(work)))
         {
-            Open(new(work, now, isService));
+            Open(new(work, simulator.Now, EndsWhenSteady: simulator.Observers.IsService(task)));
         }
     }
 
@@ -110,7 +109,7 @@ internal sealed class FailureCount
     }
 
     /// <summary>A task runs, or has finished.</summary>
-    public void OnRunning(ClusterTask task, Instant now)
+    public void OnRunning(ClusterTask task)
     {
         if (_gaps.Count == 0 && _returns.Count == 0)
         {
@@ -118,9 +117,9 @@ internal sealed class FailureCount
         }
 
         var work = WorkOf(task);
-        if (_returns.TryGet(work, out var back) && back.Task != task)
+        if (_returns.Find(work) is { } back && back.Task != task)
         {
-            ReopenIfKilled(back);
+            Review(back);
             _returns.Remove(work);
         }
 
@@ -129,10 +128,10 @@ internal sealed class FailureCount
             return;
         }
 
-        Close(gap, now);
-        if (task.OverAt is not null && _returns.Count < ReturnsMax)
+        Close(gap, simulator.Now);
+        if (task is { OverAt: not null, State: TaskState.Running })
         {
-            _returns.TryAdd(work, (gap, task));
+            _returns.TryAdd(work, new(gap, task, simulator.Now));
         }
     }
 
@@ -140,9 +139,9 @@ internal sealed class FailureCount
     /// if the mock could not tell which launch has replaced it.</param>
     public void OnPoll(bool isSteady)
     {
+        _returns.ToList().ForEach(Review);
         if (!isSteady)
         {
-            _returns.ToList().ForEach(ReopenIfKilled);
             return;
         }
 
@@ -172,11 +171,19 @@ internal sealed class FailureCount
         return true;
     }
 
-    private void ReopenIfKilled((Gap Gap, ClusterTask Task) back)
+    /// <summary>A task that is killed soon after its return was a stray, and no recovery. Later its
+    /// framework has other reasons, such as an upgrade.</summary>
+    private void Review(Return back)
     {
-        if (back.Task is { IsKillAsked: true, State: not TaskState.Finished })
+        var isRecent = simulator.Now - back.At < OngoingFailures.UsualGap * simulator.Clock.Speed;
+        var isStray = isRecent && back.Task is { IsKillAsked: true, State: not TaskState.Finished };
+        if (isStray || !isRecent)
         {
             _returns.Remove(back.Gap.Work);
+        }
+
+        if (isStray)
+        {
             Open(back.Gap);
         }
     }
@@ -217,6 +224,8 @@ internal sealed class FailureCount
     /// <param name="Framework">The framework's id for a replica; else its name.</param>
     /// <param name="Replica">A replica, <see cref="Stream"/> or <see cref="UnknownTask"/>.</param>
     private readonly record struct Work(string Framework, int Replica);
+
+    private sealed record Return(Gap Gap, ClusterTask Task, Instant At);
 
     /// <summary>A time in which a piece of work does not run.</summary>
     /// <param name="Work">The work.</param>

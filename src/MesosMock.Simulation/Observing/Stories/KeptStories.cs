@@ -21,7 +21,30 @@ internal sealed class KeptStories
     /// <summary>The stories that wait for their verdicts.</summary>
     public List<StoryDraft> Undecided { get; } = [];
 
+    /// <summary>The stories whose causes kept failing things when that was last checked.</summary>
+    public List<StoryDraft> Failing { get; private set; } = [];
+
     public CauseTracer Causes => field ??= new(All);
+
+    public void FindFailing() => Failing = All.FindAll(story => story.KeepsFailing);
+
+    /// <summary>A task runs, or has finished. A retry may come after its story has gone quiet.
+    /// </summary>
+    public void OnRunning(ClusterTask task)
+    {
+        foreach (var story in Undecided)
+        {
+            story.End.Failures.OnRunning(task);
+        }
+
+        foreach (var story in Failing)
+        {
+            if (!story.IsFollowed)
+            {
+                story.End.Failures.OnRunning(task);
+            }
+        }
+    }
 
     public void AnnounceNextAction()
     {
@@ -43,6 +66,33 @@ internal sealed class KeptStories
 
         AnnounceNextAction();
         Keep(story);
+    }
+
+    /// <summary>Makes a repair a step of the stories that it ends.</summary>
+    /// <param name="repaired">Those stories.</param>
+    /// <param name="action">The repair's number.</param>
+    /// <param name="title">What the user did.</param>
+    /// <param name="own">The repair's own story; null for none.</param>
+    /// <returns>The stories that go on. The repair's own may have replaced one.</returns>
+    public List<StoryDraft> AddRepair(
+        List<StoryDraft> repaired, long action, string title, StoryDraft? own)
+    {
+        var kept = repaired.FindAll(All.Contains);
+        foreach (var story in kept)
+        {
+            story.OnRepair(action, title);
+            story.OfRepair = own;
+        }
+
+        // A journal entry can belong to only one story. A story about agents is preferred, since
+        // most effects of a repair come from agents that return.
+        var ofAgents = kept.FindLast(story => story.Cause is { NeedsTask: true, Ratios: [] });
+        if ((ofAgents ?? kept.LastOrDefault()) is { } cause)
+        {
+            Causes.Remember(action, cause);
+        }
+
+        return kept;
     }
 
     public void Keep(StoryDraft story)

@@ -10,6 +10,9 @@ namespace MesosMock.Simulation.Stories;
 /// </param>
 internal sealed record SoFarLine(Verdict Verdict, string? Summary)
 {
+    /// <summary>Whether the framework is to blame for a problem that lasts.</summary>
+    public bool IsBlamed { get; private init; }
+
     /// <param name="decision">The story's verdict at this moment.</param>
     /// <param name="facts">The facts behind it.</param>
     /// <param name="end">The story's count and weakness.</param>
@@ -19,38 +22,51 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         StoryDecision decision, StoryFacts facts, StoryEnd end, OngoingFailures? others)
     {
         var verdict = decision.Judgement.Verdict;
+        if (facts.FrameworkEnd is not null || decision.HasMistake || verdict == Verdict.Fail
+            || decision.Recovery.State == StoryState.Missed)
+        {
+            return null;
+        }
+
+        var isBlamed = decision.Outcome == StoryOutcome.Disturbed
+            && others is null or { Problem: not null, Doubt: null };
+        var isUndecided = facts.Lasting is not null || facts.IsFollowed;
+        if (isUndecided && end.HasCountedFailures && end.DescribeWeakness() is { } weakness)
+        {
+            // A problem that runs towards a failure matters more than the weakness.
+            var worse = isBlamed && facts.Problem is { AtWorst: null } problem ? problem : null;
+            var text = worse is null ? weakness : JudgementText.Still(worse);
+            return new(Verdict.Weak, text) { IsBlamed = isBlamed };
+        }
+
         var goesOn = facts.Lasting is not null || (others is not null && facts.IsFollowed);
-        if (!goesOn || facts.FrameworkEnd is not null || decision.HasMistake
-            || verdict == Verdict.Fail || decision.Recovery.State == StoryState.Missed)
+        if (!goesOn || verdict == Verdict.Weak || isBlamed)
         {
             return null;
         }
 
-        if (facts.Lasting is not null && end.DescribeWeakness() is { } weakness)
-        {
-            return new(Verdict.Weak, weakness);
-        }
+        return new(Verdict.Open, decision.AwaitsCall ? null : Count(facts, end.Failures, others));
+    }
 
-        var isBlamed = others is { Problem: not null, Doubt: null };
-        if (verdict == Verdict.Weak || (isBlamed && decision.Outcome == StoryOutcome.Disturbed))
-        {
-            return null;
-        }
-
+    /// <returns>Null if the usual line says more.</returns>
+    private static string? Count(StoryFacts facts, FailureCount failures, OngoingFailures? others)
+    {
         var isRoutine = facts.Problem is null or { EndsByItself: true }
             or { Damage: Damage.Lost or Damage.Twice };
-        var hasOwnCount = facts.Lasting is not null && end.Failures.Count > 0;
-        if (others is null || decision.AwaitsCall || !(isRoutine || hasOwnCount))
+        var hasOwnCount = facts.Lasting is not null && failures.Count > 0;
+        if (others is null || !(isRoutine || hasOwnCount))
         {
-            return new(Verdict.Open, Summary: null);
+            return null;
         }
 
-        var count = end.Failures.Count > 0 ? $"so far {end.Failures.Summary}" : "no harm so far";
-        return new(Verdict.Open, others switch
+        var count = failures.Count > 0 ? $"so far {failures.Summary}" : "no task was hit";
+        var awaitsOnlyCalm = facts is { Lasting: null, Planned: not { At: not null } };
+        return others switch
         {
             { Doubt: { IsOfRatio: false } doubt } => $"{count}; {JudgementText.ReasonOf(doubt)}",
             { Problem: { } problem, Doubt: null } => $"{count}; {JudgementText.Still(problem)}",
+            _ when awaitsOnlyCalm => $"{count}; other failures go on",
             _ => count,
-        });
+        };
     }
 }

@@ -59,6 +59,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <inheritdoc cref="ActionStory.EndedAt"/>
     public Instant? EndedAt { get; private set; }
 
+    /// <summary>The story that the repair of this one has for programs; null for none. It gets the
+    /// same effects and findings.</summary>
+    public StoryDraft? OfRepair { get; set; }
+
     /// <summary>How many services were missing before the action.</summary>
     public int LackBefore { get; set; }
 
@@ -134,12 +138,16 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         Steps.Add(time, text, isCaused);
         _view = null;
+        if (isCaused)
+        {
+            OfRepair?.Add(time, text, isCaused);
+        }
     }
 
     /// <summary>The framework has been told that the action has failed a task.</summary>
     public void OnHit(ClusterTask task)
     {
-        End.Failures.OnHit(task, simulator.Observers.IsService(task), simulator.Now);
+        End.Failures.OnHit(task);
 
         // The master rescinds the earlier offers of an agent when that gets a window.
         if (cause.Scheduled is not [] && task.LaunchedAt > head.Time)
@@ -169,6 +177,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         Add(now, StepOf(finding), isCaused: false);
         _findings.Add((finding, now));
+        OfRepair?.Add(finding, now);
     }
 
     public void Withdraw(Finding finding)
@@ -192,13 +201,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>When a framework's lint error, or a lapse, failed the story; null if none has.
-    /// </summary>
+    /// <summary>When a framework's lint error failed the story; null if none has.</summary>
     public Instant? FindMistakeOf(string framework)
     {
         var errors = _findings.Where(kept =>
             kept.Finding.Severity == Severity.Error && kept.Finding.Framework == framework);
-        return errors.Max(kept => (Instant?)kept.At) ?? head.Time + _lapse?.After;
+        return errors.Max(kept => (Instant?)kept.At);
     }
 
     public void Relate(long action)
@@ -337,7 +345,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         End.OnJudgement(judgement, changedAt, running);
         Hits.Choose(End.Problem ?? End.Weakness, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
-        if (recoveryBefore is { } time && End is { FirmRecovery: null, Weakness: null })
+        if (recoveryBefore is { } time && End is { FirmRecovery: null, Weakness: null }
+            && !End.WasAmidFailures)
         {
             // The framework has a new problem, so its earlier recovery moves from the story's last
             // line to a step.
@@ -347,8 +356,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         if (End.Problem is not null && followed.Contains(this))
         {
-            _overlaps.UnionWith(
-                followed.Where(other => other != this).Select(other => other.Head.Sequence));
+            var others = followed.Where(other => other != this && !other.Head.IsStep);
+            _overlaps.UnionWith(others.Select(other => other.Head.Sequence));
         }
     }
 
@@ -378,7 +387,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var soFar = SoFarLine.Find(decision, facts, End, ongoing);
         line = End.Show(line, soFar, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
-        var isBad = soFar is null
+        var isBad = soFar is null or { IsBlamed: true }
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var isUnrecovered = cause.HasHitNothing || (isBad && !End.LacksOnlyOtherWork);
         List<StoryStep> steps = [.. Steps.ToList(), .. _output];
@@ -420,6 +429,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Missed = line.Missed,
             HasAllowedExit = facts.FrameworkEnd is { IsAllowed: true, ExitCode: not null },
             VerdictSoFar = soFar?.Verdict,
+            IsAmidFailures = ongoing is not null && IsFollowed,
         };
         _view = new CachedView(story, pending);
         return story;

@@ -52,7 +52,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// </summary>
     public TimeSpan LongestBlame { get; private set; }
 
-    public FailureCount Failures { get; } = new();
+    public FailureCount Failures { get; } = new(simulator);
 
     /// <summary>When the failure happened that the last line is about; null for the story's start.
     /// </summary>
@@ -94,6 +94,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public StoryRepair? Repair => _isRepairNewest && _repair is { } repair
         ? repair with { Unmended = FindUnmended(repair.Time) }
         : _repair;
+
+    /// <summary>Whether a ratio or a fault has kept failing things during the story. The judge's
+    /// times of recovery then belong to no single failure.</summary>
+    public bool WasAmidFailures { get; set; }
 
     /// <summary>Whether a cause that can hit again has done so once.</summary>
     public bool HasCountedFailures => Failures.Count > 0 && cause.MayRepeat;
@@ -286,10 +290,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return line;
         }
 
-        var counted = new LastLine(line.Text) { Summary = summary };
-        return facts.Lasting is null
-            ? AddWait(counted, facts.Planned)
-            : counted with { Awaits = cause.FindOpenEnd() };
+        // The usual text of an action's story would tell of the other failures.
+        return facts.Lasting is null && !HasCountedFailures
+            ? AddWait(new(summary), facts.Planned)
+            : new(line.Text) { Summary = summary, Awaits = cause.FindOpenEnd() };
     }
 
     /// <returns>Null if the framework has not been weak.</returns>
@@ -489,8 +493,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private LastLine DescribeFailures(Problem problem)
     {
-        var still = JudgementText.Still(problem, $" after {SpanText.Rough(_blamedFor)}");
-        return new($"{Failures.Text}; {still}") { Summary = JudgementText.Still(problem) };
+        var still = JudgementText.Still(problem);
+        return new($"{Failures.Text}; {still}") { Summary = still };
     }
 
     private LastLine DescribeFailures(Doubt doubt)
@@ -533,7 +537,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         var showsCount = cause.MayRepeat && Failures.Count > 1;
         var end = $"recovered {DescribeNewest(recovery)}{Running}";
-        if (!showsCount && _firstRecovery is { } first)
+        if (WasAmidFailures)
+        {
+            var time = showsCount || Failures.Count == 0 ? null : TimeToRecover;
+            var after = time is { } took ? $" after {SpanText.Tenths(took)}" : "";
+            end = $"recovered{after}{Running}";
+        }
+        else if (!showsCount && _firstRecovery is { } first)
         {
             end = $"recovered {After(first)}, and again {Within(recovery)}{Running}";
         }

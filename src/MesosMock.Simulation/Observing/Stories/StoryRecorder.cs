@@ -48,8 +48,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <summary>Whether a story may still fail by its time limit.</summary>
     public bool HasUnfailedStory => _stories.Undecided.Exists(story => !story.HasFailed);
 
-    /// <summary>Whether a ratio or a fault kept failing things at the last poll.</summary>
-    public bool KeepsFailing { get; private set; }
+    /// <summary>Whether a ratio or a fault keeps failing things.</summary>
+    public bool KeepsFailing => _stories.Failing.Count > 0;
 
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
@@ -226,7 +226,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
         else if (StoryStart.NeedsOwnStory(action, result, entries))
         {
-            Begin(action, result);
+            Begin(new StoryStart(action, result, simulator));
         }
 
         if (earlierJudgement is not null)
@@ -301,14 +301,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
-    /// <summary>A task runs, or has finished.</summary>
-    public void OnRunning(ClusterTask task)
-    {
-        foreach (var story in _stories.Undecided)
-        {
-            story.End.Failures.OnRunning(task, simulator.Now);
-        }
-    }
+    public void OnRunning(ClusterTask task) => _stories.OnRunning(task);
 
     /// <param name="finding">A finding that is new, or has happened again.</param>
     /// <param name="entry">The newest entry of the finding's evidence; 0 for none.</param>
@@ -390,6 +383,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// </summary>
     public void PollForReader()
     {
+        _stories.FindFailing();
         if (NeedsTurns && _hasChanged && Now >= _polledAt + (ReaderPauses * judges.FullPause))
         {
             PollJudges();
@@ -423,7 +417,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         foreach (var task in hit.Tasks)
         {
-            story.End.Failures.OnHit(task, simulator.Observers.IsService(task), simulator.Now);
+            story.End.Failures.OnHit(task);
         }
 
         story.OnUnlistedFailure();
@@ -443,10 +437,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Follow(story);
     }
 
-    private void Begin(ParsedAction action, ActionResult result)
+    private StoryDraft Begin(StoryStart start)
     {
         FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
-        var story = new StoryStart(action, result, simulator).Begin(rules, _moment);
+        var story = start.Begin(rules, _moment);
         if (_firedByAction is { } hit)
         {
             story.Hits.Add(hit);
@@ -455,22 +449,19 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         story.LackBefore = judges.All.Sum(judge => judge.Lack);
         _stories.Add(story);
         Follow(story);
+        return story;
     }
 
     private void Continue(List<StoryDraft> repaired, ParsedAction action, ActionResult result)
     {
         _stories.AnnounceNextAction();
-        var title = new StoryTitle(action, result, simulator).Write();
-        foreach (var story in repaired)
-        {
-            story.OnRepair(result.Sequence, title);
-            Follow(story);
-        }
 
-        // A journal entry can belong to only one story. A story about agents is preferred, since
-        // most effects of a repair come from agents that return.
-        var ofAgents = repaired.FindLast(story => story.Cause is { NeedsTask: true, Ratios: [] });
-        Causes.Remember(result.Sequence, ofAgents ?? repaired[^1]);
+        // Programs ask for the story of any other repair by its number.
+        var own = action.Action is UndoAction or HealAllAction
+            ? null
+            : Begin(new StoryStart(action, result, simulator) { IsStep = true });
+        var title = new StoryTitle(action, result, simulator).Write();
+        _stories.AddRepair(repaired, result.Sequence, title, own).ForEach(Follow);
     }
 
     private void Follow(StoryDraft story)
@@ -514,7 +505,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         {
             story.OnHit(task);
         }
-        else
+        else if (story.Cause.MayRepeat)
         {
             story.End.Failures.OnOtherHit(entry);
         }
@@ -562,7 +553,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var judgement = judges.Poll(changedAt);
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         Ends.Update();
-        KeepsFailing = _stories.All.Exists(story => story.KeepsFailing);
+        _stories.FindFailing();
         var running = StoryEnd.DescribeRunning(judges);
         var work = judges.DescribeWork();
         if (judges.TestedJudge is { } judge)
@@ -578,6 +569,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
                 story.OnJobs(tested.Jobs.Account);
             }
 
+            story.End.WasAmidFailures |= KeepsFailing;
             story.OnJudgement(judgement, changedAt, running, _stories.Followed);
         }
 

@@ -6,18 +6,19 @@ namespace MesosMock.Simulation.Stories;
 /// action takes effect, and suggests another action if this one will hit nothing.</summary>
 internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
 {
+    /// <inheritdoc cref="ActionStory.IsStep"/>
+    public bool IsStep { get; init; }
+
     private ActionRole Role => action.Action.Info.Role;
 
     /// <summary>
-    /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster,
-    /// or takes back an action with a story. Other repairs always need one, since programs ask for
-    /// it by their number.
+    /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster.
+    /// Other repairs always need one, since programs ask for it by their number.
     /// </summary>
     public static bool NeedsOwnStory(
         ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
         action.Action is not UndoAction
         || result.Touched.Count > 0
-        || ActionCatalogue.Read(result.Facts.UndoneLine ?? "", out _) is { HasStory: true }
         || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
 
     /// <param name="rules">The fault rules that the action has added.</param>
@@ -34,6 +35,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         {
             Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
             Moment = moment,
+            IsStep = IsStep,
             IsHeal = action.Action is HealAllAction,
             IsRepair = Repairs.IsRepair(action, simulator)
                 || Repairs.IsMeantAsRepair(action, simulator),

@@ -43,7 +43,8 @@ internal static class CtlStories
     /// <summary>The verdict and then its details, as in the console.</summary>
     private static string[] DescribeEnd(JsonElement story)
     {
-        if (story.TryGetProperty("heal", out var heal) && heal.GetBoolean())
+        var isHeal = story.TryGetProperty("heal", out var heal) && heal.GetBoolean();
+        if (isHeal || (story.TryGetProperty("listed", out var listed) && !listed.GetBoolean()))
         {
             return [$"{story.GetProperty("effect")}"];
         }
