@@ -51,13 +51,13 @@ internal static class ChaosMenus
     /// <summary>Names one target or a group, and counts others.</summary>
     public static string Describe(
         string noun, IReadOnlyList<TargetKey> ids, ConsoleContext context) => ids switch
-    {
-        TargetGroup { Group.Name: var name } => GroupNames.WithCount(name, ids.Count, noun),
-        [var only] when noun == NounOf(TargetKind.Task) =>
-            $"{noun} {context.LabelsOf([only.Id])[0].Text}",
-        [var only] => $"{noun} {ShortNames.Of(only.Id)}",
-        _ => $"{ids.Count:N0} {noun}s",
-    };
+        {
+            TargetGroup { Group.Name: var name } => GroupNames.WithCount(name, ids.Count, noun),
+            [var only] when noun == NounOf(TargetKind.Task) =>
+                $"{noun} {context.LabelsOf([only.Id])[0].Text}",
+            [var only] => $"{noun} {ShortNames.Of(only.Id)}",
+            _ => $"{ids.Count:N0} {noun}s",
+        };
 
     public static ChaosRequest RequestOf(
         string action, string kind, IReadOnlyList<TargetKey> ids, string arguments = "") =>
