@@ -168,7 +168,7 @@ test("the timeline shows missing work, and a long story is folded", async t => {
   await mock.act("tasks force task(web-0) FAILED");
   await sees(page, "#timeline li", /web-0[^]*✖[^]*missing for/);
   await sees(page, "#timeline .mark", "force FAILED");
-  await sees(page, "#stories p", /still missing[^]*s left/);
+  await sees(page, "#stories p", /still missing[^]*fails in \d/);
   await sees(page, "#health li", /recovering[^]*shop[^]*39\/40 services, web-0 missing/);
   await page.getByRole("button", { name: /^Show story/ }).click();
   await sees(page, "#timeline-time", /^story #\d+/);

@@ -70,7 +70,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
         {
             Stated = $"{Times}[emulation.task_state]\nratio_task_failed = 1\n{ShortJobs}",
         }.AssertAsync(
-            $"{Commands}\nstory '[6-9] mended|:failed'",
+            $"{Commands}\nstory 'end:[6-9] of |:failed'",
             exitCode: 0,
             "outcome:recovered,end:[0-9]+ of [0-9]+ recovered, .*ratio task_failed goes on");
 
@@ -87,7 +87,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
                 """,
             Options = ["--seed", "1"],
         }.AssertAsync(
-            $"{Commands}\nstory '[3-9] mended|:failed'; replay 1",
+            $"{Commands}\nstory 'end:[3-9] of |:failed'; replay 1",
             exitCode: 0,
             "outcome:recovered.* replay, pass");
 }
