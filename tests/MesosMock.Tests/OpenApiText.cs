@@ -61,6 +61,12 @@ internal static class OpenApiText
                 .SelectMany(choice => choice!["type"]!.AsArray()) // expanded already
                 .Select(type => type?.DeepClone())]);
             schema["default"] ??= choices[0]?["default"]?.DeepClone();
+
+            // With a name, a choice is compared member by member, as every other schema is.
+            foreach (var choice in choices.OfType<JsonObject>())
+            {
+                choice["name"] = choice["type"]?.ToJsonString();
+            }
         }
         else if (schema["type"] is JsonValue type)
         {

@@ -33,6 +33,24 @@ public sealed class ReleasedControlApiTests
     }
 
     [Theory]
+    [InlineData("""{ "lost": { "type": "integer" }, "waiting": { "type": "integer" } }""", 0)]
+    [InlineData("""{ "waiting": { "type": "integer" } }""", 1)]
+    [InlineData("""{ "lost": { "type": "string" } }""", 1)]
+    public void An_object_that_may_be_null_can_gain_members_but_not_lose_or_change_them(
+        string members, int losses)
+    {
+        static JsonElement With(string members) => OpenApiText.Expand($$"""
+            { "servers": [{ "url": "/" }], "responses": {
+              "oneOf": [{ "type": "object", "properties": {{members}} }, { "type": "null" }] } }
+            """);
+        var released = With("""{ "lost": { "type": "integer" } }""");
+
+        var found = ReleasedJson.FindLosses(released, With(members));
+
+        Assert.Equal(losses, found.Count());
+    }
+
+    [Theory]
     [InlineData("actions.json")]
     [InlineData("state.json")]
     public async Task The_control_API_keeps_the_fields_and_values_of_earlier_releases(string file)
