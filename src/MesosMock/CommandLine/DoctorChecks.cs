@@ -174,9 +174,17 @@ internal sealed class TerminalChecks(Func<string, string?> readVariable)
                 + $"{WidthWanted}x{HeightWanted}: make the window larger");
     }
 
-    private DoctorFinding ExamineCharacters() => TerminalCapabilities.IsAscii(readVariable)
-        ? DoctorFinding.Warn("characters", "ASCII only; set LANG=C.UTF-8 for lines and graphs")
-        : DoctorFinding.Ok("characters", "UTF-8");
+    private DoctorFinding ExamineCharacters()
+    {
+        if (TerminalCapabilities.IsLinuxConsole(readVariable))
+        {
+            return DoctorFinding.Ok("characters", "ASCII, since the Linux console lacks symbols");
+        }
+
+        return TerminalCapabilities.IsAscii(readVariable)
+            ? DoctorFinding.Warn("characters", "ASCII only; set LANG=C.UTF-8 for lines and graphs")
+            : DoctorFinding.Ok("characters", "UTF-8");
+    }
 }
 
 internal sealed record DoctorFinding(Diagnosis Diagnosis, string Subject, string Text)

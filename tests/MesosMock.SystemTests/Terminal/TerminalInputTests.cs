@@ -16,15 +16,16 @@ public sealed class TerminalInputTests
         string term, string backTab, string f12, string pageDown, string backspace, string end)
     {
         await using var screen = await TmuxScreen.OpenMockAsync("", $"TERM={term}");
+        var cursor = term == "linux" ? ">" : "▸";
 
         await screen.TypeAsync("4" + backTab);
         await screen.WaitForAsync("[3 Agents]");
         await screen.TypeAsync(end);
-        _ = await screen.WaitForMatchAsync("▸ S1 ");
+        _ = await screen.WaitForMatchAsync($"{cursor} S1 ");
         await screen.TypeAsync("g");
-        _ = await screen.WaitForMatchAsync("▸ S0 ");
+        _ = await screen.WaitForMatchAsync($"{cursor} S0 ");
         await screen.TypeAsync(pageDown);
-        _ = await screen.WaitForMatchAsync("▸ S1 ");
+        _ = await screen.WaitForMatchAsync($"{cursor} S1 ");
         await screen.TypeAsync(f12);
         await screen.WaitForAsync(" frames; heap ");
 

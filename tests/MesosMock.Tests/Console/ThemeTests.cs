@@ -142,7 +142,7 @@ public sealed class ThemeTests
     [InlineData("xterm-256color", null, null, ColorDepth.Indexed256)]
     [InlineData("xterm-256color", "truecolor", null, ColorDepth.TrueColor)]
     [InlineData("xterm-direct", null, null, ColorDepth.TrueColor)]
-    [InlineData("xterm", null, null, ColorDepth.Ansi16)]
+    [InlineData("xterm", null, null, ColorDepth.Indexed256)]
     [InlineData("vt100", null, null, ColorDepth.Mono)]
     [InlineData("xterm-256color", "truecolor", "1", ColorDepth.Mono)]
     [InlineData("xterm-256color", null, "", ColorDepth.Indexed256)]

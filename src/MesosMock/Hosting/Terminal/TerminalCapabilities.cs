@@ -43,28 +43,35 @@ internal static class TerminalCapabilities
         }
 
         var term = readVariable("TERM") ?? "";
-        if (readVariable("COLORTERM") is "truecolor" or "24bit"
+        if (IsLinuxConsole(readVariable))
+        {
+            return ColorDepth.Ansi16;
+        }
+
+        var claimsTrueColor = readVariable("COLORTERM") is "truecolor" or "24bit"
             || term.EndsWith("-direct", StringComparison.Ordinal)
-            || TrueColorPrograms.Contains(readVariable("TERM_PROGRAM")))
-        {
-            return ColorDepth.TrueColor;
-        }
+            || TrueColorPrograms.Contains(readVariable("TERM_PROGRAM"));
 
-        if (term.Contains("256color", StringComparison.Ordinal))
-        {
-            return ColorDepth.Indexed256;
-        }
-
-        var isMono = term.Contains("mono", StringComparison.Ordinal)
-            || term.StartsWith("vt", StringComparison.Ordinal);
-        return isMono ? ColorDepth.Mono : ColorDepth.Ansi16;
+        // GNU screen inherits these variables from the terminal around it, but reads 38;2;31;145;64
+        // as five codes, of which 31 is red.
+        return claimsTrueColor && !IsGnuScreen(readVariable) ? ColorDepth.TrueColor : DepthOf(term);
     }
+
+    /// <summary>Whether this is a text console of the Linux kernel, whose fonts lack most symbols.
+    /// GNU screen calls it <c>screen.linux</c>.</summary>
+    public static bool IsLinuxConsole(Func<string, string?> readVariable) =>
+        readVariable("TERM")?.Split('-')[0] is "linux" or "screen.linux";
 
     public static bool IsAscii(Func<string, string?> readVariable)
     {
         if (OperatingSystem.IsWindows())
         {
             return false;
+        }
+
+        if (IsLinuxConsole(readVariable))
+        {
+            return true;
         }
 
         string[] localeVariables = ["LC_ALL", "LC_CTYPE", "LANG"];
@@ -79,4 +86,23 @@ internal static class TerminalCapabilities
 
         return true;
     }
+
+    private static bool IsGnuScreen(Func<string, string?> readVariable)
+    {
+        // sudo and ssh drop STY. tmux may call itself screen, too.
+        var isNamedScreen = readVariable("TERM")?.Split('-', '.')[0] == "screen";
+        return !string.IsNullOrEmpty(readVariable("STY"))
+            || (isNamedScreen && string.IsNullOrEmpty(readVariable("TMUX")));
+    }
+
+    /// <summary>256 colours, unless the name is that of a terminal with fewer.</summary>
+    private static ColorDepth DepthOf(string term) => term.Split('-') switch
+    {
+        var parts when parts.Contains("256color") => ColorDepth.Indexed256,
+        [.., "mono" or "m"] or [['v', 't', >= '0' and <= '9', ..], ..] => ColorDepth.Mono,
+        [.., "color" or "8color" or "16color" or "88color"] => ColorDepth.Ansi16,
+        ["ansi" or "cons25" or "cygwin" or "Eterm" or "rxvt" or "sun" or "wsvt25", ..] =>
+            ColorDepth.Ansi16,
+        _ => ColorDepth.Indexed256,
+    };
 }
