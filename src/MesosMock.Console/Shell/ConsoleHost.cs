@@ -4,55 +4,6 @@ using Terminal.Gui.App;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>Terminal functions that the UI library lacks. Only Linux needs an
-/// implementation.</summary>
-internal interface ITerminalKeeper : IDisposable
-{
-    /// <summary>How often the UI library checks for key presses.</summary>
-    static readonly TimeSpan TurnInterval = TimeSpan.FromMilliseconds(20);
-
-    /// <summary>Called before the UI library takes over the terminal.</summary>
-    void Take()
-    {
-    }
-
-    /// <summary>Waits for terminal input, without reading it. On an unsupported system it sleeps
-    /// briefly and returns false.</summary>
-    bool WaitForInput(TimeSpan timeout)
-    {
-        Thread.Sleep(TurnInterval < timeout ? TurnInterval : timeout);
-        return false;
-    }
-
-    /// <summary>Whether <see cref="TryWrite"/> works; otherwise the library must write.</summary>
-    bool CanWrite => false;
-
-    /// <summary>Writes with a timeout, because the terminal may not be reading. Returns whether all
-    /// the text was written.</summary>
-    bool TryWrite(string text) => false;
-
-    /// <summary>Makes sure that the terminal is restored even if the process is killed.</summary>
-    void Guard()
-    {
-    }
-
-    /// <summary>Called after the UI library has released the terminal.</summary>
-    void GiveBack()
-    {
-    }
-
-    /// <summary>Suspends the process and its job until the shell resumes it.</summary>
-    void Stop()
-    {
-    }
-
-    /// <summary>Restores the terminal without the UI library, when the terminal has stopped reading
-    /// output.</summary>
-    void Abandon()
-    {
-    }
-}
-
 /// <summary>The console thread: takes keys, snapshots and responses, and draws frames. The cluster
 /// never waits for it.</summary>
 internal sealed class ConsoleHost : IDisposable
@@ -460,10 +411,10 @@ internal sealed class ConsoleHost : IDisposable
                     Copy(copy.Text);
                     break;
                 case Intent.Write write:
-                    Write(write);
+                    ConsoleFiles.Write(write, _app);
                     break;
                 case Intent.Export export:
-                    Export(export.Source);
+                    ConsoleFiles.Export(export.Source, _options, _app);
                     break;
                 case Intent.UseTheme use:
                     UseTheme(_options.FindTheme(use.Name));
@@ -507,60 +458,6 @@ internal sealed class ConsoleHost : IDisposable
         }
 
         _app.Context.Notify($"copied {place}: {line}");
-    }
-
-    private void Write(Intent.Write write)
-    {
-        try
-        {
-            var place = Path.GetFullPath(write.Path);
-            if (!write.Replaces && Path.Exists(place))
-            {
-                _app.AskToReplace(write, place);
-                return;
-            }
-
-            UserFile.Write(place, Encoding.UTF8.GetBytes(write.Text));
-            _app.CompleteWrite(write, place);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException
-            or ArgumentException or NotSupportedException)
-        {
-            // Only report the write error, since the user can choose another file.
-            _app.Context.Refuse($"write {write.Path}", error.Message);
-        }
-    }
-
-    private void Export(ScenarioSource source)
-    {
-        var (scenario, problem) = _options.Export(source);
-        try
-        {
-            var place = Path.GetFullPath(source.Path);
-            if (Path.Exists(place))
-            {
-                problem = $"{source.Path} exists; choose another name";
-            }
-            else if (!Directory.Exists(Path.GetDirectoryName(place)))
-            {
-                problem = "there is no such directory";
-            }
-
-            if (scenario is not null && problem.Length == 0)
-            {
-                UserFile.Create(place, Encoding.UTF8.GetBytes(scenario.Text));
-                ScenarioExport.Complete(scenario, place, _app.Context);
-                return;
-            }
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException
-            or ArgumentException or NotSupportedException)
-        {
-            // Only report the write error, since the user can choose another file.
-            problem = error is UnauthorizedAccessException ? "permission denied" : error.Message;
-        }
-
-        _app.Context.Refuse($"export {source.Path}", problem);
     }
 
     private void Check(Intent.Check check)

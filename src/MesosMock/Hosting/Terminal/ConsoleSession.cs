@@ -76,7 +76,7 @@ internal static class ConsoleSession
             Export = ScenarioWriter.Write,
         };
         terminal ??= OperatingSystem.IsLinux()
-            ? new TerminalKeeper(settings.IsGuarded)
+            ? new LinuxTerminalKeeper(settings.IsGuarded)
             : new NoTerminalKeeper();
         var host = new ConsoleHost(options, terminal, TimeProvider.System);
         host.Start();
