@@ -121,6 +121,11 @@ internal sealed partial class ConsoleApp
         return true;
     }
 
+    public bool IsUnboundAltCharacter(string key) =>
+        key.StartsWith(AltPrefix, StringComparison.Ordinal)
+        && KeyNames.IsCharacter(key[AltPrefix.Length..])
+        && !Context.Keys.Has(key);
+
     public IReadOnlyList<KeyBinding> BindingsOf(Pane pane)
     {
         if (!_bindings.TryGetValue(pane, out var bindings))
@@ -429,9 +434,4 @@ internal sealed partial class ConsoleApp
                 return false;
         }
     }
-
-    private bool IsUnboundAltCharacter(string key) =>
-        key.StartsWith(AltPrefix, StringComparison.Ordinal)
-        && KeyNames.IsCharacter(key[AltPrefix.Length..])
-        && !Context.Keys.Has(key);
 }

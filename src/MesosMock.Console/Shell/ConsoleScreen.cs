@@ -61,6 +61,9 @@ internal sealed class ConsoleScreen : IDisposable
     /// <summary>Whether a key or a click may have changed something since the last frame.</summary>
     public bool IsStale { get; set; } = true;
 
+    /// <summary>Whether the UI library has turned on the kitty keyboard protocol.</summary>
+    public bool HasKittyKeyboard => _gui.Driver?.KittyKeyboardCapabilities is { IsSupported: true };
+
     public void UseLook(Look look)
     {
         _look = look;
@@ -151,6 +154,13 @@ internal sealed class ConsoleScreen : IDisposable
         if (KeyReader.NameOf(key) is not { } name)
         {
             // A key without a name must not reach a text field.
+            key.Handled = true;
+            return;
+        }
+
+        if (HasKittyKeyboard && _app.IsUnboundAltCharacter(name))
+        {
+            // This terminal tells Alt-C from Esc and c, so the user has not meant c.
             key.Handled = true;
             return;
         }

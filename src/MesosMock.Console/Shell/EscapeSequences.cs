@@ -1,22 +1,15 @@
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using Terminal.Gui.Drivers;
 using Terminal.Gui.Input;
 
 namespace MesosMock.Console.Shell;
 
-/// <summary>Handles keys that the library would lose: a key right after Esc, and key codes of some
-/// terminals that would cause an error.</summary>
+/// <summary>Takes the input from the library that it would lose or misread: a key right after Esc,
+/// and the sequences of <see cref="KeySequences"/>.</summary>
 internal static class EscapeSequences
 {
-    private const string End = "~";
-
     // After Esc, these characters start a terminal response, not a key.
     private const string Beginnings = "[]NOPX^_\\";
-
-    // Terminal.Gui handles these numbers in escape sequences such as Esc [ 3 ~, which is Delete.
-    private static readonly int[] Known =
-        [1, 2, 3, 4, 5, 6, 11, 12, 13, 14, 15, 17, 18, 19, 20, 21, 23, 24];
 
     // The screen of a fresh cluster has the input of the one before.
     private static readonly ConditionalWeakTable<IInputProcessor, object> Registered = [];
@@ -29,12 +22,14 @@ internal static class EscapeSequences
         }
 
         input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
-        foreach (var number in Enumerable.Range(0, 256).Except(Known))
+
+        // The library looks for expected responses before it looks for keys.
+        foreach (var ending in KeySequences.Endings)
         {
             input.GetParser().ExpectResponse(
-                End,
-                number.ToString(CultureInfo.InvariantCulture),
-                _ => Press(input, number),
+                ending,
+                value: null,
+                text => Press(input, text ?? ""),
                 abandoned: null,
                 persistent: true);
         }
@@ -63,12 +58,13 @@ internal static class EscapeSequences
         }
     }
 
-    private static void Press(IInputProcessor input, int number)
+    private static void Press(IInputProcessor input, string text)
     {
-        // rxvt sends 7 for Home and 8 for End; the console needs none of its other key codes.
-        if (number is 7 or 8)
+        // Esc, 3 and u in quick succession also end as a key's sequence does.
+        RestoreKeys(input, text);
+        foreach (var key in KeySequences.Read(text))
         {
-            input.RaiseKeyDownEvent(new Key(number == 7 ? Key.Home : Key.End));
+            input.RaiseKeyDownEvent(key);
         }
     }
 }

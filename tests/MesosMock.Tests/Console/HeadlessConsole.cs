@@ -73,6 +73,22 @@ internal sealed class HeadlessConsole : IDisposable
         return this;
     }
 
+    /// <summary>Gives the library what a terminal sends.</summary>
+    /// <returns>The names of the keys that the library has raised.</returns>
+    public List<string?> Receive(string bytes)
+    {
+        List<string?> names = [];
+        var input = (AnsiInputProcessor)_gui.Driver!.GetInputProcessor();
+        input.KeyDown += Note;
+        bytes.ToList().ForEach(input.InputQueue.Enqueue);
+        input.ProcessQueue();
+        input.KeyDown -= Note;
+        Settle();
+        return names;
+
+        void Note(object? sender, Key key) => names.Add(KeyReader.NameOf(key));
+    }
+
     /// <summary>Clicks on a point of the screen.</summary>
     public HeadlessConsole Click(int x, int y)
     {
