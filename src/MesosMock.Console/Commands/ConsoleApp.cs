@@ -276,6 +276,10 @@ internal sealed partial class ConsoleApp
             : $"mouse clicks go to the terminal, to select text; {KeyOf("mouse")} switches back");
     }
 
+    public void ExplainSelecting() => Context.Notify(
+        $"to select text, hold Shift, or give the mouse to the terminal with {KeyOf("mouse")}",
+        Tone.Text);
+
     public void AskToSuspend()
     {
         if (!Context.Facts.CanSuspend)

@@ -14,6 +14,9 @@ internal sealed class ConsoleScreen : IDisposable
     // characters.
     private const int PasteLengthMax = 4096;
 
+    // A click may slip by a column or two.
+    private const int DragColumnsMin = 3;
+
     private readonly IApplication _gui;
     private readonly ConsoleApp _app;
     private readonly List<(DialogView View, SessionToken? Session)> _dialogs = [];
@@ -21,6 +24,8 @@ internal sealed class ConsoleScreen : IDisposable
     private Look _look;
     private Size _size;
     private bool _isFiltering;
+    private int _pressedColumn;
+    private bool _wasDragged;
 
     public ConsoleScreen(
         IApplication gui,
@@ -80,6 +85,13 @@ internal sealed class ConsoleScreen : IDisposable
         IsStale = false;
         _isFiltering = _app.IsFiltering;
         _app.Context.ExpireNote();
+        if (_wasDragged)
+        {
+            // The note waits for the frame, since the pane under the mouse drops earlier notes.
+            _wasDragged = false;
+            _app.ExplainSelecting();
+        }
+
         Window.Show();
         var hadDialogs = _dialogs.Count > 0;
         ShowDialogs();
@@ -177,6 +189,7 @@ internal sealed class ConsoleScreen : IDisposable
     private void OnMouse(object? sender, Mouse mouse)
     {
         IsStale = true;
+        NoteDrag(mouse);
         var isClickOutsideDialog = _dialogs.Count > 0
             && mouse.Flags.HasFlag(MouseFlags.LeftButtonClicked)
             && !_dialogs[^1].View.Frame.Contains(mouse.ScreenPosition);
@@ -190,6 +203,20 @@ internal sealed class ConsoleScreen : IDisposable
         if (isOnKeys || _dialogs[^1].View.Shown is not TypedDialog)
         {
             _app.Press("Esc");
+        }
+    }
+
+    private void NoteDrag(Mouse mouse)
+    {
+        var column = mouse.ScreenPosition.X;
+        var isDown = mouse.Flags.HasFlag(MouseFlags.LeftButtonPressed);
+        if (isDown && !mouse.Flags.HasFlag(MouseFlags.PositionReport))
+        {
+            _pressedColumn = column;
+        }
+        else if (isDown || mouse.Flags.HasFlag(MouseFlags.LeftButtonReleased))
+        {
+            _wasDragged |= Math.Abs(column - _pressedColumn) >= DragColumnsMin;
         }
     }
 

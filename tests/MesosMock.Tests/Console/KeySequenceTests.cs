@@ -86,4 +86,20 @@ public sealed class KeySequenceTests
 
         Assert.Contains(pane, console.Screen());
     }
+
+    [Theory]
+    [InlineData("1", 30, true)]
+    [InlineData("3", 30, true)]
+    [InlineData("?", 30, true)]
+    [InlineData("1", 21, false)]
+    public void A_drag_says_how_to_select_text(string key, int column, bool isDrag)
+    {
+        using var console = new HeadlessConsole();
+        _ = console.Press(key).Screen();
+
+        console.Receive($"\e[<0;20;8M\e[<32;{column};8M");
+        console.Receive($"\e[<0;{column};8m");
+
+        Assert.Equal(isDrag, console.Screen().Contains("to select text, hold Shift"));
+    }
 }
