@@ -22,6 +22,7 @@ internal static class EscapeSequences
         }
 
         input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
+        ReadMouse(input);
 
         // The library looks for expected responses before it looks for keys.
         foreach (var ending in KeySequences.Endings)
@@ -34,6 +35,32 @@ internal static class EscapeSequences
                 persistent: true);
         }
     }
+
+    /// <summary>Gives the library only real reports of the mouse. It would drop all else that ends
+    /// in M or m, such as Esc O M, the keypad's Enter.</summary>
+    private static void ReadMouse(IInputProcessor input)
+    {
+        var parser = input.GetParser();
+        var reports = new AnsiMouseParser();
+        SetHandleMouse(parser, value: false);
+        parser.ExpectResponse("M", value: "<", Raise, abandoned: null, persistent: true);
+        parser.ExpectResponse("m", value: "<", Raise, abandoned: null, persistent: true);
+
+        void Raise(string? report)
+        {
+            if (reports.IsMouse(report) && reports.ProcessMouseInput(report) is { } mouse)
+            {
+                input.RaiseMouseEventParsed(mouse);
+            }
+        }
+    }
+
+    // In Terminal.Gui 2.5.0, the property is public, but its class is not.
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "set_HandleMouse")]
+    private static extern void SetHandleMouse(
+        [UnsafeAccessorType("Terminal.Gui.Drivers.AnsiResponseParserBase, Terminal.Gui")]
+        object parser,
+        bool value);
 
     /// <summary>Restores the keys that were typed right after Esc, which the library took for an
     /// escape sequence.</summary>
