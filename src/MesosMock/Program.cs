@@ -27,6 +27,7 @@ using var signals =
     standIn is { IsMaster: false } ? null : new ShutdownSignals(TimeProvider.System);
 var stopping = signals?.Token ?? CancellationToken.None;
 
+using var continuing = JobControl.ContinueQuietly();
 using var codePage = StandardStream.UseUtf8();
 using var output = StandardStream.Output();
 using var errors = StandardStream.Error();

@@ -28,7 +28,7 @@ internal sealed class UnseenTerminal : ITerminalKeeper
     // The library raises this event only for handlers of the console's own thread.
     public void Take() => Application.InstanceInitialized += OnInitialized;
 
-    public void GiveBack() => Application.InstanceInitialized -= OnInitialized;
+    public void GiveBack(bool areModesOff) => Application.InstanceInitialized -= OnInitialized;
 
     public void Press(params IEnumerable<Key> keys)
     {

@@ -49,6 +49,7 @@ internal sealed class ConsoleHost : IDisposable
     private bool _isSuspended;
     private bool _restartsLibrary;
     private bool _replacesScreen;
+    private bool _hasNarrowedKeys;
     private IApplication? _gui;
     private ConsoleScreen? _screen;
     private Look _look;
@@ -182,12 +183,7 @@ internal sealed class ConsoleHost : IDisposable
             {
                 _restartsLibrary = false;
                 RunLibrary();
-                if (_isSuspended)
-                {
-                    _isSuspended = false;
-                    _hasStoppedItself = true;
-                    _terminal.Stop();
-                }
+                WaitForTerminal();
             }
             while (_restartsLibrary && !_isStopped);
 
@@ -208,9 +204,10 @@ internal sealed class ConsoleHost : IDisposable
         try
         {
             _terminal.Take();
-            using var gui = Application.Create()
+            var gui = Application.Create()
                 .Init(ConsoleDriver.Choose(OperatingSystem.IsWindows(), OperatingSystem.IsLinux()));
             _gui = gui;
+            _hasNarrowedKeys = false;
             do
             {
                 _replacesScreen = false;
@@ -220,9 +217,56 @@ internal sealed class ConsoleHost : IDisposable
         }
         finally
         {
+            CloseLibrary();
+        }
+    }
+
+    private void CloseLibrary()
+    {
+        var areModesOff = false;
+        try
+        {
+            var hasTerminal = _terminal.Access == TerminalAccess.Foreground;
+            if (hasTerminal)
+            {
+                SetModes(TerminalModes.Closing);
+            }
+            else
+            {
+                _terminal.Disconnect();
+            }
+
+            _gui?.Dispose();
+            areModesOff = hasTerminal && _gui is not null;
+        }
+        finally
+        {
             _gui = null;
             _screen = null;
-            _terminal.GiveBack();
+            _terminal.GiveBack(areModesOff);
+        }
+    }
+
+    /// <summary>Suspends the process if that was asked for, and waits while it runs in the
+    /// background. A shell's <c>fg</c> sends no signal to a running job, so this polls.</summary>
+    private void WaitForTerminal()
+    {
+        while (!_isStopped)
+        {
+            if (_isSuspended)
+            {
+                _isSuspended = false;
+                _hasStoppedItself = true;
+                _terminal.Stop();
+            }
+
+            if (_terminal.Access == TerminalAccess.Foreground)
+            {
+                return;
+            }
+
+            Thread.Sleep(IdleTimeMax);
+            RunPostedCalls();
         }
     }
 
@@ -260,7 +304,8 @@ internal sealed class ConsoleHost : IDisposable
         }
 
         WaitForWork(screen);
-        RunPostedCalls(screen);
+        WatchTerminal(screen);
+        RunPostedCalls();
         UpdateView(screen);
         ReloadTheme();
         RunIntents();
@@ -295,6 +340,24 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
+    private void WatchTerminal(ConsoleScreen screen)
+    {
+        switch (_terminal.Access)
+        {
+            case TerminalAccess.Gone:
+                // SIGHUP may be ignored, or may have gone only to sudo.
+                _isStopped = true;
+                break;
+            case TerminalAccess.Background:
+                Leave(isSuspended: false);
+                break;
+            case TerminalAccess.Foreground when screen.HasKittyKeyboard && !_hasNarrowedKeys:
+                _hasNarrowedKeys = true;
+                SetModes(TerminalModes.KeyPressesOnly);
+                break;
+        }
+    }
+
     private void OnDrawn(object? sender, EventArgs arguments)
     {
         _frames++;
@@ -308,11 +371,11 @@ internal sealed class ConsoleHost : IDisposable
         line.AddCount(_frames).Add(" frames; heap ").AddCount(heapMebibytes).Add(" MiB");
     }
 
-    private void RunPostedCalls(ConsoleScreen screen)
+    private void RunPostedCalls()
     {
         while (_calls.TryDequeue(out var call))
         {
-            screen.IsStale = true;
+            _screen?.IsStale = true;
             call();
         }
 
@@ -423,15 +486,15 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    /// <summary>Handles clicks and drags, but not every mouse move; or leaves the mouse to the
-    /// terminal.</summary>
-    private void UseMouse(bool isOn)
+    private void UseMouse(bool isOn) =>
+        SetModes(isOn ? TerminalModes.MouseOn : TerminalModes.MouseOff);
+
+    private void SetModes(string sequences)
     {
-        const string MovesOff = "\e[?1003l";
-        const string ClicksOn = "\e[?1002h\e[?1006h";
-        const string ClicksOff = "\e[?1002l\e[?1006l";
-        var clicks = isOn ? ClicksOn : ClicksOff;
-        _gui?.Driver?.WriteRaw(MovesOff + clicks);
+        if (_gui?.Driver is { IsLegacyConsole: false } driver)
+        {
+            driver.WriteRaw(sequences);
+        }
     }
 
     private void Copy(string text)

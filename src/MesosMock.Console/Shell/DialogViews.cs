@@ -20,6 +20,7 @@ internal abstract class DialogView : Dialog
         CurrentLook = look;
         HotKeySpecifier = KeyReader.NoHotKey;
         BorderStyle = LineStyle.Double;
+        Border.Settings &= ~BorderSettings.TerminalTitle;
         ShadowStyle = null;
         Margin.Thickness = new(0);
         Arrangement = ViewArrangement.Overlapped;

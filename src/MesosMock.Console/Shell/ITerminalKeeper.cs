@@ -1,11 +1,24 @@
 namespace MesosMock.Console.Shell;
 
-/// <summary>Terminal functions that the UI library lacks. Only Linux needs an
-/// implementation.</summary>
+/// <summary>Whether this process may use its terminal.</summary>
+internal enum TerminalAccess
+{
+    Foreground,
+
+    /// <summary>The shell or another job has the terminal.</summary>
+    Background,
+
+    /// <summary>The window was closed, or the connection was lost.</summary>
+    Gone,
+}
+
+/// <summary>Terminal functions that the UI library lacks.</summary>
 internal interface ITerminalKeeper : IDisposable
 {
     /// <summary>How often the UI library checks for key presses.</summary>
     static readonly TimeSpan TurnInterval = TimeSpan.FromMilliseconds(20);
+
+    TerminalAccess Access => TerminalAccess.Foreground;
 
     /// <summary>Called before the UI library takes over the terminal.</summary>
     void Take()
@@ -32,8 +45,14 @@ internal interface ITerminalKeeper : IDisposable
     {
     }
 
+    /// <summary>Keeps the UI library from a terminal that the process has lost.</summary>
+    void Disconnect()
+    {
+    }
+
     /// <summary>Called after the UI library has released the terminal.</summary>
-    void GiveBack()
+    /// <param name="areModesOff">Whether the library got as far as turning them off.</param>
+    void GiveBack(bool areModesOff)
     {
     }
 

@@ -35,6 +35,7 @@ internal sealed class MainWindow : Runnable
         _look = look;
         HotKeySpecifier = KeyReader.NoHotKey;
         BorderStyle = LineStyle.None;
+        Border.Settings &= ~BorderSettings.TerminalTitle;
         KeyBindings.Clear();
         _header = new Header(app, figures);
         _panel = new(app, ToneDrawing.Wrap);

@@ -163,6 +163,11 @@ internal sealed class TerminalChecks(Func<string, string?> readVariable)
     {
         var width = System.Console.WindowWidth;
         var height = System.Console.WindowHeight;
+        if (!OperatingSystem.IsWindows())
+        {
+            System.Console.Write(TerminalModes.ApplicationKeysOff);
+        }
+
         if (width >= WidthWanted && height >= HeightWanted)
         {
             return DoctorFinding.Ok("size", $"{width}x{height}");

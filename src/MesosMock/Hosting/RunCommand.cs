@@ -182,7 +182,7 @@ internal static class RunCommand
 
     public static ConsoleSignals? HandleSignals(ConsoleHost? console, Action stop)
     {
-        if (console is null || !OperatingSystem.IsLinux())
+        if (console is null || OperatingSystem.IsWindows())
         {
             return null;
         }

@@ -54,12 +54,15 @@ internal sealed class TmuxScreen : IAsyncDisposable
     /// takes.</param>
     public async Task EnterMockAsync(string options, string variables = "")
     {
-        _settings = await SettingsAsync();
+        await NoteSettingsAsync();
         await EnterAsync(
             $"bash -c 'echo $$ > {Path.Combine(Folder, "pid")}; "
             + $"PATH={Path.GetDirectoryName(MockProgram.Path)}:$PATH; "
             + $"exec env {variables} {MockProgram.Path} --port 0 {options}'");
     }
+
+    /// <summary>Notes the line settings that <see cref="WaitUntilLeftAsync"/> expects.</summary>
+    public async Task NoteSettingsAsync() => _settings = await SettingsAsync();
 
     public async Task EnterAsync(string line)
     {

@@ -86,7 +86,7 @@ public sealed class ConsoleHostTests
             }
         }
 
-        public void GiveBack() => Calls.Add("give back");
+        public void GiveBack(bool areModesOff) => Calls.Add("give back");
 
         public void Stop() => Calls.Add("stop");
 

@@ -77,7 +77,7 @@ internal static class ConsoleSession
         };
         terminal ??= OperatingSystem.IsLinux()
             ? new LinuxTerminalKeeper(settings.IsGuarded)
-            : new NoTerminalKeeper();
+            : new PortableTerminalKeeper(settings.IsGuarded);
         var host = new ConsoleHost(options, terminal, TimeProvider.System);
         host.Start();
         return host;
@@ -124,13 +124,4 @@ internal static class ConsoleSession
             pair => KeyNames.Find(pair.Key) ?? pair.Key,
             pair => pair.Value),
     };
-
-    /// <summary>A terminal keeper that does nothing, for systems where the UI library needs no
-    /// help.</summary>
-    private sealed class NoTerminalKeeper : ITerminalKeeper
-    {
-        public void Dispose()
-        {
-        }
-    }
 }

@@ -4,7 +4,7 @@ using System.Runtime.Versioning;
 namespace MesosMock.Hosting;
 
 /// <summary>Handles the signals that matter for a console.</summary>
-[SupportedOSPlatform("linux")]
+[UnsupportedOSPlatform("windows")]
 internal sealed class ConsoleSignals : IDisposable
 {
     private readonly PosixSignalRegistration[] _registrations;

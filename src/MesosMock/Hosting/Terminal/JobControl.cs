@@ -1,9 +1,9 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Finds out whether a shell would continue this process after Ctrl-Z. Without one, as
-/// under <c>ssh -t</c> or in a container, a stopped process stays stopped.</summary>
+/// <summary>This process as a job of a shell.</summary>
 internal static class JobControl
 {
     private const int SigTstp = 20;
@@ -11,8 +11,35 @@ internal static class JobControl
     // A shell that controls jobs ignores SIGTSTP; sshd and init do not. Bit 0 stands for signal 1.
     private const ulong SigTstpMask = 1UL << (SigTstp - 1);
 
-    /// <summary>Whether a shell with job control runs this process, according to Linux's /proc;
-    /// false if that cannot be read.</summary>
+    /// <summary>Whether this process may use the terminal of a file descriptor.</summary>
+    public static TerminalAccess AccessTo(int file)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return TerminalAccess.Foreground;
+        }
+
+        // The group is read first: a terminal that goes between the two calls has none.
+        var group = NativeTerminal.GetForegroundGroup(file);
+        if (!NativeTerminal.IsTerminal(file))
+        {
+            return TerminalAccess.Gone;
+        }
+
+        // Under su -c the terminal is usable, but is not the controlling one, and tells no group.
+        var hasOtherOwner = group > 0 && group != NativeTerminal.GetOwnGroup();
+        return hasOtherOwner ? TerminalAccess.Background : TerminalAccess.Foreground;
+    }
+
+    /// <summary>Keeps .NET from setting up the terminal again at each SIGCONT. After <c>bg</c>,
+    /// that would write escape sequences, and stop the job with SIGTTOU.</summary>
+    /// <returns>The registration; null on Windows.</returns>
+    public static IDisposable? ContinueQuietly() => OperatingSystem.IsWindows()
+        ? null
+        : PosixSignalRegistration.Create(PosixSignal.SIGCONT, context => context.Cancel = true);
+
+    /// <summary>Whether a shell would continue this process after Ctrl-Z, according to Linux's
+    /// /proc. Under <c>ssh -t</c> or in a container, a stopped process stays stopped.</summary>
     public static bool HasShell()
     {
         try

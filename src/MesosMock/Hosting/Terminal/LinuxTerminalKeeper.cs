@@ -10,45 +10,30 @@ namespace MesosMock.Hosting;
 /// supports suspension, and copes with a terminal that does not read.
 /// </summary>
 [SupportedOSPlatform("linux")]
-internal sealed class LinuxTerminalKeeper : ITerminalKeeper
+internal sealed class LinuxTerminalKeeper : TerminalKeeper, ITerminalKeeper
 {
-    private const int StandardOutput = 1;
     private const int OwnProcessGroup = 0;
     private const int FlushesMax = 5;
 
     private static readonly TimeSpan WriteTimeMax = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan LeaveTimeMax = TimeSpan.FromMilliseconds(100);
 
-    private readonly Lock _lock = new();
-    private readonly bool _isGuarded;
     private readonly int _file;
     private readonly TerminalSettings? _settings;
-    private TerminalGuard? _guard;
-    private bool _isTaken;
 
     /// <summary>Opens the terminal and saves its settings.</summary>
     /// <param name="isGuarded">Whether a guard restores the terminal after SIGKILL.</param>
     public LinuxTerminalKeeper(bool isGuarded)
     {
-        _isGuarded = isGuarded;
         _file = NativeTerminal.Open(
             "/dev/tty",
             NativeTerminal.OpenReadWrite | NativeTerminal.OpenNoControl
                 | NativeTerminal.OpenNonBlocking | NativeTerminal.OpenCloseOnExec);
         _settings = CanWrite ? TerminalSettings.Read(_file) : null;
-        AppDomain.CurrentDomain.ProcessExit += OnExit;
-        AppDomain.CurrentDomain.UnhandledException += OnExit;
+        GuardedSettings = isGuarded ? _settings?.ToSttyText() : null;
     }
 
     public bool CanWrite => _file >= 0;
-
-    public void Take()
-    {
-        lock (_lock)
-        {
-            _isTaken = true;
-        }
-    }
 
     public bool WaitForInput(TimeSpan timeout)
     {
@@ -58,9 +43,9 @@ internal sealed class LinuxTerminalKeeper : ITerminalKeeper
 
     public bool TryWrite(string text)
     {
-        lock (_lock)
+        lock (StateLock)
         {
-            if (!_isTaken)
+            if (!IsTaken || Access != TerminalAccess.Foreground)
             {
                 return false;
             }
@@ -69,49 +54,29 @@ internal sealed class LinuxTerminalKeeper : ITerminalKeeper
         }
     }
 
-    public void Guard()
-    {
-        lock (_lock)
-        {
-            if (_isGuarded && _settings is not null && _isTaken)
-            {
-                _guard ??= TerminalGuard.Start(_settings);
-            }
-        }
-    }
-
-    public void GiveBack()
-    {
-        lock (_lock)
-        {
-            if (_isTaken)
-            {
-                Restore();
-            }
-        }
-    }
-
     public void Stop()
     {
         // SIGSTOP may stop another thread first. Without waiting for SIGCONT, this thread would
         // continue for a moment and take the terminal back from the shell.
         using var continued = new ManualResetEventSlim();
-        using var registration = PosixSignalRegistration.Create(PosixSignal.SIGCONT, context =>
-        {
-            // On SIGCONT the .NET runtime would restore the terminal settings from its start.
-            context.Cancel = true;
-            continued.Set();
-        });
+        using var registration =
+            PosixSignalRegistration.Create(PosixSignal.SIGCONT, _ => continued.Set());
         _ = NativeTerminal.Kill(OwnProcessGroup, NativeTerminal.SignalStop);
         continued.Wait();
     }
 
     public void Abandon()
     {
+        if (Access != TerminalAccess.Foreground)
+        {
+            return;
+        }
+
         // Discards the UI library's further output and the unsent data, which would block restoring
         // the terminal's settings.
         using var nowhere = File.OpenHandle("/dev/null", FileMode.Open, FileAccess.Write);
-        _ = NativeTerminal.Duplicate((int)nowhere.DangerousGetHandle(), StandardOutput);
+        _ = NativeTerminal.Duplicate(
+            (int)nowhere.DangerousGetHandle(), NativeTerminal.StandardOutput);
         for (var i = 0; i < FlushesMax; i++)
         {
             // A thread may be blocked in a terminal write while it holds the lock. A flush frees
@@ -123,35 +88,30 @@ internal sealed class LinuxTerminalKeeper : ITerminalKeeper
 
         // The thread that was blocked may have given the terminal back between two flushes. The
         // later flush has then discarded its escape sequences, so they are written in any case.
-        lock (_lock)
+        lock (StateLock)
         {
-            Restore();
+            Release(areModesOff: false);
         }
     }
 
-    public void Dispose()
+    protected override void Restore(bool areModesOff)
     {
-        AppDomain.CurrentDomain.ProcessExit -= OnExit;
-        AppDomain.CurrentDomain.UnhandledException -= OnExit;
-        OnExit(sender: null, EventArgs.Empty);
-    }
+        if (!areModesOff)
+        {
+            TurnModesOff();
+        }
 
-    private void OnExit(object? sender, EventArgs arguments)
-    {
-        GiveBack();
-        Interlocked.Exchange(ref _guard, null)?.Dispose();
-    }
-
-    private void Restore()
-    {
-        _isTaken = false;
-        TurnModesOff();
-        _settings?.Restore(_file);
+        // A shell that has taken the terminal has its own settings, and a change from the
+        // background would stop the process.
+        if (Access == TerminalAccess.Foreground)
+        {
+            _settings?.Restore(_file);
+        }
     }
 
     private void TurnModesOff()
     {
-        var off = Encoding.ASCII.GetBytes(TerminalModes.Off);
+        var off = Encoding.ASCII.GetBytes(TerminalModes.AllOff);
         if (!WriteAll(off, LeaveTimeMax))
         {
             // The terminal is not reading its output. Unsent data would block the change of its
@@ -175,7 +135,7 @@ internal sealed class LinuxTerminalKeeper : ITerminalKeeper
             }
 
             var error = Marshal.GetLastPInvokeError();
-            var canRetry = error is NativeTerminal.Interrupted or NativeTerminal.TryAgain;
+            var canRetry = NativeTerminal.CanRetry(error);
             var left = timeMax - Stopwatch.GetElapsedTime(start);
             if (!canRetry || left <= TimeSpan.Zero)
             {

@@ -2,9 +2,12 @@ using System.Runtime.InteropServices;
 
 namespace MesosMock.Hosting;
 
-/// <summary>System calls for terminals, with the constants of Linux.</summary>
+/// <summary>System calls for terminals. The constants for opening, flushing and stopping are those
+/// of Linux.</summary>
 internal static partial class NativeTerminal
 {
+    public const int StandardInput = 0;
+    public const int StandardOutput = 1;
     public const int OpenReadWrite = 2;
     public const int OpenNoControl = 0x100;
     public const int OpenNonBlocking = 0x800;
@@ -14,12 +17,32 @@ internal static partial class NativeTerminal
     public const int SetNow = 0;
     public const int FlushOutput = 1;
     public const int Interrupted = 4;
-    public const int TryAgain = 11;
     public const int SignalStop = 19;
 
     /// <summary>Enough bytes for the terminal settings of any system; Linux uses 60
     /// bytes.</summary>
     public const int SettingsBytes = 256;
+
+    /// <summary>Whether an error is EINTR or EAGAIN, which is 35 on macOS and the BSDs.</summary>
+    public static bool CanRetry(int error) =>
+        error == Interrupted || error == (OperatingSystem.IsLinux() ? 11 : 35);
+
+    [LibraryImport("libc", EntryPoint = "isatty")]
+    [return: MarshalAs(UnmanagedType.Bool)]
+    public static partial bool IsTerminal(int file);
+
+    /// <returns>The process group; -1 if this is not the controlling terminal.</returns>
+    [LibraryImport("libc", EntryPoint = "tcgetpgrp")]
+    public static partial int GetForegroundGroup(int file);
+
+    [LibraryImport("libc", EntryPoint = "getpgrp")]
+    public static partial int GetOwnGroup();
+
+    [LibraryImport("libc", EntryPoint = "dup")]
+    public static partial int Duplicate(int file);
+
+    [LibraryImport("libc", EntryPoint = "close")]
+    public static partial int Close(int file);
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true,
         StringMarshalling = StringMarshalling.Utf8)]

@@ -117,9 +117,7 @@ internal static class RemoteConsole
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var cluster = mock.Cluster;
         using var console = ConsoleSession.Open(settings, facts);
-        using var signals = OperatingSystem.IsLinux()
-            ? new ConsoleSignals(console, stop.Cancel)
-            : null;
+        using var signals = RunCommand.HandleSignals(console, stop.Cancel);
         using var hangUp = new HangUp(stop);
         cluster.ProblemChanged += console.ShowConnection;
         cluster.Restarted += () => _ = BeginRunAsync(console, client, stop.Token);

@@ -10,11 +10,10 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal sealed class StandardStream(int file, int timeout) : SequentialStream(FileAccess.Write)
 {
-    private const int OutputFile = 1;
     private const int ErrorFile = 2;
 
-    public static StreamWriter Output() =>
-        Open(OutputFile, Timeout.Infinite, System.Console.OpenStandardOutput);
+    public static StreamWriter Output(int timeout = Timeout.Infinite) =>
+        Open(NativeTerminal.StandardOutput, timeout, System.Console.OpenStandardOutput);
 
     /// <summary>Opens standard error.</summary>
     /// <param name="timeout">
@@ -55,7 +54,7 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
             }
 
             var error = Marshal.GetLastPInvokeError();
-            var canRetry = error is NativeTerminal.TryAgain or NativeTerminal.Interrupted;
+            var canRetry = NativeTerminal.CanRetry(error);
             if (!canRetry)
             {
                 // The reader has closed the stream.
@@ -66,7 +65,9 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
 
     private static StreamWriter Open(int file, int timeout, Func<Stream> openDefault)
     {
-        var stream = OperatingSystem.IsLinux() ? new StandardStream(file, timeout) : openDefault();
+        var stream = OperatingSystem.IsWindows()
+            ? openDefault()
+            : new StandardStream(file, timeout);
         return new StreamWriter(stream) { AutoFlush = true };
     }
 

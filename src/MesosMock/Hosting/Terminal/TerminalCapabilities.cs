@@ -21,6 +21,11 @@ internal static class TerminalCapabilities
             return null;
         }
 
+        if (JobControl.AccessTo(NativeTerminal.StandardInput) == TerminalAccess.Background)
+        {
+            return "the process is in the background";
+        }
+
         return term switch
         {
             null or "" => "TERM is not set",

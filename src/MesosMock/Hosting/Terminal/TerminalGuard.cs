@@ -21,31 +21,22 @@ internal sealed class TerminalGuard : IDisposable
     private TerminalGuard(Process shell) => _shell = shell;
 
     /// <summary>Starts the shell that restores the terminal if this process is killed.</summary>
-    /// <param name="settings">The settings to restore.</param>
+    /// <param name="settings">The settings to restore, as <c>stty -g</c> prints them.</param>
     /// <returns>The guard; null if there is no shell.</returns>
-    public static TerminalGuard? Start(TerminalSettings settings)
+    public static TerminalGuard? Start(string settings)
     {
-        var start = new ProcessStartInfo("/bin/sh")
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            ArgumentList =
-            {
-                "-c", Script, "mesosmock-guard",
-                TerminalModes.Off.Replace("\u001b", "\\033"), settings.ToSttyText(),
-            },
-        };
-        try
-        {
-            return Process.Start(start) is { } shell ? new TerminalGuard(shell) : null;
-        }
-        catch (Win32Exception)
-        {
-            // The console works without the shell that restores the terminal; only SIGKILL then
-            // leaves the terminal in a bad state.
-            return null;
-        }
+        var modesOff = TerminalModes.AllOff.Replace("\e", "\\033");
+        var shell = StartShell(Script, "mesosmock-guard", modesOff, settings);
+        return shell is null ? null : new TerminalGuard(shell);
+    }
+
+    /// <summary>Asks <c>stty</c> for the settings, whose format differs between systems.</summary>
+    /// <returns>The settings; null if there is no shell or no terminal.</returns>
+    public static string? ReadSettings()
+    {
+        using var shell = StartShell("stty -g </dev/tty");
+        var settings = shell?.StandardOutput.ReadLine();
+        return string.IsNullOrEmpty(settings) ? null : settings;
     }
 
     /// <summary>Ends the guard shell without making it restore the terminal.</summary>
@@ -62,5 +53,25 @@ internal sealed class TerminalGuard : IDisposable
         }
 
         _shell.Dispose();
+    }
+
+    private static Process? StartShell(string script, params string[] arguments)
+    {
+        var start = new ProcessStartInfo("/bin/sh", ["-c", script, .. arguments])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        try
+        {
+            return Process.Start(start);
+        }
+        catch (Win32Exception)
+        {
+            // The console works without the shell that restores the terminal; only SIGKILL then
+            // leaves the terminal in a bad state.
+            return null;
+        }
     }
 }

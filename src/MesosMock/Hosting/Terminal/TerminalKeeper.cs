@@ -1,0 +1,155 @@
+namespace MesosMock.Hosting;
+
+/// <summary>Knows whether the console holds the terminal, and restores it however the console ends.
+/// </summary>
+internal abstract class TerminalKeeper : ITerminalKeeper
+{
+    private TerminalGuard? _guard;
+    private bool _wantsGuard;
+    private Redirection? _input;
+    private Redirection? _output;
+
+    protected TerminalKeeper()
+    {
+        AppDomain.CurrentDomain.ProcessExit += OnExit;
+        AppDomain.CurrentDomain.UnhandledException += OnExit;
+    }
+
+    public TerminalAccess Access =>
+        JobControl.AccessTo(_input?.Original ?? NativeTerminal.StandardInput);
+
+    protected Lock StateLock { get; } = new();
+
+    protected bool IsTaken { get; private set; }
+
+    /// <summary>What the guard gives to <c>stty</c>; null for no guard.</summary>
+    protected string? GuardedSettings { get; init; }
+
+    public virtual void Take()
+    {
+        lock (StateLock)
+        {
+            // The input returns only now, so that .NET cannot change the terminal's settings if
+            // the process exits in the background.
+            _input?.Dispose();
+            _input = null;
+            IsTaken = true;
+            StartGuard();
+        }
+    }
+
+    public void Guard()
+    {
+        lock (StateLock)
+        {
+            _wantsGuard = true;
+            StartGuard();
+        }
+    }
+
+    public void Disconnect()
+    {
+        lock (StateLock)
+        {
+            _input ??= Redirection.OfInput();
+            _output ??= Redirection.OfOutput();
+        }
+    }
+
+    public void GiveBack(bool areModesOff)
+    {
+        lock (StateLock)
+        {
+            _output?.Dispose();
+            _output = null;
+            if (IsTaken)
+            {
+                Release(areModesOff);
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        AppDomain.CurrentDomain.ProcessExit -= OnExit;
+        AppDomain.CurrentDomain.UnhandledException -= OnExit;
+        GiveBack(areModesOff: false);
+    }
+
+    /// <summary>Restores the terminal. The caller holds <see cref="StateLock"/>.</summary>
+    protected void Release(bool areModesOff)
+    {
+        IsTaken = false;
+        Restore(areModesOff);
+
+        // If the process is killed from now on, the terminal is another program's.
+        _guard?.Dispose();
+        _guard = null;
+    }
+
+    protected abstract void Restore(bool areModesOff);
+
+    private void StartGuard()
+    {
+        if (_wantsGuard && IsTaken && GuardedSettings is { } settings)
+        {
+            _guard ??= TerminalGuard.Start(settings);
+        }
+    }
+
+    private void OnExit(object? sender, EventArgs arguments) => GiveBack(areModesOff: false);
+}
+
+/// <summary>The keeper outside Linux, where .NET or the UI library owns the terminal's settings.
+/// </summary>
+internal sealed class PortableTerminalKeeper : TerminalKeeper
+{
+    private const int WriteTimeoutMilliseconds = 100;
+
+    /// <param name="isGuarded">Whether a guard restores the terminal after SIGKILL.</param>
+    public PortableTerminalKeeper(bool isGuarded)
+    {
+        if (isGuarded && !OperatingSystem.IsWindows())
+        {
+            GuardedSettings = TerminalGuard.ReadSettings();
+        }
+    }
+
+    public override void Take()
+    {
+        base.Take();
+
+        // The shell has changed the settings if the process was stopped, but .NET sets them only
+        // when they differ from its last ones. Now they do, since the UI library asks for true.
+        AllowCtrlC();
+    }
+
+    protected override void Restore(bool areModesOff)
+    {
+        if (areModesOff)
+        {
+            AllowCtrlC();
+            return;
+        }
+
+        using var output = StandardStream.Output(WriteTimeoutMilliseconds);
+        output.Write(TerminalModes.AllOff);
+    }
+
+    private static void AllowCtrlC()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        try
+        {
+            System.Console.TreatControlCAsInput = false;
+        }
+        catch (IOException)
+        {
+            // The terminal has just gone, so its settings no longer matter.
+        }
+    }
+}
