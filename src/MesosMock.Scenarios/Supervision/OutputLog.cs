@@ -75,6 +75,11 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         {
             foreach (var character in piece)
             {
+                if (!isVerbatim && !line.Escapes.Keeps(character))
+                {
+                    continue;
+                }
+
                 var completesCrLf = character == '\n' && line.Previous == '\r';
                 line.Previous = character;
                 if (character is '\n' or '\r')
@@ -100,6 +105,8 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         {
             EndLine(_stdout);
             EndLine(_stderr);
+            _stdout.Escapes.Reset();
+            _stderr.Escapes.Reset();
         }
     }
 
@@ -110,7 +117,7 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         lock (_lock)
         {
             Flush();
-            Add(OutputSource.Mock, text);
+            Add(OutputSource.Mock, EscapeFilter.Strip(text));
             return _count;
         }
     }
@@ -143,13 +150,8 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
             return text;
         }
 
-        var plain = ControlSequence().Replace(text, "");
-        return SafeText.Of(plain.Replace("\t", "    ", StringComparison.Ordinal));
+        return SafeText.Of(text.Replace("\t", "    ", StringComparison.Ordinal));
     }
-
-    // Matches the terminal escape sequences with which loggers colour their lines.
-    [GeneratedRegex(@"\e\[[0-9;?]*[A-Za-z]")]
-    private static partial Regex ControlSequence();
 
     // Matches the prompts of the debuggers of Python, Ruby, C, Go and Node.
     [GeneratedRegex(@"^(\((Pdb\+*|byebug|rdbg|gdb|lldb|dlv)\)|ipdb>|debug>) \z")]
@@ -160,6 +162,8 @@ internal sealed partial class OutputLog(bool isVerbatim = false)
         public OutputSource Source => source;
 
         public StringBuilder Text { get; } = new();
+
+        public EscapeFilter Escapes { get; } = new();
 
         public char Previous { get; set; }
     }

@@ -303,7 +303,7 @@ internal static partial class FailureText
     /// or break an XML report.</summary>
     public static string Printable(string text)
     {
-        var plain = Colour().Replace(text, "").Replace('\t', ' ');
+        var plain = EscapeFilter.Strip(text).Replace('\t', ' ');
         return ControlCharacter().Replace(plain, "·");
     }
 
@@ -332,10 +332,6 @@ internal static partial class FailureText
     // Matches a word with a UUID or its first digits, such as task.a3fc38ee-bb37.
     [GeneratedRegex(@"(?<![\w.-])(?<prefix>[\w.-]*?)[0-9a-f]{8}[\w.-]*")]
     private static partial Regex RandomId();
-
-    // Matches a terminal's colour code, such as ESC[1;31m.
-    [GeneratedRegex(@"\e\[[0-9;]*m")]
-    private static partial Regex Colour();
 
     // Matches control characters, and those that change the writing direction.
     [GeneratedRegex(@"[\p{Cc}\u202A-\u202E\u2066-\u2069]")]

@@ -20,7 +20,7 @@ internal sealed record TaskOutput(string Sandbox, string Stdout, string Stderr)
             return [];
         }
 
-        var lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');
+        var lines = EscapeFilter.Strip(text).ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');
         return lines
             .Select(line => line.Replace("\t", "    ", StringComparison.Ordinal))
             .Select(line => SafeText.Of(line));

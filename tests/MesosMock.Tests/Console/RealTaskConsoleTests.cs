@@ -44,7 +44,7 @@ public sealed class RealTaskConsoleTests
         Answer(console.Press("End"), new("/runs/1", "one\n", "broken\n"));
         console.Obey(cluster.Apply);
 
-        Assert.Matches(@"(?s)output of web-1.*/runs/1.*one.*\[2Jtwo.*stderr is empty", first);
+        Assert.Matches(@"(?s)output of web-1.*/runs/1.*one.* two.*stderr is empty", first);
         Assert.DoesNotContain('\u001b', first);
         Assert.Contains("broken", console.Screen());
     }

@@ -20,7 +20,7 @@ public sealed class OutputLogTests
     {
         _log.Append("\e[31mred\e[0m\t\e]0;title\a\n", isError: false);
 
-        Assert.Equal("red    ·]0;title·", Assert.Single(_log.Lines).Text);
+        Assert.Equal("red    ", Assert.Single(_log.Lines).Text);
     }
 
     [Fact]

@@ -165,8 +165,8 @@ public sealed class FailureTextTests
             [Entry(1, "call", Name)],
             "none");
 
-        Assert.Contains("frameworks:    red ·[2J···", text);
-        Assert.Contains("call     red ·[2J···", text);
+        Assert.Contains("frameworks:    red ·", text);
+        Assert.Contains("call     red ·", text);
     }
 
     [Theory]
