@@ -62,7 +62,7 @@ internal static class StatusLine
     /// <summary>The width of the status line's parts, with one space before the first and two
     /// before each other.</summary>
     private static int WidthOf(List<Part> parts) =>
-        parts.Sum(part => part.Text.Text.Length + 2) - 1;
+        parts.Sum(part => part.Text.Columns + 2) - 1;
 
     /// <summary>The parts, with as many badges of ratios as leave room for the clock. The other
     /// ratios are only counted.</summary>

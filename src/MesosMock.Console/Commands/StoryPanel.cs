@@ -61,7 +61,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             var text = new TextLine().Add((entry.Verdict with { Prefix = entry.Number }).Body)
                 .Add(Tone.Dim, Separator + entry.Title).Finish();
             var whole = _fitter.Fit(new TextLine().Add(text).Add(hint).Finish());
-            var cut = (_fitter with { Width = _fitter.Width - hint.Text.Length }).Cut(text);
+            var cut = (_fitter with { Width = _fitter.Width - hint.Columns }).Cut(text);
             List<ToneText> wrapped = [.. whole.Wrap(_fitter.Width, wrap)];
             rows.AddRange(
                 wrapped.Count <= rowsEach ? wrapped : [new TextLine().Add(cut).Add(hint).Finish()]);
@@ -365,7 +365,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     {
         var verdict = entry is { Run: null, Story: { } story } ? VerdictOf(story) : entry.Verdict;
         var rows = _fitter.Fit(verdict with { Prefix = entry.Number }, height);
-        if (entry.Run is null && rows[^1].Text.Length + Separator.Length < _fitter.Width)
+        if (entry.Run is null && rows[^1].Columns + Separator.Length < _fitter.Width)
         {
             rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + entry.Title).Finish();
         }

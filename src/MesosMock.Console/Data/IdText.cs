@@ -18,36 +18,33 @@ internal static class IdText
     public static string Of(FrameworkView framework, IEnumerable<FrameworkView> all) => FitAmong(
         SafeText.Of(framework.Info.Name), FrameworkWidth, all.Select(other => other.Info.Name));
 
-    /// <summary>Cuts an id at its random part, so that its words stay, or else in its middle. Text
-    /// that may have wide characters is left for the screen to cut.</summary>
+    /// <summary>Cuts an id at its random part, so that its words stay, or else in its middle.
+    /// </summary>
     public static string Fit(string id, int width)
     {
-        if (id.Length <= width || width < WidthMin || !SafeText.IsPlain(id.Replace('…', '.')))
+        if (TextColumns.Of(id) <= width || width < WidthMin)
         {
             return id;
         }
 
         var kept = width - 1;
         var end = Math.Min(EndLength, kept / 2);
-        var head = Math.Clamp(ShortNames.FindUncutNumber(id) ?? width / 2, end, kept - end);
-        return $"{id[..head]}…{id[^(kept - head)..]}";
+        var cut = ShortNames.FindUncutNumber(id) is { } number ? ColumnOf(id, number) : width / 2;
+        var head = TextColumns.Head(id, Math.Clamp(cut, end, kept - end));
+        return $"{head}…{TextColumns.Tail(id, kept - TextColumns.Of(head))}";
     }
 
     /// <summary>Cuts a name so that it keeps the part in which it differs from the most similar of
     /// the others.</summary>
     public static string FitAmong(string name, int width, IEnumerable<string> others)
     {
-        if (name.Length <= width || width < WidthMin)
+        var columns = TextColumns.Of(name);
+        if (columns <= width || width < WidthMin)
         {
             return name;
         }
 
         var usual = Fit(name, width);
-        if (name.Any(char.IsSurrogate) || usual.Length > width)
-        {
-            return TextLengths.Clip(name, width - 1);
-        }
-
         if (width < WindowWidthMin || ShortNames.FindUncutNumber(name) is not null)
         {
             return usual;
@@ -56,24 +53,28 @@ internal static class IdText
         // A task's id often begins with its name, and is then no other name.
         var difference = others
             .Select(other => (Shared: name.AsSpan().CommonPrefixLength(other), other.Length))
-            .Where(other => other.Shared < Math.Min(other.Length, name.Length - EndLength))
-            .Select(other => other.Shared)
+            .Where(other => other.Shared < other.Length)
+            .Select(other => ColumnOf(name, other.Shared))
+            .Where(column => column < columns - EndLength)
             .DefaultIfEmpty()
             .Max();
-        var tailLength = usual.Length - usual.LastIndexOf('…') - 1;
-        if (difference < usual.IndexOf('…') || difference >= name.Length - tailLength)
+        var tailWidth = TextColumns.Of(usual.AsSpan(usual.LastIndexOf('…') + 1));
+        if (difference < ColumnOf(usual, usual.IndexOf('…')) || difference >= columns - tailWidth)
         {
             return usual;
         }
 
         var end = difference + EndLength;
-        var tail = $"…{name[^EndLength..]}";
-        if (end + tail.Length <= width)
+        var tail = $"…{TextColumns.Tail(name, EndLength)}";
+        var needed = end + TextColumns.Of(tail);
+        if (needed <= width)
         {
-            return name[..(width - tail.Length)] + tail;
+            return TextColumns.Head(name, width - TextColumns.Of(tail)) + tail;
         }
 
-        var kept = end + tail.Length < name.Length ? name[..end] + tail : name;
-        return $"…{kept[^(width - 1)..]}";
+        var kept = needed < columns ? TextColumns.Head(name, end) + tail : name;
+        return $"…{TextColumns.Tail(kept, width - 1)}";
     }
+
+    private static int ColumnOf(string text, int index) => TextColumns.Of(text.AsSpan(0, index));
 }

@@ -46,7 +46,7 @@ internal sealed class LanePicture(
         }
 
         _labels = [.. rows.Select(row => ShortNames.Of(row.Label))];
-        var longest = _labels.Max(label => label.Length);
+        var longest = _labels.Max(label => TextColumns.Of(label));
         var widest = Math.Clamp(room.Width / LabelShare, LabelWidthMin, LabelWidthMax);
         _labelWidth = Math.Clamp(longest, LabelWidthMin, widest);
         var noteWidth = room.Width >= NotesWidthMin ? NoteWidth : 0;
@@ -133,7 +133,7 @@ internal sealed class LanePicture(
         return [.. marks.DistinctBy(mark => CellOf(mark.At)).OrderBy(mark => mark.At)];
 
         bool IsCovered(int cell) => actions.Exists(action => cell >= CellOf(action.At)
-            && cell < CellOf(action.At) + Math.Min(action.Text.Length, CoveredMax));
+            && cell < CellOf(action.At) + Math.Min(TextColumns.Of(action.Text), CoveredMax));
     }
 
     private ToneText DrawRow(PictureRow row)
@@ -197,7 +197,7 @@ internal sealed class LanePicture(
         }
 
         var line = BeginLine("");
-        var start = line.Span.Length;
+        var start = line.Columns;
         foreach (var (cell, sign, tone, time) in labels.OrderBy(label => label.Cell))
         {
             line.PadTo(start + cell).In(tone).Add(sign).Add(JournalTrail.TimeOf(time), TimeFormat);

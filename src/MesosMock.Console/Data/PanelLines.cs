@@ -82,19 +82,12 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
     public ToneText Cut(ToneText line)
     {
         var fitted = Fit(line);
-        if (TextLine.ColumnsOf(fitted.Text) <= Width)
+        if (fitted.Columns <= Width)
         {
             return fitted;
         }
 
-        var length = Math.Clamp(Width - 1, 0, fitted.Text.Length);
-        while (length > 0 && (TextLine.ColumnsOf(fitted.Text.AsSpan(0, length)) >= Width
-            || char.IsHighSurrogate(fitted.Text[length - 1])))
-        {
-            length--;
-        }
-
-        return new TextLine().Add(fitted).CutTo(length).Add('…').Finish();
+        return new TextLine().Add(fitted).CutTo(Width - 1).Add('…').Finish();
     }
 
     public ToneText Fit(StoryStep step) =>
@@ -106,13 +99,13 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
         rowsMax = Math.Clamp(rowsMax, 1, RowsMax);
 
         // A key that would leave the verdict less than half of a row gives way.
-        var tail = verdict.Tail.Text.Length > Width / 2 && verdict.KeyHint is not null
+        var tail = verdict.Tail.Columns > Width / 2 && verdict.KeyHint is not null
             ? (verdict with { KeyHint = null }).Tail
             : verdict.Tail;
-        var room = Width - tail.Text.Length;
+        var room = Width - tail.Columns;
         var body = Fit(verdict.Body, room);
         List<ToneText> rows = [.. body.Wrap(Width, Wrap)];
-        if (rows[^1].Text.Length > room)
+        if (rows[^1].Columns > room)
         {
             rows = [.. rows[..^1], .. rows[^1].Wrap(room, Wrap)];
         }
@@ -131,13 +124,13 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
     [
         .. names.Take(NamesMax).Distinct()
             .Select(name => SafeText.Of(StorySteps.Keep(name)))
-            .Where(name => name.Length > WholeLengthMax),
+            .Where(name => TextColumns.Of(name) > WholeLengthMax),
     ];
 
     private ToneText Fit(ToneText line, int room)
     {
         line = Shorten(line, room, LongFrameworks, FrameworkWidthMin, FrameworkWidthMax);
-        if (line.Text.Length <= room)
+        if (line.Columns <= room)
         {
             return line;
         }
@@ -159,9 +152,10 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
             message = message.Replace(name, "", StringComparison.Ordinal);
         }
 
-        var width = Math.Max(widthMin, Math.Min(widthMax, room - message.Length));
-        while (width > widthMin
-            && message.Length + shown.Sum(name => Math.Min(name.Length, width)) > room)
+        var roomOfNames = room - TextColumns.Of(message);
+        var widths = shown.ConvertAll(name => TextColumns.Of(name));
+        var width = Math.Max(widthMin, Math.Min(widthMax, roomOfNames));
+        while (width > widthMin && widths.Sum(whole => Math.Min(whole, width)) > roomOfNames)
         {
             width--;
         }

@@ -62,7 +62,7 @@ internal static class TaskHistory
 
         var (status, time) = history[place];
         line.In(Tone.Dim).Add(JournalTrail.TimeOf(time), "HH:mm:ss.fff").Add("  ");
-        var start = line.Span.Length;
+        var start = line.Columns;
         TaskStateText.WriteState(status.State, line);
         line.PadTo(start + StateColumns).Add(Tone.Text, " ").Add(FirstLineOf(status.Message));
         if (status.Reason is { } reason)

@@ -14,6 +14,8 @@ internal readonly record struct TextRun(int Start, Tone Tone, float Heat = -1)
 
 internal sealed record ToneText(string Text, TextRun[] Runs)
 {
+    public int Columns => TextColumns.Of(Text);
+
     public static ToneText Of(Tone tone, string text) => new TextLine().Add(tone, text).Finish();
 
     /// <summary>Wraps the text into lines with the same tones. Later lines are indented.</summary>
@@ -80,9 +82,6 @@ internal sealed class TextLine
     // Enough space for any formatted number.
     private const int RoomMin = 64;
 
-    // Characters from here on may take two columns.
-    private const char FirstWide = '\u2E80';
-
     private char[] _text = new char[RoomMin];
     private readonly List<TextRun> _runs = [];
     private int _length;
@@ -104,20 +103,7 @@ internal sealed class TextLine
         }
     }
 
-    /// <summary>The columns that a text takes at most.</summary>
-    public static int ColumnsOf(ReadOnlySpan<char> text)
-    {
-        var columns = text.Length;
-        foreach (var character in text)
-        {
-            if (character >= FirstWide && !char.IsSurrogate(character))
-            {
-                columns++;
-            }
-        }
-
-        return columns;
-    }
+    public int Columns => TextColumns.Of(Span);
 
     public ToneText Finish() => new(ToString(), [.. _runs]);
 
@@ -203,16 +189,16 @@ internal sealed class TextLine
         return Add(time.Minutes, "00").Add(':').Add(time.Seconds, "00");
     }
 
-    public TextLine CutTo(int length)
+    public TextLine CutTo(int columns)
     {
-        _length = Math.Min(_length, length);
+        _length = Math.Min(_length, TextColumns.Head(ToString(), columns).Length);
         _runs.RemoveAll(run => run.Start > _length);
         return this;
     }
 
-    public TextLine PadTo(int length)
+    public TextLine PadTo(int columns)
     {
-        while (_length < Math.Min(length, LengthMax))
+        for (var column = Columns; column < Math.Min(columns, LengthMax); column++)
         {
             Add(' ');
         }

@@ -110,12 +110,12 @@ internal sealed class TrafficPane(ConsoleSources sources)
         base.WriteNote(line);
         var routine = _hidesRoutine ? " · without routine" : "";
         var figures = routine + _meter.Describe();
-        if (line.Span.Length + figures.Length <= line.Room)
+        if (line.Columns + figures.Length <= line.Room)
         {
             line.Add(figures);
         }
 
-        if (_lastAcknowledgedUpdate is { } update && line.Span.Length + DelayRoom <= line.Room)
+        if (_lastAcknowledgedUpdate is { } update && line.Columns + DelayRoom <= line.Room)
         {
             line.Add(" · last acknowledged in ");
             WriteDelay(update, line);

@@ -1,5 +1,4 @@
 using Terminal.Gui.Input;
-using Terminal.Gui.Text;
 using Terminal.Gui.ViewBase;
 using Rectangle = System.Drawing.Rectangle;
 
@@ -62,13 +61,10 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
             AddStr(new string(' ', Viewport.Width));
             foreach (var (x, _, width, text, rowLook) in _rows[y])
             {
-                var fitted = ToneDrawing.Fit(text.Text, width);
-                if (rowLook != RowLook.Normal)
-                {
-                    // A highlight covers the whole width.
-                    fitted += new string(' ', Math.Max(0, width - fitted.GetColumns()));
-                }
-
+                // A highlight covers the whole width.
+                var fitted = rowLook == RowLook.Normal
+                    ? TextColumns.Fit(text.Text, width)
+                    : TextColumns.Pad(text.Text, width);
                 Move(x, y);
                 this.DrawRuns(fitted, text.Runs, look, rowLook);
             }

@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using Terminal.Gui.Drawing;
 using Terminal.Gui.Input;
-using Terminal.Gui.Text;
 using Terminal.Gui.ViewBase;
 
 namespace MesosMock.Console.Shell;
@@ -296,7 +295,7 @@ internal sealed class DataTable : View
             var isId = _columns[column] is { IsId: true } or { HasShortNames: true, IsWide: false };
             var room = _columns[column].IsWide ? width + emptyAfter : width;
             var fitted = isId ? IdText.FitAmong(cell.Text, room, FirstCellsOf(column)) : cell.Text;
-            var text = ToneDrawing.Fit(fitted, room);
+            var text = TextColumns.Fit(fitted, room);
             if (width > 0)
             {
                 emptyAfter = text is "" ? emptyAfter + width + 1 : 0;
@@ -337,7 +336,7 @@ internal sealed class DataTable : View
         {
             Move(x, 0);
             SetAttribute(titleStyle);
-            var title = ToneDrawing.Fit(TitleOf(column), width);
+            var title = TextColumns.Fit(TitleOf(column), width);
             AddStr(Pad(title, column, width, gap).Text);
         }
     }
@@ -400,7 +399,7 @@ internal sealed class DataTable : View
 
     private (string Text, int Start) Pad(string text, int column, int width, int gap)
     {
-        var spaces = Math.Max(0, width - text.GetColumns());
+        var spaces = Math.Max(0, width - TextColumns.Of(text));
         if (column > SignColumn && _columns[ModelColumnOf(column)].IsRight)
         {
             return (new string(' ', spaces) + text + new string(' ', gap), spaces);

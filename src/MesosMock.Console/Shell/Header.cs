@@ -33,7 +33,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         foreach (var style in TabStyles)
         {
             WriteTabs(style, line.Clear());
-            if (line.Span.Length <= line.Room)
+            if (line.Columns <= line.Room)
             {
                 break;
             }
@@ -157,7 +157,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
                     .Add(Tone.Dim, title).Add(Tone.Key, style.Margin);
             }
 
-            _tabs.Add((line.Span.Length, () => app.Show(pane)));
+            _tabs.Add((line.Columns, () => app.Show(pane)));
         }
     }
 
@@ -180,7 +180,7 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         var room = width + 1;
         foreach (var hint in mostUsefulFirst)
         {
-            var needed = $" {hint.Key} {hint.Word} ".Length;
+            var needed = TextColumns.Of($" {hint.Key} {hint.Word} ");
             if (needed <= room)
             {
                 room -= needed;
@@ -197,13 +197,13 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
     /// <summary>A short notification that only repeats the last action's result needs no screen
     /// line of its own.</summary>
     private static bool NeedsOwnLine(Toast note, int room) =>
-        !note.IsEcho || note.Text.Length > room / 2;
+        !note.IsEcho || TextColumns.Of(note.Text) > room / 2;
 
     private void WriteKey(string key, string word, Action click, TextLine line)
     {
         var gap = _keys.Count == 0 ? " " : "  ";
         line.Add(Tone.Text, gap).Add(Tone.Key, key).Add(Tone.Text, " ").Add(word);
-        _keys.Add((line.Span.Length + 1, click));
+        _keys.Add((line.Columns + 1, click));
     }
 
     private void WriteLastAction(LastAction echo, TextLine line)
@@ -211,17 +211,17 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         const int SeparatorsWidth = 6;
 
         // The undo text must always be visible.
-        var room = line.Room - echo.Undo.Length - 2;
+        var room = line.Room - TextColumns.Of(echo.Undo) - 2;
         var roomOfLineMin = room * 4 / 10;
-        var roomBesideEffect = room - echo.Effect.Length - SeparatorsWidth;
+        var roomBesideEffect = room - TextColumns.Of(echo.Effect) - SeparatorsWidth;
         var roomOfLine = Math.Max(roomOfLineMin, roomBesideEffect);
         line.Add(Tone.Dim, " > ")
-            .Add(Tone.Accent, ToneDrawing.Fit(echo.Line, roomOfLine))
+            .Add(Tone.Accent, TextColumns.Fit(echo.Line, roomOfLine))
             .Add("   ");
-        line.Add(Tone.Text, ToneDrawing.Fit(echo.Effect, room - line.Span.Length));
+        line.Add(Tone.Text, TextColumns.Fit(echo.Effect, room - line.Columns));
         if (echo.Undo.Length > 0)
         {
-            _undoStart = line.Room - echo.Undo.Length - 1;
+            _undoStart = line.Room - TextColumns.Of(echo.Undo) - 1;
             line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
         }
     }

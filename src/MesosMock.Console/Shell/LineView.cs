@@ -52,7 +52,7 @@ internal sealed class LineView : View
         {
             var finished = _line.Finish();
             Move(0, y);
-            var text = ToneDrawing.Fit(finished.Text, Viewport.Width);
+            var text = TextColumns.Fit(finished.Text, Viewport.Width);
             this.DrawRuns(text, finished.Runs, look);
         }
 

@@ -60,7 +60,7 @@ internal sealed class PaneView : FramedView
         if (detail > 0)
         {
             _pane.WriteDetailTitle(_line.Clear());
-            _detail.Title = ToneDrawing.Fit(_line.ToString(), area.Width - 8);
+            _detail.Title = TextColumns.Fit(_line.ToString(), area.Width - 8);
             _pane.FitDetail(area.Width - 4, ToneDrawing.Wrap);
             _detail.Refresh();
         }
@@ -88,7 +88,7 @@ internal sealed class PaneView : FramedView
     {
         var height = Math.Min(area.Height - ListRowsMin, area.Height * PicturePercentMax / 100);
         var room = new System.Drawing.Size(area.Width - 4, height);
-        return _pane.IsDetailed ? [] : _pane.DrawPicture(room, ToneDrawing.Pad);
+        return _pane.IsDetailed ? [] : _pane.DrawPicture(room, TextColumns.Pad);
     }
 
     private int DetailRowsOf(int height)

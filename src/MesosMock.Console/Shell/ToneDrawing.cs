@@ -1,5 +1,4 @@
 using Terminal.Gui.Drawing;
-using Terminal.Gui.Text;
 using Terminal.Gui.ViewBase;
 
 namespace MesosMock.Console.Shell;
@@ -16,7 +15,12 @@ internal static class ToneDrawing
         RowLook rowLook = RowLook.Normal,
         int offset = 0)
     {
-        int StartOf(TextRun run) => Math.Min(text.Length, run.Start + offset);
+        int StartOf(TextRun run)
+        {
+            // In a text that was cut in its middle, a part may begin inside a character.
+            var start = Math.Min(text.Length, run.Start + offset);
+            return start < text.Length && char.IsLowSurrogate(text[start]) ? start + 1 : start;
+        }
 
         for (var i = 0; i < runs.Count; i++)
         {
@@ -31,36 +35,7 @@ internal static class ToneDrawing
         }
     }
 
-    public static string Fit(string text, int width)
-    {
-        var isShortAndPlain = text.Length <= width && SafeText.IsPlain(text);
-        if (isShortAndPlain || text.GetColumns() <= width)
-        {
-            return text;
-        }
-
-        var end = 0;
-        var used = 0;
-        foreach (var grapheme in GraphemeHelper.GetGraphemes(text))
-        {
-            used += grapheme.GetColumns();
-            if (used > width - 1)
-            {
-                break;
-            }
-
-            end += grapheme.Length;
-        }
-
-        return width > 0 ? $"{text[..end]}…" : "";
-    }
-
-    /// <summary>Cuts a text to the given width, or fills it with spaces.</summary>
-    public static string Pad(string text, int width)
-    {
-        var fitted = Fit(text, width);
-        return fitted + new string(' ', Math.Max(0, width - fitted.GetColumns()));
-    }
+    public static string Fit(string text, int width) => TextColumns.Fit(text, width);
 
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
     public static IReadOnlyList<string> Wrap(string text, int width) =>
@@ -74,7 +49,7 @@ internal static class ToneDrawing
         var used = 0;
         foreach (var grapheme in GraphemeHelper.GetGraphemes(line))
         {
-            var overflows = used + grapheme.GetColumns() > width;
+            var overflows = used + TextColumns.Of(grapheme) > width;
             var hasText = end > start;
             if (overflows && hasText)
             {
@@ -86,7 +61,7 @@ internal static class ToneDrawing
                 var dropsSpace = stop < line.Length && line[stop] == ' ';
                 start = dropsSpace ? stop + 1 : stop;
                 var carriedOver = breaksAtLastSpace ? line[start..end] : "";
-                used = carriedOver.GetColumns();
+                used = TextColumns.Of(carriedOver);
             }
 
             if (grapheme == " ")
@@ -98,7 +73,7 @@ internal static class ToneDrawing
             var wasDropped = end <= start;
             if (!wasDropped)
             {
-                used += grapheme.GetColumns();
+                used += TextColumns.Of(grapheme);
             }
         }
 

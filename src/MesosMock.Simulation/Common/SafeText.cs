@@ -43,7 +43,8 @@ internal static class SafeText
                 continue;
             }
 
-            if (Rune.IsControl(rune) || IsDirectionMark(rune.Value))
+            var category = Rune.GetUnicodeCategory(rune);
+            if (IsControl(category) || IsDirectionMark(rune.Value))
             {
                 safe.Append(Removed);
             }
@@ -53,12 +54,24 @@ internal static class SafeText
                 // letters of its country code.
                 safe.Append((char)('A' + rune.Value - FirstFlag));
             }
-            else if (Rune.GetUnicodeCategory(rune) != UnicodeCategory.Format)
+            else if (safe.Length == 0 && IsCombining(category))
+            {
+                // An accent without a letter would join whatever stands before the text.
+                safe.Append(Removed).Append(rune.ToString());
+            }
+            else if (category != UnicodeCategory.Format)
             {
                 safe.Append(rune.ToString());
             }
         }
     }
+
+    private static bool IsControl(UnicodeCategory category) => category is UnicodeCategory.Control
+        or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+
+    private static bool IsCombining(UnicodeCategory category) =>
+        category is UnicodeCategory.NonSpacingMark
+            or UnicodeCategory.SpacingCombiningMark or UnicodeCategory.EnclosingMark;
 
     /// <summary>Whether a code point is a variation selector or a skin tone modifier.</summary>
     private static bool IsVariation(int code) =>

@@ -19,4 +19,16 @@ public sealed class CtlTableTests
 
         Assert.EndsWith($" {expected}", output.ToString().TrimEnd());
     }
+
+    [Fact]
+    public void Tables_of_ctl_are_aligned_by_columns()
+    {
+        using var output = new StringWriter { NewLine = "\n" };
+        var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
+        const string Json = """{"tasks":[{"id":"订单","n":1},{"id":"q\u0301\u200b","n":2}]}""";
+
+        new CtlPrinter(context, IsJson: false).Print(new("tasks", null), new(200, Json, null));
+
+        Assert.Equal("tasks: 2\n  ID    N\n  订单  1\n  q\u0301     2\n", output.ToString());
+    }
 }

@@ -132,12 +132,12 @@ internal sealed class Palette(
         var entry = _found[place];
         var isPossible = entry.Reason.Length == 0;
         line.Add(isPossible ? Tone.Text : Tone.Dim, entry.Name).Add("  ");
-        var keysColumn = line.Room - entry.Keys.Length;
+        var keysColumn = line.Room - TextColumns.Of(entry.Keys);
         var text = isPossible ? entry.Help : entry.Reason;
-        var room = Math.Max(0, keysColumn - line.Span.Length - "… ".Length);
-        if (entry.Keys.Length > 0 && text.Length > room)
+        var room = Math.Max(0, keysColumn - line.Columns - "… ".Length);
+        if (entry.Keys.Length > 0)
         {
-            text = $"{text[..room]}…";
+            text = TextColumns.Clip(text, room);
         }
 
         line.Add(isPossible ? Tone.Dim : Tone.Lost, text);

@@ -79,13 +79,9 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
         var end = line.Room - 1;
         var text = isPossible ? entry.CurrentNote : entry.Reason;
         const int GapAndEllipsis = 3;
-        var room = Math.Max(0, end - line.Span.Length - GapAndEllipsis);
-        if (text.Length > room)
-        {
-            text = $"{text[..room]}…";
-        }
-
-        line.PadTo(end - text.Length).Add(text);
+        var room = Math.Max(0, end - line.Columns - GapAndEllipsis);
+        text = TextColumns.Clip(text, room);
+        line.PadTo(end - TextColumns.Of(text)).Add(text);
     }
 
     /// <summary>Runs an entry, even one that is not possible: the cluster refuses it with a

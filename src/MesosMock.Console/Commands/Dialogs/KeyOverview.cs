@@ -29,7 +29,7 @@ internal sealed class KeyOverview(ConsoleApp app)
 
     private static List<ToneText> ColumnOf(ConsoleApp app, params KeyGroup[] groups)
     {
-        var keyWidth = groups.SelectMany(group => group.Keys).Max(key => key.Key.Length);
+        var keyWidth = groups.SelectMany(group => group.Keys).Max(key => TextColumns.Of(key.Key));
         List<ToneText> cells = [];
         foreach (var group in groups)
         {

@@ -46,8 +46,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         }
 
         var title = _action.Cut(ToneText.Of(Tone.Text, entry.Title));
-        var wideColumns = TextLine.ColumnsOf(title.Text) - title.Text.Length;
-        var verdictStart = NumberWidth + _action.Width + 2 - wideColumns;
+        var verdictStart = NumberWidth + _action.Width + 2;
         line.Add(Tone.Dim, entry.Number).PadTo(NumberWidth).Add(title).PadTo(verdictStart)
             .Add(CheckText.ToneOf(entry.State), DescribeVerdict(entry))
             .PadTo(verdictStart + VerdictWidth)

@@ -54,10 +54,10 @@ internal static class TableNote
         }
 
         var filter = model.Query.Filter;
-        var needed = line.Span.Length + state.Length;
+        var needed = line.Columns + state.Length;
         if (filter.Length > 0)
         {
-            needed += FilterPrefix.Length + Math.Min(filter.Length, FilterMin);
+            needed += FilterPrefix.Length + Math.Min(TextColumns.Of(filter), FilterMin);
         }
 
         if (needed > line.Room)
@@ -67,10 +67,10 @@ internal static class TableNote
 
         if (filter.Length > 0)
         {
-            var room = line.Room - line.Span.Length - state.Length - FilterPrefix.Length;
-            if (filter.Length > room)
+            var room = line.Room - line.Columns - state.Length - FilterPrefix.Length;
+            if (TextColumns.Of(filter) > room)
             {
-                filter = $"{filter[..Math.Max(0, room - 1)]}…";
+                filter = $"{TextColumns.Head(filter, room - 1)}…";
             }
 
             line.Add(FilterPrefix).Add(filter);

@@ -99,7 +99,7 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
             line.Add(Tone.Dim, agent.Hostname).Add(' ');
         }
 
-        picture.Put(spot with { Width = Math.Min(spot.Width, line.Span.Length + 1) }, line);
+        picture.Put(spot with { Width = Math.Min(spot.Width, line.Columns + 1) }, line);
     }
 
     /// <returns>The number of rows drawn.</returns>
@@ -197,7 +197,7 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
             // The cursor's column takes one character.
             var reasons = agent.OfferNote?.Reasons ?? [];
             var shortest = reasons.Count > 0 ? reasons[^1] : "no offer";
-            var reason = reasons.FirstOrDefault(text => text.Length < width, shortest);
+            var reason = reasons.FirstOrDefault(text => TextColumns.Of(text) < width, shortest);
             return line.Add(Tone.Dim, reason);
         }
 

@@ -49,7 +49,7 @@ internal sealed class AgentLine(
         var namesWidth = _tasks.Ranked.Take(NamedTasksMin)
             .Sum(task => Math.Min(WidthOf(task), TaskColumn - 1));
         var head = BeginHead().Add(MarkOf(BoardTarget.Of(agent))).Add(name);
-        var barWidth = BarWidthOf(Room - name.Length);
+        var barWidth = BarWidthOf(Room - TextColumns.Of(name));
         DrawAgent(head, barWidth, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin));
         DrawOffers(before: MarkOf(BoardTarget.Of(agent, BoardKind.Offers)));
         if (!TryDrawNames())
@@ -65,7 +65,7 @@ internal sealed class AgentLine(
     public void DrawTile(string name, bool hasDivider)
     {
         _isTile = true;
-        var room = Room - name.Length;
+        var room = Room - TextColumns.Of(name);
         var barWidth = BarWidthOf(room);
         var gap = room >= GapRoom ? 1 : 0;
         var head = BeginHead();
@@ -106,7 +106,7 @@ internal sealed class AgentLine(
     };
 
     private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
-        + TextLine.ColumnsOf(TaskLook.LabelOf(task));
+        + TextColumns.Of(TaskLook.LabelOf(task));
 
     private TextLine BeginHead() => new TextLine().In(IsWell ? Tone.Title : AgentTone);
 
@@ -124,7 +124,7 @@ internal sealed class AgentLine(
 
         // The words take at least the room in which other agents have their use and their offer.
         var offerWidth = agent.MayHaveOffers ? 2 : 0;
-        var start = head.Span.Length + 1;
+        var start = head.Columns + 1;
         var widthMin = barWidth + 2 - offerWidth;
         var wordsRoom = Math.Max(widthMin, Room - start - offerWidth - tasksWidth);
         PutHead(head.Add(' ').Add(FitCondition(wordsRoom)).PadTo(start + widthMin));
@@ -153,8 +153,8 @@ internal sealed class AgentLine(
 
         var line = new TextLine().Add(' ');
         AgentLoad.OfCpus(agent.View, view).WriteUse(line, width);
-        picture.Put(_x, area.Y, line.Span.Length, line.Finish());
-        _x += line.Span.Length;
+        picture.Put(_x, area.Y, line.Columns, line.Finish());
+        _x += line.Columns;
     }
 
     /// <summary>The place of offers stays while there is none, so that the cursor can wait there.
@@ -255,7 +255,7 @@ internal sealed class AgentLine(
         var name = TaskLook.Fit(TaskLook.LabelOf(task), task, nameRoom - mark.Length, view);
         var line = new TextLine().Add(look.Tone, MarkOf(target)).Add(look.Sign).Add(' ')
             .Add(Tone.Accent, mark).Add(look.NameTone, name);
-        var width = Math.Min(TextLine.ColumnsOf(line.Span), BeforeTaskName + nameRoom);
+        var width = Math.Min(line.Columns, BeforeTaskName + nameRoom);
 
         // The trouble of an agent explains that of its tasks.
         var needsState = agent.IsTroubled(task) && IsWell;
@@ -331,7 +331,7 @@ internal sealed class AgentLine(
 
     private void Put(BoardTarget target, TextLine text, bool isAlarm, int? width = null)
     {
-        var columns = Math.Min(width ?? text.Span.Length, Room);
+        var columns = Math.Min(width ?? text.Columns, Room);
         if (columns > 0)
         {
             var spot = new BoardSpot(target, _x, area.Y, columns, area)

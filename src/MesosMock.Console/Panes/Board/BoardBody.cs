@@ -74,10 +74,10 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
     private void DrawCursorLine(ToneText? hint)
     {
         var area = new Rectangle(0, layout.Area.Bottom, picture.Size.Width - 1, 1);
-        if (hint is not null && hint.Text.Length < area.Width / 3)
+        if (hint is not null && hint.Columns < area.Width / 3)
         {
-            area.Width -= hint.Text.Length + 1;
-            picture.Put(area.Right + 1, area.Y, hint.Text.Length, hint);
+            area.Width -= hint.Columns + 1;
+            picture.Put(area.Right + 1, area.Y, hint.Columns, hint);
         }
 
         // A cell has no room for tasks and offers, so the agent under the cursor gets a row.
@@ -86,7 +86,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         {
             var row = new AgentLine(picture, view, agent, area) { IsClickOnly = true };
             var withHost = $"{agent.Name} {agent.View.Hostname}";
-            row.DrawRow(withHost.Length <= area.Width / 3 ? withHost : agent.Name);
+            row.DrawRow(TextColumns.Of(withHost) <= area.Width / 3 ? withHost : agent.Name);
             return;
         }
 

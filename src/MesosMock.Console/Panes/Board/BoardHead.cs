@@ -105,7 +105,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         }
 
         var row = new Rectangle(0, y, picture.Size.Width, 1);
-        var spot = new BoardSpot((next ?? hidden[0]).Target, 0, y, text.Span.Length + 1, row);
+        var spot = new BoardSpot((next ?? hidden[0]).Target, 0, y, text.Columns + 1, row);
         picture.Put(spot with { IsClickOnly = next is null }, text);
     }
 

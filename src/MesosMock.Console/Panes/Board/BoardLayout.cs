@@ -78,7 +78,7 @@ internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Band
 
     public static int LabelWidthOf(IEnumerable<BoardGroup> groups, Rectangle area)
     {
-        var longest = groups.Max(group => TextLine.ColumnsOf(group.Label));
+        var longest = groups.Max(group => TextColumns.Of(group.Label));
         return Math.Min(longest + LabelMargins, Math.Min(LabelWidthMax, area.Width / 4));
     }
 

@@ -54,7 +54,7 @@ internal sealed class BoardPicture(Size size, BoardTarget cursor, TaskView? sele
     }
 
     public void Put(int x, int y, Tone tone, string text) =>
-        Put(x, y, text.Length, ToneText.Of(tone, text));
+        Put(x, y, TextColumns.Of(text), ToneText.Of(tone, text));
 
     /// <summary>Adds positions that each stand for more than their own target.</summary>
     /// <param name="spots">The positions.</param>

@@ -42,14 +42,14 @@ internal sealed class CardTaskRows
         }
 
         line.Add(Tone.Accent, mark).Add(look.NameTone, name);
-        var cells = _columns.Select(column => column.TextOf(task).PadLeft(column.Width));
+        var cells = _columns.Select(one => TextColumns.PadLeft(one.TextOf(task), one.Width));
         var words = look.State is { } state
-            ? FitState(state, room: _width - line.Span.Length - 1)
+            ? FitState(state, room: _width - line.Columns - 1)
             : string.Join(Gap, cells);
-        if (words.Length > 0 && line.Span.Length + words.Length < _width)
+        if (words.Length > 0 && line.Columns + TextColumns.Of(words) < _width)
         {
             var tone = look.Tone == Tone.Running ? Tone.Dim : look.Tone;
-            line.PadTo(_width - words.Length).Add(tone, words);
+            line.PadTo(_width - TextColumns.Of(words)).Add(tone, words);
         }
 
         _picture.Put(spot, line, look.IsAlarm);
@@ -74,8 +74,11 @@ internal sealed class CardTaskRows
             Measure(4, task => $"{task.Resources.Mem:0} MB"));
         _columns.Sort((left, right) => left.Place - right.Place);
 
-        Column Measure(int place, Func<TaskView, string> textOf) =>
-            new(place, tasks.Select(task => textOf(task).Length).DefaultIfEmpty().Max(), textOf);
+        Column Measure(int place, Func<TaskView, string> textOf)
+        {
+            var widths = tasks.Select(task => TextColumns.Of(textOf(task)));
+            return new(place, widths.DefaultIfEmpty().Max(), textOf);
+        }
 
         void AddIfFits(params Column[] columns)
         {

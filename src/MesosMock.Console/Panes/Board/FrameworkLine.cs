@@ -25,7 +25,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
     public BoardTarget Target => new(BoardKind.Framework, id.Value);
 
-    public int NameWidth => TextLine.ColumnsOf(name);
+    public int NameWidth => TextColumns.Of(name);
 
     public HealthState State => Health?.State
         ?? (view.FindFramework(id) is { IsConnected: false } ? HealthState.Failing : default);
@@ -120,7 +120,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         // Like the jobs, the text has a blank column before it.
         int DrawText(int start)
         {
-            var end = Math.Min(start + 1 + TextLine.ColumnsOf(text.Text), row.Right);
+            var end = Math.Min(start + 1 + text.Columns, row.Right);
             picture.Put(start + 1, y, end - start - 1, text);
             return end;
         }
@@ -192,7 +192,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             Join(none, shortQuestion, "turns limits off"),
         ];
         return longestFirst.FirstOrDefault(
-            text => TextLine.ColumnsOf(text.Text) <= room, longestFirst[^1]);
+            text => text.Columns <= room, longestFirst[^1]);
 
         ToneText Join(ToneText before, string asked, string effect)
         {
@@ -233,13 +233,13 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             line.Add(isWarning ? Tone.Lost : Tone.Text, text);
         }
 
-        var room = row.Right - x - line.Span.Length - 1;
+        var room = row.Right - x - line.Columns - 1;
         if (jobs.AreAlike && Advice.Length <= room)
         {
             line.Add(Tone.Dim, Advice);
         }
 
-        var width = Math.Min(line.Span.Length + 1, row.Right - x);
+        var width = Math.Min(line.Columns + 1, row.Right - x);
         if (width > BeforeName)
         {
             picture.Put(new BoardSpot(new(BoardKind.Jobs, id.Value), x, row.Y, width, row), line);

@@ -54,7 +54,7 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
         var name = task.Info.Name;
         var beginsWithName = label.StartsWith(name, StringComparison.Ordinal);
         var others = view.FindFramework(task.FrameworkId)?.Tasks.Take(IdText.OthersMax) ?? [];
-        if (label.Length > room && beginsWithName && HasTellingName(task))
+        if (TextColumns.Of(label) > room && beginsWithName && HasTellingName(task))
         {
             return IdText.FitAmong(name, room, others.Select(other => other.Info.Name));
         }

@@ -104,7 +104,7 @@ internal sealed class TrendChart
         DrawFailures();
         DrawAxis();
         var caption = WriteCaption();
-        var free = Math.Min(_area.Width, TextLine.ColumnsOf(caption.Text));
+        var free = Math.Min(_area.Width, caption.Columns);
         var titles = DrawMarks(marks, free);
         for (var y = 1; y < _area.Height; y++)
         {
@@ -114,7 +114,7 @@ internal sealed class TrendChart
         picture.Put(_area.X, _area.Y, free, caption);
         foreach (var (x, title) in titles)
         {
-            picture.Put(_area.X + x, _area.Y, TextLine.ColumnsOf(title.Text), title);
+            picture.Put(_area.X + x, _area.Y, title.Columns, title);
         }
     }
 
@@ -193,7 +193,7 @@ internal sealed class TrendChart
 
         var total = _columns.Sum(sample => sample?.Failed ?? 0);
         var failed = $" {total:N0} failed";
-        if (total > 0 && line.Span.Length + " ▆".Length + failed.Length <= _area.Width)
+        if (total > 0 && line.Columns + " ▆".Length + failed.Length <= _area.Width)
         {
             line.Add(Tone.Failed, " ▆").Add(Tone.Dim, failed);
         }
@@ -344,8 +344,8 @@ internal sealed class TrendChart
             PutMark(x);
             var roomRight = end - x - "▼ …".Length;
             var length = roomRight >= TitleLengthMin ? roomRight : TitleLengthMax;
-            var title = TextLengths.Clip(SafeText.Of(mark.Title), Math.Min(length, TitleLengthMax));
-            var width = TextLine.ColumnsOf(title) + 2;
+            var title = TextColumns.Clip(SafeText.Of(mark.Title), Math.Min(length, TitleLengthMax));
+            var width = TextColumns.Of(title) + 2;
             var fitsRight = x + width <= end;
             var start = fitsRight ? x : x - width + 1;
             if (x < end && start > free)

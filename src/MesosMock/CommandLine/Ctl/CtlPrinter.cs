@@ -321,8 +321,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
     private static string[] FormatColumn(JsonElement[] rows, string column)
     {
         string[] cells = [column.ToUpperInvariant(), .. CellsOf(rows, column)];
-        var width = cells.Max(cell => cell.Length);
-        return Array.ConvertAll(cells, cell => cell.PadRight(width));
+        var width = cells.Max(cell => TextColumns.Of(cell));
+        return Array.ConvertAll(cells, cell => TextColumns.Pad(cell, width));
     }
 
     /// <summary>Each master numbers its ids from 0, so a column's ids are not shortened if two
