@@ -21,6 +21,10 @@ internal sealed record Theme
 
     public GraphSymbols Symbols { get; init; }
 
+    /// <summary>The settings of the theme's bases, and last its own. A theme that builds on this
+    /// one reads them again, with its own palette.</summary>
+    public ImmutableArray<ThemeEntry[]> Files { get; init; } = [];
+
     public ThemeStyle StyleOf(Tone tone) => Styles[(int)tone];
 
     public string MarkOf(Tone tone) => Marks[(int)tone];

@@ -11,20 +11,14 @@ internal sealed class ThemeBuilder
 
     private readonly Dictionary<string, ThemeColor> _palette = new(StringComparer.Ordinal);
     private readonly List<string> _problems = [];
-    private readonly ThemeStyle[] _styles;
-    private readonly TextAttributes[] _mono;
-    private readonly string[] _marks;
-    private ImmutableArray<ThemeColor> _gradient;
-    private GraphSymbols _symbols;
+    private readonly ThemeStyle[] _styles = [.. Theme.Plain.Styles.AsSpan()];
+    private readonly TextAttributes[] _mono = [.. Theme.Plain.Mono.AsSpan()];
+    private readonly string[] _marks = [.. Theme.Plain.Marks.AsSpan()];
+    private ImmutableArray<ThemeColor> _gradient = Theme.Plain.Gradient;
+    private GraphSymbols _symbols = Theme.Plain.Symbols;
 
-    private ThemeBuilder(Theme baseTheme)
-    {
-        _styles = [.. baseTheme.Styles.AsSpan()];
-        _mono = [.. baseTheme.Mono.AsSpan()];
-        _marks = [.. baseTheme.Marks.AsSpan()];
-        _gradient = baseTheme.Gradient;
-        _symbols = baseTheme.Symbols;
-    }
+    // The settings of the file that is being read.
+    private ThemeEntry[] _file = [];
 
     public static Theme Build(
         string name,
@@ -32,27 +26,30 @@ internal sealed class ThemeBuilder
         Theme baseTheme,
         out IReadOnlyList<string> problems)
     {
-        var builder = new ThemeBuilder(baseTheme);
+        var builder = new ThemeBuilder();
         foreach (var entry in entries.Where(entry => entry.Values.Length == 0))
         {
             builder.AddProblem(entry, $"{entry.Key}: is empty");
         }
 
         ThemeEntry[] filled = [.. entries.Where(entry => entry.Values.Length > 0)];
-        foreach (var entry in filled.Where(IsPaletteEntry))
+        var files = baseTheme.Files.Add(filled);
+        foreach (var entry in files.SelectMany(file => file).Where(IsPaletteEntry))
         {
             builder.ReadPalette(entry);
         }
 
-        foreach (var entry in filled)
+        foreach (var file in files)
         {
-            builder.Read(entry);
+            builder._file = file;
+            Array.ForEach(file, builder.Read);
         }
 
-        problems = builder._problems;
+        problems = [.. builder._problems.Distinct()];
         return new()
         {
             Name = name,
+            Files = files,
             Styles = ImmutableArray.Create(builder._styles),
             Mono = ImmutableArray.Create(builder._mono),
             Marks = ImmutableArray.Create(builder._marks),
@@ -192,7 +189,7 @@ internal sealed class ThemeBuilder
     private TextAttributes? FindAttribute(string word)
     {
         // A number or a name of the palette is a colour, even if Enum.TryParse would accept it.
-        var isColor = !char.IsLetter(word[0]) || _palette.ContainsKey(word);
+        var isColor = !char.IsLetter(word[0]) || IsInOwnPalette(word);
         if (isColor)
         {
             return null;
@@ -203,19 +200,24 @@ internal sealed class ThemeBuilder
 
     private ThemeColor ColorOf(ThemeEntry entry, string name)
     {
-        if (_palette.TryGetValue(name, out var color))
+        ThemeColor? named = _palette.TryGetValue(name, out var found) ? found : null;
+        var own = IsInOwnPalette(name) ? named : null;
+        if ((own ?? ThemeColor.Parse(name) ?? named) is { } color)
         {
             return color;
         }
 
-        if (ThemeColor.Parse(name) is { } parsed)
-        {
-            return parsed;
-        }
-
         AddProblem(entry, $"{entry.Key}: unknown colour \"{name}\""
-            + NearestName.Suggest(name, _palette.Keys.Concat(ThemeColor.AnsiNames)));
+            + NearestName.Suggest(name, _palette.Keys.Union(ThemeColor.AnsiNames)));
         return default;
+    }
+
+    /// <summary>Only a file's own palette changes the meaning of a word such as <c>blue</c> or
+    /// <c>dim</c>. Users' themes rely on that for the terminal's colours and attributes.</summary>
+    private bool IsInOwnPalette(string name)
+    {
+        var key = $"palette.{name}";
+        return Array.Exists(_file, entry => entry.Key == key);
     }
 
     private void AddProblem(ThemeEntry entry, string message) =>
