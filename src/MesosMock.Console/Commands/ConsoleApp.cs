@@ -345,7 +345,7 @@ internal sealed partial class ConsoleApp
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var line = noun == "undo" ? "undo" : ShortNames.Of(result.Line);
         var effect = result.Warning is { } warning
-            ? $"◐ {ShortId.Words(warning)}"
+            ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"
             : $"✓ {remark}{ShortId.Words(Context.WithLabels(result.Effect))}";
         var echo = new LastAction(line, effect, Undo: "", IsRefused: false)
         {

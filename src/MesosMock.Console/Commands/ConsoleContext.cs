@@ -206,7 +206,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Refuse(string line, string reason)
     {
         Heal.OnRefusal();
-        var effect = $"✖ {RefusalText.Of(WithLabels(reason))}";
+        var effect = $"{ThemeMarks.Failed} {RefusalText.Of(WithLabels(reason))}";
         Show(new LastAction(ShortNames.Of(line), effect, Undo: "", IsRefused: true));
     }
 

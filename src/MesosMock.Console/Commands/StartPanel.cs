@@ -63,8 +63,10 @@ internal static class StartPanel
     private static ToneText DescribeProcess(SchedulerView scheduler, ConsoleContext context)
     {
         var symptom = scheduler.ExitCode is { } code
-            ? ToneText.Of(Tone.Failed, $"  ✖ the process has exited with code {code}; ")
-            : ToneText.Of(Tone.Changing, "  ◐ the framework has not subscribed yet; ");
+            ? ToneText.Of(
+                Tone.Failed, $"  {ThemeMarks.Failed} the process has exited with code {code}; ")
+            : ToneText.Of(
+                Tone.Changing, $"  {ThemeMarks.Changing} the framework has not subscribed yet; ");
         var output = SchedulerKeys.ChooseOutputKey(context);
         return new TextLine().Add(symptom)
             .Add(Tone.Key, context.KeyOf(output, context.Everywhere))

@@ -228,8 +228,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     {
         var text = $"the process has exited with code {scheduler.ExitCode}";
         var end = scheduler.ExitCode == 0
-            ? ToneText.Of(Tone.Dim, $"  ◌ {text}")
-            : ToneText.Of(Tone.Failed, $"  ✖ {text}");
+            ? ToneText.Of(Tone.Dim, $"  {ThemeMarks.Away} {text}")
+            : ToneText.Of(Tone.Failed, $"  {ThemeMarks.Failed} {text}");
         List<ToneText> lines = [.. scheduler.LastLines.Select(StoryText.OutputLineOf), end];
         if (height > 1 && Context.Checks.Suggest() is { } hint)
         {

@@ -21,7 +21,8 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
     {
         var pauseKey = context.KeyOf("pause", context.Everywhere);
         var clock = isPaused ? "time stands still" : $"{pauseKey} stops time";
-        var text = $"  ◐ the framework waits in a debugger at {scheduler.Prompt}; {clock}";
+        var text = $"  {ThemeMarks.Changing} the framework waits in a debugger "
+            + $"at {scheduler.Prompt}; {clock}";
         List<ToneText> lines =
         [
             .. scheduler.Output.TakeLast(size.Height)

@@ -24,10 +24,10 @@ internal static class ActiveChangeText
 
     public static string SignOf(AgentCondition condition) => ToneOf(condition) switch
     {
-        Tone.Running => "●",
-        Tone.Failed => "✖",
-        Tone.Unreachable => "?",
-        _ => IsInTransition(condition) ? "◐" : "◌",
+        Tone.Running => ThemeMarks.Running,
+        Tone.Failed => ThemeMarks.Failed,
+        Tone.Unreachable => ThemeMarks.Unreachable,
+        _ => IsInTransition(condition) ? ThemeMarks.Changing : ThemeMarks.Away,
     };
 
     public static string TitleOf(ActiveChange item) => item switch

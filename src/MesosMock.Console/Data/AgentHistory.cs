@@ -98,10 +98,10 @@ internal sealed class AgentHistory
         {
             Unrecorded => " ",
             Tone.Dim => "·",
-            Tone.Failed => "✖",
-            Tone.Lost or Tone.Unreachable => "?",
+            Tone.Failed => ThemeMarks.Failed,
+            Tone.Lost or Tone.Unreachable => ThemeMarks.Unreachable,
             Tone.Changing => "▒",
-            Tone.Away => "◌",
+            Tone.Away => ThemeMarks.Away,
             _ => "█",
         });
 

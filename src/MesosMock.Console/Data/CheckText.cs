@@ -19,11 +19,11 @@ internal static class CheckText
     public static string SignOf(CheckState state) => state switch
     {
         CheckState.Pass => "✓",
-        CheckState.Fail => "✖",
-        CheckState.Weak => "!",
-        CheckState.Learning or CheckState.Playing => "◐",
-        CheckState.Unclear => "?",
-        _ => "◌",
+        CheckState.Fail => ThemeMarks.Failed,
+        CheckState.Weak => ThemeMarks.Lost,
+        CheckState.Learning or CheckState.Playing => ThemeMarks.Changing,
+        CheckState.Unclear => ThemeMarks.Unreachable,
+        _ => ThemeMarks.Away,
     };
 
     public static string WordOf(CheckState state) =>

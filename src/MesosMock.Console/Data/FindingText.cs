@@ -18,7 +18,7 @@ internal static class FindingText
 
     public static char SignOf(Severity severity) => severity switch
     {
-        Severity.Error => '✖',
+        Severity.Error => ThemeMarks.Failed[0],
         Severity.Warning => '!',
         _ => '·',
     };

@@ -27,9 +27,10 @@ internal sealed class LanePicture(
     private const string TimeFormat = "HH:mm:ss";
     private const int TickWidth = 12;
     private const char MarkSign = '▼';
-    private const char FailureSign = '✖';
-    private const char EndSign = '◌';
     private const int CopiesMax = 9;
+
+    private static readonly char FailureSign = ThemeMarks.Failed[0];
+    private static readonly char EndSign = ThemeMarks.Away[0];
 
     private string[] _labels = [];
     private int _labelWidth;
@@ -65,7 +66,7 @@ internal sealed class LanePicture(
     {
         BarKind.Running => '━',
         BarKind.Changing => '▒',
-        BarKind.Away => '?',
+        BarKind.Away => ThemeMarks.Unreachable[0],
         BarKind.Missing => '·',
         _ => '2',
     };

@@ -60,12 +60,12 @@ internal static class StepLines
         var (sign, tone) = step.State switch
         {
             StepState.Current => ("▸", Tone.Changing),
-            StepState.Active => ("◐", Tone.Text),
+            StepState.Active => (ThemeMarks.Changing, Tone.Text),
             StepState.Pass => ("✓", Tone.Running),
-            StepState.Weak => ("!", Tone.Lost),
-            StepState.Fail => ("✖", Tone.Failed),
-            StepState.Unclear => ("?", Tone.Unreachable),
-            StepState.Skipped => ("◌", Tone.Dim),
+            StepState.Weak => (ThemeMarks.Lost, Tone.Lost),
+            StepState.Fail => (ThemeMarks.Failed, Tone.Failed),
+            StepState.Unclear => (ThemeMarks.Unreachable, Tone.Unreachable),
+            StepState.Skipped => (ThemeMarks.Away, Tone.Dim),
             _ => ("·", Tone.Dim),
         };
         var detail = step.Detail.Length > 0 ? $": {step.Detail}" : "";

@@ -212,7 +212,13 @@ internal sealed class TableFilter<TRow>
 
     private bool LineMatches(Word word) => word is { Column: not AllColumns, Text: ['=', ..] }
         ? LineEquals(word.Text.AsSpan(1))
-        : _line.Span.Contains(word.Text, StringComparison.OrdinalIgnoreCase);
+        : LineContains(word.Text);
+
+    private bool LineContains(string text)
+    {
+        var line = ThemeMarks.HasPlainMark(text) ? ThemeMarks.ToPlain($"{_line}") : _line.Span;
+        return line.Contains(text, StringComparison.OrdinalIgnoreCase);
+    }
 
     private bool LineEquals(ReadOnlySpan<char> text)
     {

@@ -124,7 +124,7 @@ internal sealed class TableIndex<TRow>
         var texts = Array.ConvertAll(order, i =>
         {
             column.Write(rows[i], line.Clear());
-            return (Text: line.ToString(), Place: i);
+            return (Text: ThemeMarks.ToPlain(line.ToString()), Place: i);
         });
         var byText = Comparer<(string Text, int Place)>.Create((left, right) =>
         {

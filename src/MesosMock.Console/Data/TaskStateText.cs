@@ -39,12 +39,12 @@ internal static class TaskStateText
 
     public static string SignOf(Tone tone) => tone switch
     {
-        Tone.Failed => "✖",
-        Tone.Lost => "!",
-        Tone.Unreachable => "?",
-        Tone.Changing => "◐",
-        Tone.Away => "◌",
-        _ => "●",
+        Tone.Failed => ThemeMarks.Failed,
+        Tone.Lost => ThemeMarks.Lost,
+        Tone.Unreachable => ThemeMarks.Unreachable,
+        Tone.Changing => ThemeMarks.Changing,
+        Tone.Away => ThemeMarks.Away,
+        _ => ThemeMarks.Running,
     };
 
     /// <summary>Writes a state. Healthy states have no symbol.</summary>

@@ -76,7 +76,7 @@ internal static class TextColumns
         foreach (var character in text)
         {
             var isDrawing = character is (>= '─' and <= '◐') or '·' or '…' or '✓' or '→' or '←';
-            if (character is < ' ' or > '~' && !isDrawing)
+            if (character is < ' ' or > '~' && !isDrawing && !ThemeMarks.All.Contains(character))
             {
                 return false;
             }

@@ -77,7 +77,7 @@ internal sealed class TextLine
     /// <summary>Maximum number of characters; longer lines are cut.</summary>
     public const int LengthMax = 16_384;
 
-    private const string Signs = "●◐◌✖✓!?→←▏▎▍▌▋▊▉█·";
+    private const string Signs = ThemeMarks.All + "✓!→←▏▎▍▌▋▊▉█·";
 
     // Enough space for any formatted number.
     private const int RoomMin = 64;

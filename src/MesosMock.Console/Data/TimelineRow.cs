@@ -65,7 +65,7 @@ internal sealed class TimelineRow(JournalEntry entry)
             return false;
         }
 
-        var sign = effect.IsRefusal ? '✖' : '✓';
+        var sign = effect.IsRefusal ? ThemeMarks.Failed : "✓";
         _effect = $" {sign} {effect.Text}";
         var hit = (note.Content as ActionSummary)?.Facts.Tasks ?? [];
         _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];

@@ -78,7 +78,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
         base.WriteNote(line);
         if (IsMap)
         {
-            line.Add(" · █ runs ▒ changes ✖ failed ? away");
+            line.Add(" · █ runs ▒ changes ")
+                .Add($"{ThemeMarks.Failed} failed {ThemeMarks.Unreachable} away");
         }
     }
 
@@ -226,24 +227,25 @@ internal sealed class AgentsPane : TablePane<AgentView>
     /// <summary>Writes an agent's state with the words that selectors use.</summary>
     private static void WriteState(AgentView agent, TextLine line)
     {
-        var (tone, mark, word) = agent switch
+        var (tone, word) = agent switch
         {
-            { Status: AgentStatus.Unreachable } => (Tone.Unreachable, "? ", "unreachable"),
-            { Status: AgentStatus.Awaited } => (Tone.Changing, "◐ ", "awaited"),
-            { Status: AgentStatus.Gone } => (Tone.Failed, "✖ ", "gone"),
-            { Status: AgentStatus.Removed } => (Tone.Away, "◌ ", "removed"),
-            { Status: AgentStatus.Disconnected } => (Tone.Changing, "◐ ", "disconnected"),
-            { IsPartitioned: true } => (Tone.Changing, "◐ ", "partitioned"),
-            { Drain.IsComplete: true } => (Tone.Away, "◌ ", "drained"),
-            { Drain: not null } => (Tone.Changing, "◐ ", "draining"),
-            { IsDeactivated: true } => (Tone.Away, "◌ ", "deactivated"),
-            { IsWithheld: true } => (Tone.Changing, "◐ ", "registered · withheld"),
-            _ => (Tone.Running, "● ", "registered"),
+            { Status: AgentStatus.Unreachable } => (Tone.Unreachable, "unreachable"),
+            { Status: AgentStatus.Awaited } => (Tone.Changing, "awaited"),
+            { Status: AgentStatus.Gone } => (Tone.Failed, "gone"),
+            { Status: AgentStatus.Removed } => (Tone.Away, "removed"),
+            { Status: AgentStatus.Disconnected } => (Tone.Changing, "disconnected"),
+            { IsPartitioned: true } => (Tone.Changing, "partitioned"),
+            { Drain.IsComplete: true } => (Tone.Away, "drained"),
+            { Drain: not null } => (Tone.Changing, "draining"),
+            { IsDeactivated: true } => (Tone.Away, "deactivated"),
+            { IsWithheld: true } => (Tone.Changing, "registered · withheld"),
+            _ => (Tone.Running, "registered"),
         };
+        var mark = $"{TaskStateText.SignOf(tone)} ";
         if (agent.Condition == AgentCondition.Dead)
         {
             tone = Tone.Failed;
-            mark = "✖ dead · ";
+            mark = $"{ThemeMarks.Failed} dead · ";
         }
 
         line.In(tone).Add(mark).Add(word);

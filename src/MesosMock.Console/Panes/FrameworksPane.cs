@@ -154,16 +154,18 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         }
         else if (!framework.IsConnected)
         {
-            line.Add(
-                Tone.Lost, framework.UnregisteredAt is null ? "! disconnected" : "◌ removed");
+            var state = framework.UnregisteredAt is null
+                ? $"{ThemeMarks.Lost} disconnected"
+                : $"{ThemeMarks.Away} removed";
+            line.Add(Tone.Lost, state);
         }
         else if (framework.IsStarved)
         {
-            line.Add(Tone.Changing, "◐ connected · no offers");
+            line.Add(Tone.Changing, $"{ThemeMarks.Changing} connected · no offers");
         }
         else
         {
-            line.Add(Tone.Running, "● connected");
+            line.Add(Tone.Running, $"{ThemeMarks.Running} connected");
             _faults.WriteMark(framework, line);
         }
     }

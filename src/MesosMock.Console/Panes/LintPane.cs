@@ -186,7 +186,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     {
         if (row.IsIgnored)
         {
-            line.Add(Tone.Away, "◌ ignored");
+            line.Add(Tone.Away, $"{ThemeMarks.Away} ignored");
         }
         else
         {

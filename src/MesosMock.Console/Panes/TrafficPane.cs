@@ -461,17 +461,17 @@ internal sealed class TrafficPane(ConsoleSources sources)
         {
             if (fault.IsWithheld)
             {
-                line.Add(Tone.Lost, $"✖ {fault} ");
+                line.Add(Tone.Lost, $"{ThemeMarks.Failed} {fault} ");
             }
             else
             {
-                line.Add(Tone.Changing, $"◐ {fault} ");
+                line.Add(Tone.Changing, $"{ThemeMarks.Changing} {fault} ");
             }
         }
 
         if (record.Status >= 400)
         {
-            line.Add(Tone.Failed, $"✖ {record.Status} {record.Answer}");
+            line.Add(Tone.Failed, $"{ThemeMarks.Failed} {record.Status} {record.Answer}");
         }
         else if (row is { Record.IsCall: false, Delay: not null })
         {
@@ -480,7 +480,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         }
         else if (record is { IsCall: false, Interference: null, Message.UpdateUuid: not null })
         {
-            line.Add(Tone.Changing, "◐ not acknowledged");
+            line.Add(Tone.Changing, $"{ThemeMarks.Changing} not acknowledged");
         }
     }
 

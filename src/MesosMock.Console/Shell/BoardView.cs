@@ -41,7 +41,7 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
             SetNeedsDraw();
         }
 
-        Title = Caption(pane, _line, area.Width);
+        Title = CurrentLook().WithMarks(Caption(pane, _line, area.Width));
     }
 
     /// <summary>Redraws everything next time, because a dialog covered the board.</summary>

@@ -272,7 +272,7 @@ internal sealed class DataTable : View
         var sign = " ";
         if (look != RowLook.Normal)
         {
-            sign = _model.IsMarked(place) ? "*" : "▸";
+            sign = _model.IsMarked(place) ? ThemeMarks.Marked : "▸";
         }
 
         var cells = new ToneText[_widths.Length + 1];

@@ -1,3 +1,4 @@
+using System.Text;
 using Terminal.Gui.Drawing;
 using Attribute = Terminal.Gui.Drawing.Attribute;
 
@@ -12,10 +13,10 @@ internal sealed class Look
 
     public Look(Theme theme, ColorDepth depth, bool isAscii)
     {
-        Theme = theme;
         _depth = depth;
         IsAscii = isAscii;
         var tones = Enum.GetValues<Tone>();
+        Theme = theme with { Marks = [.. tones.Select(tone => FitMark(theme, tone, isAscii))] };
         var looks = Enum.GetValues<RowLook>();
         _attributes = new Attribute[tones.Length, looks.Length];
         foreach (var tone in tones)
@@ -68,6 +69,23 @@ internal sealed class Look
 
         var step = (int)(run.Heat * _gradient.Length);
         return _gradient[Math.Clamp(step, 0, _gradient.Length - 1)];
+    }
+
+    public string WithMarks(string text) => ThemeMarks.Resolve(text, Theme);
+
+    /// <summary>The first character of a theme's mark; the default mark if the terminal cannot show
+    /// that in one column.</summary>
+    private static string FitMark(Theme theme, Tone tone, bool isAscii)
+    {
+        var mark = TextColumns.Head($"{theme.MarkOf(tone)} ", 1);
+        if (mark is "")
+        {
+            return Theme.Plain.MarkOf(tone);
+        }
+
+        var first = Rune.GetRuneAt(mark, 0);
+        var canBeShown = !isAscii || first.IsAscii || AsciiFallbacks.Of(first) != '?';
+        return canBeShown ? mark : Theme.Plain.MarkOf(tone);
     }
 
     private static bool IsOfTerminal(ThemeColor color) => color.Kind == ThemeColorKind.Default

@@ -60,7 +60,8 @@ internal sealed class PaneView : FramedView
         if (detail > 0)
         {
             _pane.WriteDetailTitle(_line.Clear());
-            _detail.Title = TextColumns.Fit(_line.ToString(), area.Width - 8);
+            var title = CurrentLook().WithMarks(_line.ToString());
+            _detail.Title = TextColumns.Fit(title, area.Width - 8);
             _pane.FitDetail(area.Width - 4, ToneDrawing.Wrap);
             _detail.Refresh();
         }
@@ -77,7 +78,7 @@ internal sealed class PaneView : FramedView
 
         // Set the title last: it makes Terminal.Gui redraw the pane, although the pane's list has
         // not changed.
-        Title = Caption(_pane, _line, area.Width);
+        Title = CurrentLook().WithMarks(Caption(_pane, _line, area.Width));
     }
 
     /// <summary>Skips the clearing while the list covers everything above the detail.</summary>

@@ -30,7 +30,7 @@ internal static class ToneDrawing
             if (end > start)
             {
                 view.SetAttribute(look.AttributeOf(runs[i], rowLook));
-                view.AddStr(text[start..end]);
+                view.AddStr(look.WithMarks(text[start..end]));
             }
         }
     }

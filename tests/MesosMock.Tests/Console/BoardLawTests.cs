@@ -317,7 +317,7 @@ public sealed class BoardLawTests
                 .ToArray();
             foreach (var (x, y, width, text, _) in picture.Texts)
             {
-                TextColumns.Fit(text.Text, width).CopyTo(rows[y].AsSpan(x));
+                TextColumns.Fit(ThemeMarks.ToPlain(text.Text), width).CopyTo(rows[y].AsSpan(x));
             }
 
             return [.. rows.Select(row => new string(row))];

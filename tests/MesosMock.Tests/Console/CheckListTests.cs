@@ -288,7 +288,7 @@ public sealed class CheckListTests
             {
                 var line = new TextLine();
                 page.Write(place, line);
-                yield return line.Finish().Text;
+                yield return ThemeMarks.ToPlain(line.Finish().Text);
             }
         }
     }

@@ -19,7 +19,7 @@ public sealed class ShortVerdictTests
         }
 
         var panels = new StoryPanel(console.Wait(0).Terminal.App, ToneDrawing.Wrap);
-        var text = string.Join('\n', panels.Write(new(50, height)));
+        var text = ThemeMarks.ToPlain(string.Join('\n', panels.Write(new(50, height))));
 
         Assert.Matches(@"#\d+ +✖ fail: 3 tasks still missing:(\s+work-\d,?){3}", text);
     }

@@ -15,7 +15,7 @@ public sealed class TimelineFeedTests
         Add(new JournalEntry { Kind = JournalKind.Note, Detail = "undo: refused: nothing left" });
 
         Assert.Equal(
-            ["undo ✓ 1 agent healed", "undo ✖ nothing left"],
+            ["undo ✓ 1 agent healed", $"undo {ThemeMarks.Failed} nothing left"],
             _feed.Rows.Select(row => row.Text));
     }
 

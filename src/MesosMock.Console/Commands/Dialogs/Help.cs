@@ -68,7 +68,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
 
         var chaos = ActionsOf(app);
         context.Check(chaos);
-        var signs = Signs.Select(sign => $"{context.Sources.Theme.MarkOf(sign.Tone)} {sign.Word}");
+        var signs = Signs.Select(sign => $"{TaskStateText.SignOf(sign.Tone)} {sign.Word}");
         HelpLine[] lines =
         [
             .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),

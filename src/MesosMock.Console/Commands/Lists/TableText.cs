@@ -82,7 +82,8 @@ internal sealed partial class TableText<TRow>(
         return string.Join(separator, columns.Select(column =>
         {
             column.Write(row, line.Clear());
-            return escape is null ? line.ToString() : escape(line.ToString());
+            var text = ThemeMarks.ToPlain(line.ToString());
+            return escape is null ? text : escape(text);
         }));
     }
 
@@ -166,7 +167,7 @@ internal sealed partial class TableText<TRow>(
 
         var line = new TextLine();
         column.Write(row, line);
-        var text = line.Words.ToString();
+        var text = ThemeMarks.ToPlain(line.Words.ToString());
         return column.IsRight ? text.Replace(",", "", StringComparison.Ordinal) : text;
     }
 

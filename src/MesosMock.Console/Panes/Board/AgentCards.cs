@@ -26,7 +26,7 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
         if (agent.OfferNote?.RefusedTask is { } refused)
         {
             bottom--;
-            var text = ToneText.Of(Tone.Failed, $" ✖ refused {refused}");
+            var text = ToneText.Of(Tone.Failed, $" {ThemeMarks.Failed} refused {refused}");
             picture.Put(inner.X, bottom, inner.Width, text, RowLook.Alarm);
         }
 

@@ -7,7 +7,8 @@ namespace MesosMock.Console.Panes;
 internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 {
     public const string Legend =
-        "▃▅▇ use of CPUs  · no task  ! trouble of a task  ? cut off  ✖ dead";
+        $"▃▅▇ use of CPUs  · no task  {ThemeMarks.Lost} trouble of a task  "
+        + $"{ThemeMarks.Unreachable} cut off  {ThemeMarks.Failed} dead";
 
     private const string ColumnMark = "▲";
     private const int TotalsWidthMin = 24;

@@ -170,7 +170,8 @@ internal sealed class AgentLine(
         var isRefused = agent.OfferNote?.RefusedTask is not null;
         var sign = agent.View.Offers.Count > 0 ? OfferSign : " ";
         var line = new TextLine().In(isRefused || IsDead ? Tone.Failed : Tone.Accent);
-        Put(target, line.Add(before).Add(isRefused ? "✖" : sign), isAlarm: isRefused || IsDead);
+        line.Add(before).Add(isRefused ? ThemeMarks.Failed : sign);
+        Put(target, line, isAlarm: isRefused || IsDead);
     }
 
     /// <returns>False if the tasks that matter do not all fit with their names.</returns>

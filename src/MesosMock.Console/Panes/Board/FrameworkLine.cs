@@ -133,7 +133,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     {
         var (tone, sign) = (Health, view.FindFramework(id)) switch
         {
-            (null, { IsConnected: true }) => (Tone.Dim, "●"),
+            (null, { IsConnected: true }) => (Tone.Dim, ThemeMarks.Running),
             _ => (HealthLook.ToneOf(State), HealthLook.SignOf(State)),
         };
         var nameTone = State == HealthState.Steady || tone == Tone.Dim ? Tone.Title : tone;
@@ -263,8 +263,8 @@ internal static class HealthLook
     public static string SignOf(HealthState state) => state switch
     {
         HealthState.Steady => "✓",
-        HealthState.Recovering => "◐",
-        HealthState.Failing => "✖",
-        _ => "◌",
+        HealthState.Recovering => ThemeMarks.Changing,
+        HealthState.Failing => ThemeMarks.Failed,
+        _ => ThemeMarks.Away,
     };
 }

@@ -212,7 +212,7 @@ internal sealed class TrendChart
         if (_trend.IsOfJobs)
         {
             Label(PlotRows, "0");
-            Put(_scaleWidth - 2, FailuresRow, Tone.Dim, "✖");
+            Put(_scaleWidth - 2, FailuresRow, Tone.Dim, ThemeMarks.Failed);
             return;
         }
 
