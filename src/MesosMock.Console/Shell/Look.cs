@@ -138,6 +138,11 @@ internal sealed class Look
 
     private Attribute AttributeOf(ThemeStyle style)
     {
+        if (_depth == ColorDepth.Ansi16)
+        {
+            style = ColorSpace.KeepLegibleIn16(style);
+        }
+
         var attributes = TextStyle.None;
         foreach (var (ours, theirs) in Styles)
         {

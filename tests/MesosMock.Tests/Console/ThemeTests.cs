@@ -175,7 +175,7 @@ public sealed class ThemeTests
 
     /// <summary>The contrast of two colours after WCAG 2: 1 for none, 21 for black on
     /// white.</summary>
-    private static double Contrast(ThemeColor one, ThemeColor two)
+    internal static double Contrast(ThemeColor one, ThemeColor two)
     {
         var first = Luminance(one);
         var second = Luminance(two);
