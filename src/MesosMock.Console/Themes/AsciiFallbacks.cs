@@ -10,7 +10,8 @@ internal static class AsciiFallbacks
     private const string Pairs =
         "─-│|╭+╮+╰+╯+├+┤+┌+┐+└+┘+┬+┴+┼+═=║#╔#╗#╚#╝#╠#╣#╦#╩#╬#╞#╡#╤#╧#╟#╢#╥#╨#╌-╎:"
         + "┓+┗+┏+┛+━=■#█#▉#▊#▋#▌=▍=▎-▏|▕|▓%▒:░.▁.▂.▃:▄:▅|▆|▇#◇*"
-        + "●+◐~✖x◌o▸>▾v▼v▲^▶>►>◀<◄<⟦[⟧]→>←<↑^↓v·.…~—-–-×x±~‖=Δd┃!✓+⇧^∞~≤<≥>Σs“\"”\"";
+        + "●+◐~✖x◌o▸>▾v▼v▲^▶>►>◀<◄<⟦[⟧]→>←<↑^↓v·.…~—-–-×x±~‖=Δd┃!✓+⇧^∞~≤<≥>Σs“\"”\""
+        + "„\"‟\"«\"»\"‘'’'‚'";
 
     private static readonly Dictionary<char, char> Fallbacks = Pairs.Chunk(2)
         .ToDictionary(pair => pair[0], pair => pair[1]);
@@ -19,6 +20,12 @@ internal static class AsciiFallbacks
     public static char Of(Rune rune)
     {
         var code = rune.Value;
+        if (rune.IsAscii)
+        {
+            // A letter with a combining accent loses only the accent.
+            return (char)code;
+        }
+
         if (code is >= 0x2800 and <= 0x28FF)
         {
             // The low byte of a Braille character has a bit for each of its eight dots.

@@ -46,4 +46,18 @@ public sealed class AsciiTests
         Assert.All(
             console.Press("3", "x").Screen(), letter => Assert.InRange(letter, '\n', '~'));
     }
+
+    [Fact]
+    public void Every_symbol_in_the_source_has_an_ASCII_replacement()
+    {
+        var symbols = SourceTree.Files
+            .Where(file => file.Path.StartsWith("src/", StringComparison.Ordinal))
+            .SelectMany(file => file.Lines)
+            .Where(line => !System.Text.Ascii.IsValid(line))
+            .SelectMany(line => line.EnumerateRunes().Where(rune => !rune.IsAscii))
+            .ToHashSet();
+
+        Assert.NotEmpty(symbols);
+        Assert.All(symbols, symbol => Assert.NotEqual('?', AsciiFallbacks.Of(symbol)));
+    }
 }
