@@ -61,12 +61,9 @@ internal static class TextColumns
 
     public static string PadLeft(string text, int width) => SpacesBeside(text, width) + text;
 
-    private static string SpacesBeside(string text, int width) =>
-        new(' ', Math.Max(0, width - Of(text)));
-
     /// <summary>Whether a text has only ASCII and the console's usual symbols, which take one
     /// column each.</summary>
-    private static bool IsNarrow(ReadOnlySpan<char> text)
+    public static bool IsNarrow(ReadOnlySpan<char> text)
     {
         if (SafeText.IsPlain(text))
         {
@@ -84,6 +81,9 @@ internal static class TextColumns
 
         return true;
     }
+
+    private static string SpacesBeside(string text, int width) =>
+        new(' ', Math.Max(0, width - Of(text)));
 
     /// <summary>The size of the longest beginning that fits.</summary>
     private static (int Length, int Columns) Measure(ReadOnlySpan<char> text, int width)

@@ -30,7 +30,7 @@ internal static class ToneDrawing
             if (end > start)
             {
                 view.SetAttribute(look.AttributeOf(runs[i], rowLook));
-                view.AddStr(look.WithMarks(text[start..end]));
+                Draw(view, text[start..end], look);
             }
         }
     }
@@ -40,6 +40,25 @@ internal static class ToneDrawing
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
     public static IReadOnlyList<string> Wrap(string text, int width) =>
         [.. text.Split('\n').SelectMany(line => Break(line, Math.Max(1, width)))];
+
+    private static void Draw(View view, string text, Look look)
+    {
+        var shown = look.WithMarks(text);
+        if (TextColumns.IsNarrow(text) || view.App?.Driver is not { } driver)
+        {
+            view.AddStr(shown);
+            return;
+        }
+
+        // Terminal.Gui 2.5.0 advances by only one column for a wide character under a dialog.
+        var column = driver.Col;
+        foreach (var grapheme in GraphemeHelper.GetGraphemes(shown))
+        {
+            view.AddStr(grapheme);
+            column += TextColumns.Of(grapheme);
+            driver.Move(column, driver.Row);
+        }
+    }
 
     private static IEnumerable<string> Break(string line, int width)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace MesosMock.Simulation.Common;
@@ -8,6 +9,7 @@ public static partial class ShortId
 {
     // Characters kept at each end of a long id.
     private const int Kept = 12;
+    private const int LongWordMin = 32;
 
     private const int UuidLength = 36;
 
@@ -33,7 +35,15 @@ public static partial class ShortId
     /// sentence fits.</summary>
     public static string Words(string text) => LongWord().Replace(ShortNames.Of(text), CutMiddle);
 
-    private static string CutMiddle(Match word) => $"{word.Value[..Kept]}…{word.Value[^Kept..]}";
+    private static string CutMiddle(Match word)
+    {
+        // An accent or a surrogate pair is part of one character.
+        var text = word.Value;
+        var starts = StringInfo.ParseCombiningCharacters(text);
+        return starts.Length < LongWordMin
+            ? text
+            : $"{text[..starts[Kept]]}…{text[starts[^Kept]..]}";
+    }
 
     /// <summary>Matches a word of at least 32 characters without a blank or a separator, such as a
     /// path.</summary>

@@ -38,10 +38,13 @@ public sealed class WideTextTests
         string[] steps = ["1", "x", "Esc W", "Enter", "Esc Esc 2", "3", "4", "d", "Esc 5", "8 z"];
         Assert.All(steps, keys =>
         {
-            var wanted = expected.Press(keys).Screen.Split('\n');
-            var shown = actual.Press(keys).Screen.Replace(letter, ascii).Split('\n');
+            var wanted = RowsOf(expected.Press(keys).Screen);
+            var shown = RowsOf(actual.Press(keys).Screen.Replace(letter, ascii));
             Assert.All(wanted.Zip(shown), rows => Assert.Equal(rows.First, rows.Second));
         });
+
+        // A wide character is blank if a dialog's frame covers half of it.
+        static string[] RowsOf(string screen) => screen.Replace("Q║", " ║").Split('\n');
 
         PlayedConsole Play(string part)
         {
