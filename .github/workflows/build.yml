@@ -60,7 +60,7 @@ jobs:
       - name: It gets healthy
         run: |
           docker run -d --name mock -p 5050:5050 mesosmock
-          for second in $(seq 30); do
+          for _ in $(seq 30); do
             health=$(docker inspect -f '{{.State.Health.Status}}' mock)
             [ "$health" = healthy ] && break
             sleep 1

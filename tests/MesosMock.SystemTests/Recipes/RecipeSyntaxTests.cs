@@ -6,9 +6,17 @@ namespace MesosMock.SystemTests.Recipes;
 [Trait(Tier.Name, Tier.System)]
 public sealed class RecipeSyntaxTests
 {
-    [FactWith("actionlint")]
-    public Task Workflows_pass_actionlint() =>
-        PassesAsync("actionlint", Recipe.GitHub, ".github/workflows/build.yml");
+    [FactWith("actionlint", "shellcheck")]
+    public async Task Workflows_pass_actionlint_with_shellcheck()
+    {
+        // Without shellcheck, actionlint silently leaves out the scripts.
+        using var flawed = new TemporaryFile(
+            "{on: push, jobs: {a: {runs-on: ubuntu-latest, steps: [run: unused=1]}}}");
+        var (_, complaint, _) = await Programs.RunAsync(new("actionlint", [flawed.Path]));
+        Assert.Contains("[shellcheck]", complaint);
+
+        await PassesAsync("actionlint", Recipe.GitHub, ".github/workflows/build.yml");
+    }
 
     [FactWith("docker-compose")]
     public Task Docker_Compose_accepts_the_sample_Compose_file() =>
