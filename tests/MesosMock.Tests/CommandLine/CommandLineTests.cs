@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Tests.CommandLine;
@@ -210,6 +212,30 @@ public sealed class CommandLineTests
 
         Assert.Equal((0, ""), (answer.Code, answer.Error));
         Assert.Contains(expected, answer.Output);
+    }
+
+    [Theory]
+    [InlineData("help", "help ctl")]
+    [InlineData("help --help", "ctl --help")]
+    [InlineData("help agents", "ctl agents --help")]
+    [InlineData("help agents kill", "ctl agents kill --help")]
+    [InlineData("help agents kil", "ctl agents kil --help")]
+    [InlineData("help wait", "ctl wait --help")]
+    [InlineData("help kill.lost", "help kill.lost")]
+    public async Task The_word_help_after_ctl_shows_the_help(string line, string same)
+    {
+        // Nothing listens on this port.
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, default);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        string[] ctl = ["ctl", "--url", $"http://{socket.LocalEndPoint}"];
+        var expected = await InvokeAsync(same);
+
+        var words = await CommandLineHarness.InvokeAsync([.. ctl, .. line.Split(' ')]);
+        var whole = await CommandLineHarness.InvokeAsync([.. ctl, line]);
+
+        Assert.All([words, whole], answer => Assert.Equal(
+            (expected.Code, expected.Output, expected.Error),
+            (answer.Code, answer.Output, answer.Error)));
     }
 
     [Fact]

@@ -40,21 +40,16 @@ internal static class CtlCommand
             return Usage(problem, context);
         }
 
-        if (parsed.Words is ["--help" or "-h"])
+        var topic = FindHelpTopic(parsed.Words);
+        if (topic is [])
         {
             return await CommandLineProgram.InvokeAsync(
                 [Name, "--help"], context, cancellationToken);
         }
 
-        // A whole action may be one quoted argument: ctl 'agents kill --help'.
-        if (parsed.Words is [var line] && line.EndsWith(" --help", StringComparison.Ordinal))
+        if (topic is not null)
         {
-            return CtlHelp.Print([.. line.Split(' ').SkipLast(1)], context);
-        }
-
-        if (parsed.Words is [.., "--help" or "-h"])
-        {
-            return CtlHelp.Print([.. parsed.Words.SkipLast(1)], context);
+            return CtlHelp.Print(topic, context);
         }
 
         if (parsed is { Words: [], File: null } && context.IsInputTerminal())
@@ -64,6 +59,21 @@ internal static class CtlCommand
 
         var address = parsed.Address!; // an invalid address was reported as parsed.Problem
         return await SendAsync(parsed, address, context, cancellationToken);
+    }
+
+    /// <returns>The words that a line asks help for; null if it asks for none.</returns>
+    private static string[]? FindHelpTopic(IReadOnlyList<string> arguments)
+    {
+        // A whole action may be one quoted argument: ctl 'agents kill --help'.
+        string[] words = arguments is [var line] ? line.Split(' ') : [.. arguments];
+        return words switch
+        {
+            [HelpCommand.Name, .. var topic, "--help" or "-h"] => topic,
+            [HelpCommand.Name, .. var topic] => topic,
+            [.. var topic, "--help"] => topic,
+            [.. var topic, "-h"] when arguments[^1] == "-h" => topic,
+            _ => null,
+        };
     }
 
     private static async Task<int> SendAsync(

@@ -17,7 +17,8 @@ internal static class CtlHelp
             return ExitCodes.Good;
         }
 
-        if (words is ["fault", "add", var id, ..] && FaultCatalogue.Find(id) is { } fault)
+        var faultId = words is ["fault", "add", var id, ..] ? id : name;
+        if (FaultCatalogue.Find(faultId) is { } fault)
         {
             PrintFault(fault, context.Output);
             return ExitCodes.Good;
