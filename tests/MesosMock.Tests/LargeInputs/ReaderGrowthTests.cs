@@ -16,6 +16,7 @@ public sealed class ReaderGrowthTests
         { "flags", "ENV MESOS_A b\nsh -c \"mesos-master --a=b \\\n --c='d'\" # e\nx --a_b" },
         { "flags", "\" SSL_A=\",\",SSL_A=\",\",SSL_A=\",\",SSL_A=\"" },
         { "flags", "docker run -e MESOS_A=b -it --label=\"a b\" m --a=1 --a=1;" },
+        { "flags", "master $(a) --a=$(b '(' \"${c}\")`d`$(e) --f=\"$($(\" --g=${h --i=`" },
         { "flags", "I0 Flags at startup: --a=\"b\" --a=\"b\" --acls=\"a {\n}\"\n" },
         { "flags", "services:\n m:\n  command: [a, --b]\n  environment:\n  - SSL_A\n  - SSL_A\n" },
         { "acls", "run_tasks {\n users { values: \"a\\303\" values: \"b\" } } a { } a { }" },

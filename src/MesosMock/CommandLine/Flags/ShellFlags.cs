@@ -46,6 +46,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         "--privileged", "--publish-all", "--quiet", "--read-only", "--rm", "--sig-proxy", "--tty",
     ];
 
+    private readonly ShellSubstitutions _substitutions = new(text);
     private readonly List<SavedWord> _words = [];
 
     // The flags and variables of containers that run agents or frameworks. They are used if no
@@ -141,9 +142,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     private void SkipWord()
     {
-        var pattern = IsAmongDockerOptions ? DockerWord() : Word();
-        var word = pattern.Match(text, _position).Value;
-        _position += word.Length;
+        var word = ReadWord();
         var isDocker = word.EndsWith("docker", StringComparison.Ordinal) || word == "podman";
         if (isDocker && !IsAmongDockerOptions)
         {
@@ -160,6 +159,54 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
 
         UpdateOuterQuote(word);
+    }
+
+    /// <returns>The next word. Among arguments, a dollar sign stands for each substitution.
+    /// Elsewhere one may start the master, as in <c>id=$(docker run …)</c>.</returns>
+    private string ReadWord()
+    {
+        var isArgument = IsAmongDockerOptions || _place == Place.Flags;
+        var separators = IsAmongDockerOptions ? " \t\n" : " \t\n,";
+        var word = new StringBuilder();
+        char? quote = null;
+        do
+        {
+            if (isArgument && quote != '\'' && _substitutions.FindEnd(_position) is { } end)
+            {
+                word.Append('$');
+                _position = end;
+            }
+            else
+            {
+                quote = FindQuoteAfterNext(quote);
+                word.Append(text[_position]);
+                _position++;
+            }
+        }
+        while (_position < text.Length
+            && !(quote is null ? separators : "\n").Contains(text[_position]));
+
+        return word.ToString();
+    }
+
+    /// <summary>The quote that is open after the next character; null for none. The options of
+    /// Docker may have quoted parts with blanks, such as <c>--label="a b"</c>.</summary>
+    private char? FindQuoteAfterNext(char? open)
+    {
+        var next = text[_position];
+        if (open is not null)
+        {
+            return next == open ? null : open;
+        }
+
+        if (!IsAmongDockerOptions || !IsQuote(next))
+        {
+            return null;
+        }
+
+        var rest = text.AsSpan(_position + 1);
+        var end = rest.IndexOfAny(next, '\n');
+        return end >= 0 && rest[end] == next ? next : null;
     }
 
     private void UpdateOuterQuote(string word)
@@ -282,19 +329,19 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
 
         // An unquoted JSON value may span several lines, as in the output of env.
+        var jsonEnd = _position + FindJsonLength();
         var end = IsAmongDockerOptions ? WordEnd() : ValueEnd();
-        var length = FindJsonLength() ?? LengthBefore(end);
-        var value = text.AsSpan(_position, length);
-        if (_outerQuote is { } outerQuote && value.IndexOf(outerQuote) is >= 0 and var quoteAt)
+        var start = _position;
+        while (_position < (jsonEnd ?? FindNext(end)) && text[_position] != _outerQuote)
         {
-            value = value[..quoteAt];
+            var substitutionEnd = jsonEnd is null ? _substitutions.FindEnd(_position) : null;
+            _position = substitutionEnd ?? _position + 1;
         }
 
-        _position += value.Length;
-        return value.ToString();
+        return text[start.._position];
     }
 
-    private int LengthBefore(Regex end)
+    private int FindNext(Regex end)
     {
         if (!_nextEnds.TryGetValue(end, out var next) || next < _position)
         {
@@ -303,7 +350,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
             _nextEnds[end] = next;
         }
 
-        return next - _position;
+        return next;
     }
 
     /// <summary>Reads up to the closing quote, and skips that.</summary>
@@ -312,6 +359,13 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         var value = new StringBuilder();
         while (_position < text.Length && text[_position] != quote)
         {
+            if (quote == '"' && _substitutions.FindEnd(_position) is { } end)
+            {
+                value.Append(text.AsSpan(_position..end));
+                _position = end;
+                continue;
+            }
+
             if (quote == '"' && IsAtEscape())
             {
                 _position++;
@@ -369,13 +423,6 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     [GeneratedRegex(@"\G[\n;|&]")]
     private static partial Regex CommandEnd();
 
-    [GeneratedRegex(@"\G.[^ \t\n,]*", RegexOptions.Singleline)]
-    private static partial Regex Word();
-
-    // Matches a word whose quoted parts may contain blanks, such as --label="a b".
-    [GeneratedRegex("""\G("[^"\n]*"|'[^'\n]*'|[^ \t\n])+""")]
-    private static partial Regex DockerWord();
-
     // Matches a variable up to its value, such as MESOS_QUORUM= or Environment="MESOS_QUORUM=.
     // A Dockerfile also has the form ENV NAME VALUE.
     [GeneratedRegex(
@@ -385,7 +432,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     [GeneratedRegex($@"\G{OptionalQuote}(?<name>--[a-z][a-z0-9_-]*=?)")]
     private static partial Regex FlagStart();
 
-    [GeneratedRegex("""mesos-master(\.sh)?["']?\z|\Amaster\z""")]
+    [GeneratedRegex("""mesos-master(\.sh)?[)`]?["']?\z|\Amaster\z""")]
     private static partial Regex Master();
 
     [GeneratedRegex(@"\G[ \t]+(container[ \t]+)?(run|create)\b")]
@@ -401,8 +448,8 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     [GeneratedRegex($"{NotAfterBlank}({BlanksThenNextItem}|{BlanksThenEnd})")]
     private static partial Regex ValueEnd();
 
-    // Matches the start of $NAME, ${NAME}, $(command) or `command`, unless it is escaped.
-    [GeneratedRegex(@"(?<![\\$])(\$[({A-Za-z_]|`)")]
+    // Matches the start of $NAME, ${NAME}, $(command), `command` or <(command), unless escaped.
+    [GeneratedRegex(@"(?<![\\$])(\$[({A-Za-z_]|`|\A<\()")]
     private static partial Regex Variable();
 }
 
