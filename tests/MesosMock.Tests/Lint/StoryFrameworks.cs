@@ -76,6 +76,9 @@ internal sealed class StoryFrameworks(
             ["launches", .. var ids] => Launch(framework, ids, ""),
             ["accepts", "nothing"] =>
                 framework.Accept([AwaitOffer(framework, "").Id], [], refuseSeconds: 0),
+            ["uses", "the", "ids", .. var ids] => framework.Accept(
+                ids.Select(id => new OfferId(id.Replace("M-", $"{Test.Simulator.Ids.MasterId}-"))),
+                [TestFramework.LaunchOf(TestFramework.TaskOf(framework.Offers.First(), "web-1"))]),
             ["kills", var id] => framework.Kill(id),
             ["reconciles", .. var ids] => framework.Call(new Call
             {

@@ -28,6 +28,7 @@ public static class LintCatalogue
         () => new OfferOldMaster(),
         () => new OfferTwice(),
         () => new OfferMixed(),
+        () => new OfferInvalid(),
         () => new OfferHeld(),
         () => new OfferDeclineLoop(),
         () => new OfferReviveStorm(),

@@ -33,6 +33,9 @@ internal sealed class SeenOffers(WatchedFramework framework)
         return Unsafe.IsNullRef(ref offer) ? null : WithCurrentState(offer);
     }
 
+    /// <summary>Whether an offer with this id would be found here if it had been sent.</summary>
+    public bool WouldRemember(OfferId id) => _currentMaster.WouldRemember(id);
+
     public void OnEvent(in SeenEvent seen)
     {
         if (seen.Event.Offers is { Offers: var offers })
@@ -44,6 +47,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
                     offer.AgentId, framework.Now, seen.Entry, _endedSubscriptions)
                 {
                     IsDisturbed = !seen.IsGenuine,
+                    Role = offer.AllocationInfo?.Role,
                 };
                 _currentMaster.Add(offer.Id, sent);
             }
@@ -145,7 +149,14 @@ internal sealed class SeenOffers(WatchedFramework framework)
         private Dictionary<long, SeenOffer> _newGeneration = [];
         private Dictionary<long, SeenOffer> _oldGeneration = [];
 
+        // The master's count of offers when each generation began.
+        private long _newGenerationStart;
+        private long _oldGenerationStart;
+
         public IdGenerator Ids => ids;
+
+        public bool WouldRemember(OfferId id) =>
+            ids.TryReadOfferNumber(id, out var number) && number >= _oldGenerationStart;
 
         /// <summary>Remembers an offer for the linter, unless a fault invented its id.</summary>
         public void Add(OfferId id, in SeenOffer offer)
@@ -186,6 +197,8 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
             (_newGeneration, _oldGeneration) = (_oldGeneration, _newGeneration);
             _newGeneration.Clear();
+            _oldGenerationStart = _newGenerationStart;
+            _newGenerationStart = ids.OfferCount;
         }
     }
 }
@@ -200,6 +213,9 @@ internal readonly record struct SeenOffer(AgentId Agent, TimeSpan At, long Entry
 {
     /// <summary>Whether a fault has changed or invented the offer.</summary>
     public bool IsDisturbed { get; init; }
+
+    /// <summary>The role that the offer is allocated to; null if it names none.</summary>
+    public string? Role { get; init; }
 
     public SeenOfferState State { get; init; }
 
