@@ -64,6 +64,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
                 IsOfRecordUpTo6 = behaviour <= 6,
                 IsOfRecordUpTo7 = behaviour <= 7,
                 IsOfRecordUpTo8 = behaviour <= 8,
+                IsOfRecordUpTo9 = behaviour <= 9,
             };
             return (options, _lastLineTime);
         });

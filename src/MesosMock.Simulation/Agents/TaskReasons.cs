@@ -11,19 +11,8 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>Whether a status with this state and reason has the master as its source.</summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason; null for the usual one.</param>
-    public static bool ComesFromMaster(TaskState state, TaskStatusReason? reason) => reason switch
-    {
-        TaskStatusReason.Reconciliation => state != TaskState.Dropped,
-        TaskStatusReason.AgentDisconnected or TaskStatusReason.AgentRemoved
-            or TaskStatusReason.AgentRemovedByOperator or TaskStatusReason.AgentReregistered
-            or TaskStatusReason.AgentUnknown or TaskStatusReason.FrameworkRemoved
-            or TaskStatusReason.InvalidFrameworkid or TaskStatusReason.InvalidOffers
-            or TaskStatusReason.MasterDisconnected or TaskStatusReason.TaskInvalid
-            or TaskStatusReason.TaskGroupInvalid or TaskStatusReason.TaskUnauthorized
-            or TaskStatusReason.TaskGroupUnauthorized or TaskStatusReason.TaskUnknown => true,
-        null => TaskStatusFactory.ComesFromMaster(state),
-        _ => false,
-    };
+    public bool ComesFromMaster(TaskState state, TaskStatusReason? reason) =>
+        IsReasonOfMaster(state, reason) || IsOnlyOfMaster(state);
 
     /// <summary>The state that a reason usually comes with, for a PARTITION_AWARE framework
     /// (docs/task-state-reasons.md). A reason that Mesos never sends gets a plausible state.
@@ -80,9 +69,14 @@ internal sealed class TaskReasons(Simulator simulator)
     /// it.</summary>
     public TaskStatusInfo StatusOf(ClusterTask task, TaskState state, TaskStatusReason reason)
     {
-        if (ComesFromMaster(state, reason))
+        if (IsReasonOfMaster(state, reason))
         {
             return OfMaster(task, state, reason);
+        }
+
+        if (IsOnlyOfMaster(state))
+        {
+            return Statuses.Usual(task, state) with { Reason = reason };
         }
 
         if (IsLimit(reason))
@@ -125,6 +119,25 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>Whether a status's reason means that the task's executor never started.</summary>
     public static bool IsOfLaunch(TaskStatusInfo status) => status.Reason
         is TaskStatusReason.ContainerLaunchFailed or TaskStatusReason.ExecutorRegistrationTimeout;
+
+    private static bool IsReasonOfMaster(TaskState state, TaskStatusReason? reason) => reason switch
+    {
+        TaskStatusReason.Reconciliation => state != TaskState.Dropped,
+        TaskStatusReason.AgentDisconnected or TaskStatusReason.AgentRemoved
+            or TaskStatusReason.AgentRemovedByOperator or TaskStatusReason.AgentReregistered
+            or TaskStatusReason.AgentUnknown or TaskStatusReason.FrameworkRemoved
+            or TaskStatusReason.InvalidFrameworkid or TaskStatusReason.InvalidOffers
+            or TaskStatusReason.MasterDisconnected or TaskStatusReason.TaskInvalid
+            or TaskStatusReason.TaskGroupInvalid or TaskStatusReason.TaskUnauthorized
+            or TaskStatusReason.TaskGroupUnauthorized or TaskStatusReason.TaskUnknown => true,
+        null => TaskStatusFactory.ComesFromMaster(state),
+        _ => false,
+    };
+
+    /// <summary>No agent calls its own task unreachable (src/master/master.cpp,
+    /// Master::_markUnreachable).</summary>
+    private bool IsOnlyOfMaster(TaskState state) =>
+        state == TaskState.Unreachable && !simulator.Options.IsOfRecordUpTo9;
 
     private static bool IsLimit(TaskStatusReason reason) => reason
         is TaskStatusReason.ContainerLimitation or TaskStatusReason.ContainerLimitationDisk

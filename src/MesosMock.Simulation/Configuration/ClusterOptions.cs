@@ -61,6 +61,11 @@ public sealed record ClusterOptions
     /// tasks and their results outlasted their hosts and executors.</summary>
     internal bool IsOfRecordUpTo8 { get; init; }
 
+    /// <summary>Whether the cluster replays a record of behaviour version 9 or earlier, in which
+    /// agents could report TASK_UNREACHABLE, checks never paused, and updates outlived their
+    /// executors.</summary>
+    internal bool IsOfRecordUpTo9 { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
     internal bool HasJobRule =>

@@ -26,6 +26,35 @@ public sealed class ForcedStateTests
     }
 
     [Fact]
+    public void With_any_reason_an_unreachable_task_is_listed_so_and_returns_with_its_resources() =>
+        Assert.All(Enum.GetValues<TaskStatusReason>(), reason =>
+        {
+            var story = Story(isAware: true).Launch().Advance(TaskStory.UntilRunning);
+            var name = EnumNames<TaskStatusReason>.Name(reason);
+
+            story.Cluster.Act($"tasks force task(t) UNREACHABLE --reason {name}");
+
+            Assert.Equal((TaskStatusSource.Master, reason), (story.Last.Source, story.Last.Reason));
+            Assert.Single(story.Framework.Record.UnreachableTasks);
+            story.Cluster.Act("tasks force task(t) RUNNING");
+            Assert.True(story.Task.HoldsResources);
+        });
+
+    [Fact]
+    public void A_task_whose_labels_make_it_unreachable_for_a_reason_of_an_agent_is_listed_so()
+    {
+        var options = TaskStory.Options() with { AllowTaskDirectives = true };
+        var story = new TaskStory([TaskStory.Aware], options: options);
+        Label end = new() { Key = "mesosmock.end", Value = "UNREACHABLE" };
+        Label reason = new() { Key = "mesosmock.reason", Value = "GC_ERROR" };
+
+        story.Launch(task => task with { Labels = new() { Items = [end, reason] } }).Advance(300);
+
+        Assert.Equal(TaskStatusReason.GcError, story.Last.Reason);
+        Assert.Single(story.Framework.Record.UnreachableTasks);
+    }
+
+    [Fact]
     public void TASK_LOST_from_a_failure_ratio_is_terminal_for_a_partition_aware_framework()
     {
         var story = Story(isAware: true).Launch().Advance(TaskStory.UntilRunning);

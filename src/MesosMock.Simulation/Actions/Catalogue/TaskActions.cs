@@ -140,7 +140,7 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var state = context.Arguments.State(State);
-        if (TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
+        if (context.Simulator.Reasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
             && RefuseIfAwaited(task) is { } awaited)
         {
             return awaited;
@@ -153,7 +153,8 @@ internal sealed class TaskAction(ActionInfo info)
     private static string? ForecastForce(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var state = context.Arguments.State(State);
-        var comesFromAgent = !TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason));
+        var reason = context.Arguments.Reason(Reason);
+        var comesFromAgent = !context.Simulator.Reasons.ComesFromMaster(state, reason);
         var waitsForAgent = comesFromAgent && tasks.Any(task => !task.Agent.IsReachable);
         if (context.Arguments.Has(Rate) || context.Arguments.Has(After) || waitsForAgent)
         {
