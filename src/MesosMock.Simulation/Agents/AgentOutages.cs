@@ -1,3 +1,6 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>
@@ -116,6 +119,27 @@ internal sealed class AgentOutages(Simulator simulator)
         }
     }
 
+    /// <summary>An update was queued. While its agent's process is down, only the executor has
+    /// it, and an end from the agent means that the executor is gone.</summary>
+    public void OnQueued(ClusterTask task, TaskStatusInfo status)
+    {
+        if (!task.Agent.IsStoppedByOutage || simulator.Options.IsOfRecordUpTo9)
+        {
+            return;
+        }
+
+        var isOfExecutor = status.Source == TaskStatusSource.Executor;
+        var isEnd = status.State.IsTerminal();
+        if (isOfExecutor && !isEnd)
+        {
+            task.Agent.Outage?.UnreceivedUpdates.Add((task, status.Uuid));
+        }
+        else if (!isOfExecutor && isEnd)
+        {
+            LoseUnreceivedUpdates(task);
+        }
+    }
+
     /// <summary>An executor dies with the results that it has kept for its agent.</summary>
     public void LoseResults(Executor executor)
     {
@@ -136,7 +160,7 @@ internal sealed class AgentOutages(Simulator simulator)
             return;
         }
 
-        if (end.Source == Protocol.V1.TaskStatusSource.Executor)
+        if (end.Source == TaskStatusSource.Executor)
         {
             simulator.Note(task.Agent, AgentChange.LostEndOfTask(task.Id.Value));
         }
@@ -144,15 +168,25 @@ internal sealed class AgentOutages(Simulator simulator)
         var status = simulator.Statuses.ExecutorTerminated(task);
         task.LastReport = status with { Message = message ?? status.Message };
         updates.Replace(end, task.LastReport);
+        LoseUnreceivedUpdates(task);
     }
 
-    /// <summary>Cancels the pending consequences of the agent's outage.</summary>
+    /// <summary>Ends the agent's outage, and cancels its pending consequences.</summary>
     public void Forget(Agent agent)
     {
+        simulator.TaskChecks.ResumeAll(agent);
         simulator.Timers.Cancel(agent.Outage?.Detection);
         simulator.Timers.Cancel(agent.Outage?.Return);
         simulator.Timers.Cancel(agent.Outage?.RecoveryEnd);
         agent.Outage = null;
+    }
+
+    private static void LoseUnreceivedUpdates(ClusterTask task)
+    {
+        if (task.Agent.Outage is { UnreceivedUpdates: { Count: > 0 } unreceived })
+        {
+            task.Updates?.RemoveAll(status => unreceived.Contains((task, status.Uuid)));
+        }
     }
 
     private void GoDown(Agent agent, AgentOutageKind kind, Timer returnTimer, TimeSpan down)
@@ -243,6 +277,7 @@ internal sealed class AgentOutages(Simulator simulator)
         agent.Outage = outage with
         {
             EndedTasks = earlier?.EndedTasks ?? [],
+            UnreceivedUpdates = earlier?.UnreceivedUpdates ?? [],
             Detection = KeepFirst(earlier?.Detection, outage.Detection),
             RecoveryEnd = earlier?.RecoveryEnd
                 ?? Schedule(new RecoveryTimer(agent), agent.Flags.RecoveryTimeout),
@@ -345,6 +380,9 @@ internal sealed record AgentOutage(AgentOutageKind Kind)
 
     /// <summary>The tasks that have ended since the agent's process went down.</summary>
     public List<ClusterTask> EndedTasks { get; init; } = [];
+
+    /// <summary>The updates that executors have made since then, except terminal ones.</summary>
+    public HashSet<(ClusterTask Task, Bytes? Uuid)> UnreceivedUpdates { get; init; } = [];
 
     /// <summary>When the agent re-registers by itself; null if it does not.</summary>
     public Instant? ReturnsAt => Return is { IsWaiting: true } timer ? timer.Due : null;

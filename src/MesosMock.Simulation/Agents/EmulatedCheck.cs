@@ -13,7 +13,12 @@ internal sealed class EmulatedCheck(ClusterTask task, Instant? readyAt) : Timer
     private const int HttpOk = 200;
     private const int HttpUnavailable = 503;
 
+    // Null before the first result.
+    private bool? _wasReady;
+
     public override string Name => "CheckTimer";
+
+    public bool HasFinalResult => _wasReady is { } wasReady && (wasReady || readyAt is null);
 
     public static EmulatedCheck AsPlanned(ClusterTask task, Simulator simulator)
     {
@@ -28,8 +33,21 @@ internal sealed class EmulatedCheck(ClusterTask task, Instant? readyAt) : Timer
 
     public override void Fire(Simulator simulator)
     {
+        if (!simulator.TaskChecks.AwaitsAgent(task))
+        {
+            Run(simulator);
+        }
+    }
+
+    public void Run(Simulator simulator)
+    {
         var isReady = readyAt <= simulator.Now;
-        simulator.TaskChecks.ReportCheck(task, ResultOf(task, isReady));
+        if (isReady != _wasReady)
+        {
+            _wasReady = isReady;
+            simulator.TaskChecks.ReportCheck(task, ResultOf(task, isReady));
+        }
+
         if (!isReady && readyAt is { } time && task.Info.Check is { } check)
         {
             var interval = TaskChecks.IntervalOf(check.IntervalSeconds);

@@ -35,6 +35,11 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
 
     public override void Fire(Simulator simulator)
     {
+        if (simulator.TaskChecks.AwaitsAgent(task))
+        {
+            return;
+        }
+
         if (task.FailsHealthChecks || simulator.TaskChecks.IsMadeUnhealthy(task))
         {
             Fail(simulator);

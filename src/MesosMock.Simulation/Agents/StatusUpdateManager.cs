@@ -31,6 +31,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
 
         ReportAgain(task, status);
+        simulator.AgentOutages.OnQueued(task, status);
     }
 
     /// <summary>Sends a status update without changing the task's state, for example for a task
@@ -272,6 +273,22 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
             _waiting = new(_waiting.Select(
                 queued => queued.Status.Uuid == unsent.Uuid ? (status, queued.Cause) : queued));
         }
+    }
+
+    /// <summary>Removes updates that were not sent yet. At least one must remain.</summary>
+    public void RemoveAll(Predicate<TaskStatusInfo> isLost)
+    {
+        if (_waiting is not null)
+        {
+            _waiting = new(_waiting.Where(queued => !isLost(queued.Status)));
+        }
+
+        if (isLost(InFlight))
+        {
+            MoveNext();
+        }
+
+        Resend?.Changed();
     }
 
     /// <summary>Advances to the task's next queued status update; returns false if there is

@@ -98,6 +98,26 @@ internal sealed class TaskChecks(Simulator simulator)
         }
     }
 
+    /// <summary>Whether a task's checks are paused because its default executor has lost its agent
+    /// (src/launcher/default_executor.cpp, disconnected). Other executors go on checking.</summary>
+    public bool AwaitsAgent(ClusterTask task) =>
+        task is { Agent.IsStoppedByOutage: true, Executor.IsDefault: true }
+        && !simulator.Options.IsOfRecordUpTo9;
+
+    /// <summary>An agent's outage is about to end. The checks that await it run at once
+    /// (src/checks/checker_process.cpp, CheckerProcess::resume).</summary>
+    public void ResumeAll(Agent agent)
+    {
+        var checks = agent.Tasks
+            .Where(task => task.Stage == TaskStage.Running && AwaitsAgent(task))
+            .SelectMany(task => task.CheckTimers)
+            .Where(IsOngoingCheck);
+        foreach (var check in checks)
+        {
+            simulator.Timers.Set(check, simulator.Now);
+        }
+    }
+
     /// <summary>
     /// The check status in the updates of a checked task; null for other tasks.
     /// </summary>
@@ -195,7 +215,7 @@ internal sealed class TaskChecks(Simulator simulator)
         simulator.Timers.Cancel(task.CheckTimers.OfType<EmulatedCheck>().FirstOrDefault());
         var check = new EmulatedCheck(task, readyAt);
         task.CheckTimers = [.. task.CheckTimers.Where(timer => timer is not EmulatedCheck), check];
-        check.Fire(simulator);
+        check.Run(simulator);
         if (EmulatedCheck.HasFailed(task))
         {
             _madeUnready.Add(task, task);
@@ -229,11 +249,10 @@ internal sealed class TaskChecks(Simulator simulator)
         }
     }
 
-    private static bool MayFireAgain(Timer timer)
-    {
-        var repeats = timer is HealthChecker or RealCheck;
-        return repeats || timer.IsWaiting;
-    }
+    private static bool MayFireAgain(Timer timer) => IsOngoingCheck(timer) || timer.IsWaiting;
+
+    private static bool IsOngoingCheck(Timer timer) =>
+        timer is HealthChecker or RealCheck or EmulatedCheck { HasFinalResult: false };
 
     private static bool IsWatchedByRealExecutor(ClusterTask task) =>
         task.Process?.Connection is not null;

@@ -63,6 +63,11 @@ internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
 {
     public override void Fire(Simulator simulator)
     {
+        if (simulator.TaskChecks.AwaitsAgent(task))
+        {
+            return;
+        }
+
         if (simulator.RealTasks?.Host is not { } host || task.Process?.Program is not { } program)
         {
             return;
