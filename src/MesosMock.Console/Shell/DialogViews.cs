@@ -57,7 +57,7 @@ internal abstract class DialogView : Dialog
 
     public virtual void Show()
     {
-        Title = ToneDrawing.Fit(SafeText.Of(Shown.Title), Frame.Width - 6);
+        Title = TextColumns.Fit(SafeText.Of(Shown.Title), Frame.Width - 6);
         foreach (var view in SubViews)
         {
             (view as LineView)?.Refresh();

@@ -24,7 +24,7 @@ internal abstract class FramedView : View
         var caption = pane.Label;
         line.Room = Math.Max(0, width - caption.Length - 8);
         pane.WriteNote(line.Clear());
-        var note = ToneDrawing.Fit(line.ToString(), line.Room);
+        var note = TextColumns.Fit(line.ToString(), line.Room);
         return note.Length > 0 ? $"{caption} ─ {note}" : caption;
     }
 

@@ -35,8 +35,6 @@ internal static class ToneDrawing
         }
     }
 
-    public static string Fit(string text, int width) => TextColumns.Fit(text, width);
-
     /// <summary>Wraps a text to the given width, between words if possible.</summary>
     public static IReadOnlyList<string> Wrap(string text, int width) =>
         [.. text.Split('\n').SelectMany(line => Break(line, Math.Max(1, width)))];
