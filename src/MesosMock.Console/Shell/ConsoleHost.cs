@@ -201,6 +201,8 @@ internal sealed class ConsoleHost : IDisposable
     private void RunLibrary()
     {
         Application.MaximumIterationsPerSecond = TurnsPerSecond;
+        using var watch =
+            _time.CreateTimer(_ => EndIfTerminalIsGone(), null, QuietInterval, QuietInterval);
         try
         {
             _terminal.Take();
@@ -221,8 +223,21 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
+    /// <summary>Ends the console where SIGHUP is ignored, or has reached only sudo. A timer calls
+    /// this, since .NET's driver reads endless keys from a closed terminal.</summary>
+    private void EndIfTerminalIsGone()
+    {
+        if (_terminal.Access == TerminalAccess.Gone)
+        {
+            _isStopped = true;
+            _terminal.Disconnect();
+            _ended.TrySetResult();
+        }
+    }
+
     private void CloseLibrary()
     {
+        EndIfTerminalIsGone();
         var areModesOff = false;
         try
         {
@@ -342,19 +357,14 @@ internal sealed class ConsoleHost : IDisposable
 
     private void WatchTerminal(ConsoleScreen screen)
     {
-        switch (_terminal.Access)
+        if (_terminal.Access == TerminalAccess.Background)
         {
-            case TerminalAccess.Gone:
-                // SIGHUP may be ignored, or may have gone only to sudo.
-                _isStopped = true;
-                break;
-            case TerminalAccess.Background:
-                Leave(isSuspended: false);
-                break;
-            case TerminalAccess.Foreground when screen.HasKittyKeyboard && !_hasNarrowedKeys:
-                _hasNarrowedKeys = true;
-                SetModes(TerminalModes.KeyPressesOnly);
-                break;
+            Leave(isSuspended: false);
+        }
+        else if (screen.HasKittyKeyboard && !_hasNarrowedKeys)
+        {
+            _hasNarrowedKeys = true;
+            SetModes(TerminalModes.KeyPressesOnly);
         }
     }
 
