@@ -45,7 +45,7 @@ internal interface ITerminalKeeper : IDisposable
     {
     }
 
-    /// <summary>Keeps the UI library from a terminal that the process has lost.</summary>
+    /// <summary>Keeps the UI library away from a terminal that the process has lost.</summary>
     void Disconnect()
     {
     }

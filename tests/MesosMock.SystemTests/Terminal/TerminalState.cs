@@ -74,7 +74,7 @@ internal sealed partial class TerminalState
             case [']', '0' or '1' or '2', ';', .. var title]:
                 _title = title;
                 break;
-            case ['[', .., 'H' or 'J' or 'K' or 'c' or 'n' or 't'] or "[?u":
+            case ['[', .., 'H' or 'J' or 'K' or 'c' or 'n'] or ['[', '1', _, 't'] or "[?u":
             case [']', '1', '0' or '1', ';', '?', ..]:
                 // Moves, erasures and queries leave no state.
                 break;

@@ -9,6 +9,7 @@ namespace MesosMock.Hosting;
 /// Terminal functions that the UI library lacks on Linux: restores the settings after a signal,
 /// supports suspension, and copes with a terminal that does not read.
 /// </summary>
+/// <remarks>The interface is named again, so that these methods replace its defaults.</remarks>
 [SupportedOSPlatform("linux")]
 internal sealed class LinuxTerminalKeeper : TerminalKeeper, ITerminalKeeper
 {

@@ -4,6 +4,8 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal abstract class TerminalKeeper : ITerminalKeeper
 {
+    // Unlike StateLock, this one is never held during a write, which may block.
+    private readonly Lock _inputLock = new();
     private TerminalGuard? _guard;
     private bool _wantsGuard;
     private Redirection? _input;
@@ -15,8 +17,17 @@ internal abstract class TerminalKeeper : ITerminalKeeper
         AppDomain.CurrentDomain.UnhandledException += OnExit;
     }
 
-    public TerminalAccess Access =>
-        JobControl.AccessTo(_input?.Original ?? NativeTerminal.StandardInput);
+    public TerminalAccess Access
+    {
+        get
+        {
+            // Halfway through a redirection, the terminal would seem to be gone.
+            lock (_inputLock)
+            {
+                return JobControl.AccessTo(_input?.Original ?? NativeTerminal.StandardInput);
+            }
+        }
+    }
 
     protected Lock StateLock { get; } = new();
 
@@ -27,12 +38,16 @@ internal abstract class TerminalKeeper : ITerminalKeeper
 
     public virtual void Take()
     {
-        lock (StateLock)
+        lock (_inputLock)
         {
             // The input returns only now, so that .NET cannot change the terminal's settings if
             // the process exits in the background.
             _input?.Dispose();
             _input = null;
+        }
+
+        lock (StateLock)
+        {
             IsTaken = true;
             StartGuard();
         }
@@ -49,9 +64,13 @@ internal abstract class TerminalKeeper : ITerminalKeeper
 
     public void Disconnect()
     {
-        lock (StateLock)
+        lock (_inputLock)
         {
             _input ??= Redirection.OfInput();
+        }
+
+        lock (StateLock)
+        {
             _output ??= Redirection.OfOutput();
         }
     }
