@@ -5,7 +5,7 @@ public sealed class TerminalCapabilitiesTests
 {
     [Theory]
     [InlineData("TERM=xterm-256color STY=7.pts-0 COLORTERM=truecolor", ColorDepth.Indexed256)]
-    [InlineData("TERM=screen STY=7.pts-0 TERM_PROGRAM=iTerm.app", ColorDepth.Indexed256)]
+    [InlineData("TERM=screen STY=7.pts-0 TERM_PROGRAM=iTerm.app", ColorDepth.Ansi16)]
     [InlineData("TERM=screen.xterm-256color COLORTERM=truecolor", ColorDepth.Indexed256)]
     [InlineData("TERM=screen-256color TMUX=socket COLORTERM=truecolor", ColorDepth.TrueColor)]
     [InlineData("TERM=xterm-kitty", ColorDepth.Indexed256)]

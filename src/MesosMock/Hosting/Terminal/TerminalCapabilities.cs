@@ -53,13 +53,18 @@ internal static class TerminalCapabilities
             return ColorDepth.Ansi16;
         }
 
+        if (IsGnuScreen(readVariable))
+        {
+            // It inherits COLORTERM, but reads 38;2;31;145;64 as five codes, of which 31 is red.
+            // Without 256color in TERM, it may reduce the colours itself, and turn amber into red.
+            var has256 = term.Contains("256color", StringComparison.Ordinal);
+            return has256 ? ColorDepth.Indexed256 : ColorDepth.Ansi16;
+        }
+
         var claimsTrueColor = readVariable("COLORTERM") is "truecolor" or "24bit"
             || term.EndsWith("-direct", StringComparison.Ordinal)
             || TrueColorPrograms.Contains(readVariable("TERM_PROGRAM"));
-
-        // GNU screen inherits these variables from the terminal around it, but reads 38;2;31;145;64
-        // as five codes, of which 31 is red.
-        return claimsTrueColor && !IsGnuScreen(readVariable) ? ColorDepth.TrueColor : DepthOf(term);
+        return claimsTrueColor ? ColorDepth.TrueColor : DepthOf(term);
     }
 
     /// <summary>Whether this is a text console of the Linux kernel, whose fonts lack most symbols.
