@@ -52,9 +52,9 @@ internal static class ColorSpace
         return most >= BrightMin ? Bright + hue : hue;
     }
 
-    /// <summary>Keeps a style legible in 16 colours, whose green, yellow and cyan are too faint on
-    /// white. They get a black background where the terminal's own may be white, and become black
-    /// on a theme's white. A colour that the theme names as one of the 16 stays.</summary>
+    /// <summary>Keeps a style legible in 16 colours, whose green, yellow and cyan are faint on
+    /// white. On a theme's white they become black. On the terminal's own background, all but the
+    /// dark green get a black one. A colour that the theme names as one of the 16 stays.</summary>
     public static ThemeStyle KeepLegibleIn16(ThemeStyle style)
     {
         var isConverted = style.Foreground is { Kind: not ThemeColorKind.Default, IsAnsi: false };
@@ -66,7 +66,8 @@ internal static class ColorSpace
         var black = new ThemeColor(ThemeColorKind.Indexed, Black);
         if (style.Background.Kind == ThemeColorKind.Default)
         {
-            return style with { Background = black };
+            // Black boxes around all that is healthy would stand out more than a failure.
+            return ToAnsi16(style.Foreground) == Green ? style : style with { Background = black };
         }
 
         var isOnWhite = ToAnsi16(style.Background) % Bright == White;

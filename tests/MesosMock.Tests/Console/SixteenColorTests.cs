@@ -8,6 +8,10 @@ public sealed class SixteenColorTests
     // No gray, blue or magenta reaches WCAG's 3 on both black and white in all these palettes.
     private const double ContrastMin = 2.5;
 
+    // xterm's green has 2.16 on white, and its yellow 1.7. Green stays without a background, since
+    // most of the board is green.
+    private const double GreenContrastMin = 2.1;
+
     private static readonly Dictionary<string, string> Palettes = new()
     {
         ["xterm"] = "000000 cd0000 00cd00 cdcd00 0000ee cd00cd 00cdcd e5e5e5 "
@@ -38,7 +42,8 @@ public sealed class SixteenColorTests
                     let contrast = ThemeTests.Contrast(
                         Shown(look[tone, row].Foreground, palette.Value, text),
                         Shown(look[tone, row].Background, palette.Value, ground))
-                    where contrast < ContrastMin
+                    let isGreen = IndexOf(look[tone, row].Foreground) == 2
+                    where contrast < (isGreen ? GreenContrastMin : ContrastMin)
                     select $"{palette.Key}, {tone}, {row}: {contrast:0.00}";
 
         Assert.Empty(faint);
@@ -56,6 +61,10 @@ public sealed class SixteenColorTests
 
         Assert.Equal(["green", "yellow", "red", "magenta"], hues);
     }
+
+    [Fact]
+    public void Healthy_tasks_have_no_background() =>
+        Assert.Equal(Color.None, LookOf("terminal")[Tone.Running].Background);
 
     private static Look LookOf(string name) => new(
         Assert.IsType<Theme>(new ThemeFiles().Find(name).Theme), ColorDepth.Ansi16, isAscii: false);
