@@ -170,6 +170,14 @@ internal sealed class ConsoleScreen : IDisposable
             return;
         }
 
+        if (name is "Ctrl-J" or "Ctrl-Enter" && !_app.Context.Keys.Has(name))
+        {
+            // The keypad's Enter is a line feed in Alacritty.
+            key.Handled = true;
+            _gui.Keyboard.RaiseKeyDownEvent(new Key(Key.Enter));
+            return;
+        }
+
         if (HasKittyKeyboard && _app.IsUnboundAltCharacter(name))
         {
             // This terminal tells Alt-C from Esc and c, so the user has not meant c.

@@ -102,4 +102,17 @@ public sealed class KeySequenceTests
 
         Assert.Equal(isDrag, console.Screen().Contains("to select text, hold Shift"));
     }
+
+    [Theory]
+    [InlineData("\e[57414u")]
+    [InlineData("\eOM")]
+    [InlineData("\n")]
+    public void The_Enter_of_each_keypad_sends_a_dialog(string enter)
+    {
+        using var console = new HeadlessConsole();
+
+        console.Receive($":offers{enter}");
+
+        Assert.Contains("[5 Offers]", console.Screen());
+    }
 }
