@@ -89,8 +89,14 @@ internal static partial class KeySequences
             return AskLibrary(code, modifiers, 'u');
         }
 
-        // Locks, modifiers, media keys and F13 to F35 have private codes, which are not printable.
         var character = CharacterOf(code, modifiers, fields);
+        if (character == 'c' && modifiers.HasFlag(Modifiers.Ctrl | Modifiers.Shift))
+        {
+            // The user wants to copy, not to quit.
+            return [];
+        }
+
+        // Locks, modifiers, media keys and F13 to F35 have private codes, which are not printable.
         return IsPrintable(character)
             ? AskLibrary(character, modifiers & ~Modifiers.Shift, 'u')
             : [];
