@@ -231,7 +231,7 @@ internal sealed class FormView : DialogView
     private const int NameColumnsMax = 28;
 
     private readonly Form _form;
-    private readonly TextField[] _fields;
+    private readonly FieldView[] _fields;
     private bool _isOpen;
 
     public FormView(Form form, Func<Look> look)
@@ -240,11 +240,11 @@ internal sealed class FormView : DialogView
         _form = form;
         var longestName = form.Fields.Max(field => field.Name.Length);
         var nameColumns = Math.Clamp(longestName, NameColumnsMin, NameColumnsMax);
-        _fields = new TextField[form.Fields.Count];
+        _fields = new FieldView[form.Fields.Count];
         for (var i = 0; i < _fields.Length; i++)
         {
             var place = i;
-            _fields[i] = new TextField
+            _fields[i] = new FieldView
             {
                 X = nameColumns + 2,
                 Y = i,
@@ -323,7 +323,7 @@ internal sealed class FormView : DialogView
 internal sealed class ChooserView : DialogView
 {
     private readonly Chooser _chooser;
-    private readonly TextField _field;
+    private readonly FieldView _field;
     private readonly LineView _noMatch;
     private readonly LineView _detail;
     private readonly DataTable _list;
@@ -335,7 +335,7 @@ internal sealed class ChooserView : DialogView
         _chooser = chooser;
         var prompt = TextOf(() => (chooser.Prompt, Tone.Key));
         prompt.Width = chooser.Prompt.Length;
-        _field = new TextField { X = chooser.Prompt.Length + 2, Width = Dim.Fill(1) };
+        _field = new FieldView { X = chooser.Prompt.Length + 2, Width = Dim.Fill(1) };
         _field.TextChanged += (_, _) =>
         {
             if (_field.Text != chooser.Text)
@@ -398,7 +398,7 @@ internal sealed class PageView : DialogView
     private readonly Page _page;
     private readonly ConsoleContext _context;
     private readonly DataTable _list;
-    private readonly TextField _search;
+    private readonly FieldView _search;
     private readonly LineView _keys;
 
     public PageView(Page page, ConsoleContext context, Func<Look> look)
@@ -413,7 +413,7 @@ internal sealed class PageView : DialogView
             Y = Pos.AnchorEnd(1),
             Width = Dim.Fill(1),
         };
-        _search = new TextField
+        _search = new FieldView
         {
             X = 3,
             Y = Pos.AnchorEnd(1),

@@ -26,7 +26,7 @@ internal sealed class MainWindow : Runnable
     private readonly LineView _tabs;
     private readonly LineView _keys;
     private readonly LineView _echo;
-    private readonly TextField _filter;
+    private readonly FieldView _filter;
     private int _echoRows;
 
     public MainWindow(ConsoleApp app, Func<Look> look, Action<TextLine> figures)
@@ -58,7 +58,7 @@ internal sealed class MainWindow : Runnable
             Y = Pos.AnchorEnd(1),
         };
         _echo = new LineView(look, _header.WriteEcho, (x, _) => _header.ClickEcho(x));
-        _filter = new TextField
+        _filter = new FieldView
         {
             X = 2,
             Y = Pos.AnchorEnd(2),

@@ -62,6 +62,19 @@ public sealed class WideTextTests
     }
 
     [Theory]
+    [InlineData("tasq\u0301.toml", "tasq\u0301.toml")]
+    [InlineData("บริการที่-1", "บริการที่-1")]
+    [InlineData("qend\e[D\e[D\e[D\u0301-", "q\u0301-end")]
+    public void Typed_accents_keep_the_order_of_a_field(string typed, string shown)
+    {
+        using var console = new HeadlessConsole();
+
+        console.Receive($":{typed}");
+
+        Assert.Contains($": {shown} ", console.Screen());
+    }
+
+    [Theory]
     [InlineData("订单服务订单服务-1", "订单…务-1")]
     [InlineData("🚀🚀🚀🚀🚀🚀-1", "🚀🚀…🚀-1")]
     public void A_cut_id_keeps_its_end_and_splits_no_character(string id, string expected) =>
