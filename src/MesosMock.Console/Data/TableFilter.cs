@@ -14,7 +14,9 @@ internal sealed class TableFilter<TRow>
     public TableFilter(IReadOnlyList<TableColumn<TRow>> columns, string filter)
     {
         _columns = columns;
-        foreach (var word in filter.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+
+        // Rows are searched as they are shown, where an emoji has lost its variation selector.
+        foreach (var word in SafeText.Of(filter).Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
             if (word is not ("&" or "!"))
             {

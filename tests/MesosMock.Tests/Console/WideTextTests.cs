@@ -74,6 +74,17 @@ public sealed class WideTextTests
         Assert.Contains($": {shown} ", console.Screen());
     }
 
+    [Fact]
+    public void A_filter_finds_a_name_that_is_shown_without_its_variation_selector()
+    {
+        var traits = new FrameworkTraits(Bug.IgnoresFailed) { NameOf = work => $"❤\uFE0F{work}" };
+        var console = new PlayedConsole(120, traits: traits);
+
+        var screen = console.Wait(0).Press("4 / ❤ \uFE0F Enter").Screen;
+
+        Assert.Matches(@"4 Tasks ─ [1-9]", screen);
+    }
+
     [Theory]
     [InlineData("订单服务订单服务-1", "订单…务-1")]
     [InlineData("🚀🚀🚀🚀🚀🚀-1", "🚀🚀…🚀-1")]
