@@ -61,7 +61,7 @@ internal sealed class OfferInvalid : FrameworkRule
 
     private bool WasNotOffered(OfferId unknown)
     {
-        if (Framework.Stream is not { IsCorrupted: false } stream)
+        if (Framework.Stream is not { } stream || Framework.Streams.Any(one => one.IsCorrupted))
         {
             return false;
         }
