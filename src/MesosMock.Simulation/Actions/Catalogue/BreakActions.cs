@@ -40,7 +40,7 @@ internal static class BreakActions
             Parameters =
             [
                 ClusterAction.Required(
-                    Expression, ParameterType.Text, "such as call(KILL, task=web-*)") with
+                    Expression, ParameterType.Text, "such as call(KILL, name=web*)") with
                 {
                     IsRest = true,
                     HasOwnQuotes = true,

@@ -162,7 +162,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     }
 
     /// <returns>The next word. Among arguments, a dollar sign stands for each substitution.
-    /// Elsewhere one may start the master, as in <c>id=$(docker run …)</c>.</returns>
+    /// Other substitutions are read on, since <c>id=$(docker run …)</c> starts a master.</returns>
     private string ReadWord()
     {
         var isArgument = IsAmongDockerOptions || _place == Place.Flags;
