@@ -182,6 +182,7 @@ internal static class RunCommand
 
     public static ConsoleSignals? HandleSignals(ConsoleHost? console, Action stop)
     {
+        JobControl.KeepRunningInBackground();
         if (console is null || OperatingSystem.IsWindows())
         {
             return null;

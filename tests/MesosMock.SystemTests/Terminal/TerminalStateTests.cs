@@ -70,7 +70,10 @@ public sealed class TerminalStateTests(ImitatedMac mac) : IClassFixture<Imitated
 
         await shell.Screen.WaitForAsync("running headless: the process is in the background");
         var port = await shell.WaitForPortAsync();
+
+        // A mock under dotnet run gets these two signals at bg.
         await shell.SignalAsync("CONT");
+        await shell.SignalAsync("TTOU");
         await AssertServesAsync(port);
         await EndAsync(shell, "TERM");
 

@@ -7,6 +7,8 @@ namespace MesosMock.Hosting;
 internal static class JobControl
 {
     private const int SigTstp = 20;
+    private const int SigTtou = 22;
+    private const nint Ignored = 1;
 
     // A shell that controls jobs ignores SIGTSTP; sshd and init do not. Bit 0 stands for signal 1.
     private const ulong SigTstpMask = 1UL << (SigTstp - 1);
@@ -37,6 +39,16 @@ internal static class JobControl
     public static IDisposable? ContinueQuietly() => OperatingSystem.IsWindows()
         ? null
         : PosixSignalRegistration.Create(PosixSignal.SIGCONT, context => context.Cancel = true);
+
+    /// <summary>Ignores SIGTTOU. After <c>bg</c>, <c>dotnet run</c> causes it for the whole job,
+    /// and catches only its own. The mock would stay stopped, even after <c>fg</c>.</summary>
+    public static void KeepRunningInBackground()
+    {
+        if (!OperatingSystem.IsWindows() && !System.Console.IsInputRedirected)
+        {
+            NativeTerminal.SetSignalHandler(SigTtou, Ignored);
+        }
+    }
 
     /// <summary>Whether a shell would continue this process after Ctrl-Z, according to Linux's
     /// /proc. Under <c>ssh -t</c> or in a container, a stopped process stays stopped.</summary>

@@ -102,8 +102,7 @@ internal sealed class LinuxTerminalKeeper : TerminalKeeper, ITerminalKeeper
             TurnModesOff();
         }
 
-        // A shell that has taken the terminal has its own settings, and a change from the
-        // background would stop the process.
+        // A shell that has taken the terminal has its own settings.
         if (Access == TerminalAccess.Foreground)
         {
             _settings?.Restore(_file);

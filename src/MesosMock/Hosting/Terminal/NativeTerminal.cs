@@ -66,6 +66,9 @@ internal static partial class NativeTerminal
     [LibraryImport("libc", EntryPoint = "kill", SetLastError = true)]
     public static partial int Kill(int process, int signal);
 
+    [LibraryImport("libc", EntryPoint = "signal")]
+    public static partial nint SetSignalHandler(int signal, nint handler);
+
     /// <summary>Waits until a file can be read or written.</summary>
     /// <returns>Above 0 if the file is ready; 0 after the timeout; -1 for an error.</returns>
     public static int Wait(int file, short wanted, int milliseconds)
