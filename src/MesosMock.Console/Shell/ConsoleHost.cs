@@ -23,6 +23,7 @@ internal sealed class ConsoleHost : IDisposable
 
     private static readonly TimeSpan ThemeInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SlowEndTimeMax = TimeSpan.FromSeconds(10);
 
     // For this time after a key, more keys or a double click are likely.
     private static readonly TimeSpan BusyTime = TimeSpan.FromSeconds(1);
@@ -167,13 +168,18 @@ internal sealed class ConsoleHost : IDisposable
     public void Dispose()
     {
         _isStopped = true;
-        if (_thread.IsAlive && !_thread.Join(EndTimeMax))
+        if (_thread.IsAlive && !WaitForThread())
         {
             _terminal.Abandon();
         }
 
         _terminal.Dispose();
     }
+
+    /// <summary>A thread that is only slow gets more time than one that the terminal blocks, since
+    /// it would write after the terminal is restored.</summary>
+    private bool WaitForThread() =>
+        _thread.Join(EndTimeMax) || (_terminal.IsReading() && _thread.Join(SlowEndTimeMax));
 
     private void Run()
     {

@@ -20,6 +20,9 @@ internal interface ITerminalKeeper : IDisposable
 
     TerminalAccess Access => TerminalAccess.Foreground;
 
+    /// <summary>Whether the terminal is there and takes output. It may wait briefly.</summary>
+    bool IsReading() => true;
+
     /// <summary>Called before the UI library takes over the terminal.</summary>
     void Take()
     {

@@ -4,6 +4,8 @@ namespace MesosMock.Hosting;
 /// </summary>
 internal abstract class TerminalKeeper : ITerminalKeeper
 {
+    private const int StallMilliseconds = 300;
+
     // Unlike StateLock, this one is never held during a write, which may block.
     private readonly Lock _inputLock = new();
     private TerminalGuard? _guard;
@@ -35,6 +37,18 @@ internal abstract class TerminalKeeper : ITerminalKeeper
 
     /// <summary>What the guard gives to <c>stty</c>; null for no guard.</summary>
     protected string? GuardedSettings { get; init; }
+
+    public bool IsReading()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return true;
+        }
+
+        var ready = NativeTerminal.Wait(
+            NativeTerminal.StandardOutput, NativeTerminal.PollOut, StallMilliseconds);
+        return ready != 0 && Access != TerminalAccess.Gone;
+    }
 
     public virtual void Take()
     {
