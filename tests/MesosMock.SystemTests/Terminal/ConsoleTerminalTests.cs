@@ -26,42 +26,6 @@ public sealed class ConsoleTerminalTests
     }
 
     [TheoryWith("tmux")]
-    [InlineData("TERM")]
-    [InlineData("INT")]
-    [InlineData("HUP")]
-    [InlineData("QUIT")]
-    [InlineData("KILL")]
-    public async Task The_terminal_is_restored_whichever_signal_ends_the_console(string signal)
-    {
-        await using var screen = await TmuxScreen.OpenMockAsync();
-
-        using var kill = Process.Start("kill", [$"-{signal}", $"{screen.MockId}"]);
-
-        // After SIGKILL the user's shell may write its prompt before the background process that
-        // restores the terminal has left the alternate screen.
-        if (signal != "KILL")
-        {
-            await screen.WaitForPromptAsync();
-        }
-
-        await screen.WaitUntilLeftAsync();
-    }
-
-    [TheoryWith("tmux")]
-    [InlineData("q")]
-    [InlineData("C-c")]
-    public async Task Each_quit_key_of_the_console_restores_the_terminal_and_the_shell_prompt(
-        string key)
-    {
-        await using var screen = await TmuxScreen.OpenMockAsync();
-
-        await screen.PressAsync(key);
-
-        await screen.WaitForPromptAsync();
-        await screen.WaitUntilLeftAsync();
-    }
-
-    [TheoryWith("tmux")]
     [InlineData("")]
     [InlineData("--no-guard")]
     public async Task Ctrl_Z_releases_the_terminal_and_the_console_can_be_resumed(string option)

@@ -177,7 +177,9 @@ internal sealed class TmuxScreen : IAsyncDisposable
     private async Task<string> SettingsAsync()
     {
         var file = Path.Combine(Folder, $"settings-{_settingsTaken++}");
-        await EnterAsync($"stty -g > {file}.new; mv {file}.new {file}");
+
+        // Ctrl-U erases an answer that a busy tmux has given after the program had ended.
+        await EnterAsync($"\u0015stty -g > {file}.new; mv {file}.new {file}");
         await Patience.UntilAsync(async () => File.Exists(file)
             ? null
             : $"the shell tells no settings on\n{await RunAsync("capture-pane", "-p")}");
