@@ -58,8 +58,8 @@ internal sealed class ConsoleOption(string noun)
 
         if (TerminalCapabilities.FindProblem(Environment.GetEnvironmentVariable("TERM")) is { } why)
         {
-            yield return $"{_console.Name}: {why}; run the command in the foreground of a "
-                + $"terminal, or without {_console.Name}";
+            yield return $"{_console.Name}: {why}; run the command in a terminal's foreground, "
+                + $"or without {_console.Name}";
         }
     }
 
