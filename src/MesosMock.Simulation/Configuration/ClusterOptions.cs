@@ -62,8 +62,8 @@ public sealed record ClusterOptions
     internal bool IsOfRecordUpTo8 { get; init; }
 
     /// <summary>Whether the cluster replays a record of behaviour version 9 or earlier, in which
-    /// agents could report TASK_UNREACHABLE, checks never paused, and updates outlived their
-    /// executors.</summary>
+    /// agents could report TASK_UNREACHABLE, checks never paused, updates outlived their
+    /// executors, and any task of the same size could replace a service.</summary>
     internal bool IsOfRecordUpTo9 { get; init; }
 
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as

@@ -35,7 +35,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     /// since a fault may yet drop the launch.</summary>
     public void Prepare(ClusterTask task)
     {
-        task.Framework.Succession.Prepare(task);
+        task.Framework.Succession.Prepare(task, simulator.Options);
         if (!HasRandomId(task.Info))
         {
             return;

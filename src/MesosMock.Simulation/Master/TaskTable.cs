@@ -36,7 +36,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.State = status.State;
         task.Statuses = [status];
         HoldResources(task);
-        task.Framework.Succession.Prepare(task);
+        task.Framework.Succession.Prepare(task, simulator.Options);
         task.Framework.Succession.Add(task);
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Tests.Grading;
 
@@ -39,6 +40,9 @@ internal sealed partial class FlawedFramework
 
     private static readonly string[] Apps = ["web", "web", "web", "api", "api", "db"];
 
+    private bool _hasDeployed;
+    private bool _hasKilledBesideStray;
+
     private bool KeepsTasksRunning =>
         Traits.Purpose is Purpose.Service or Purpose.Autoscaler or Purpose.Apps;
 
@@ -53,6 +57,7 @@ internal sealed partial class FlawedFramework
             _slots.Add(new WorkSlot(Apps[_jobs]) { LaunchedAt = -_jobs });
         }
 
+        ChangeOtherWork();
         if (Traits.Purpose != Purpose.Autoscaler)
         {
             return;
@@ -71,6 +76,22 @@ internal sealed partial class FlawedFramework
             }
 
             _slots.RemoveAt(_slots.Count - 1);
+        }
+    }
+
+    private void ChangeOtherWork()
+    {
+        if (Traits.Deploys is var (at, work) && Now >= at && !_hasDeployed)
+        {
+            _hasDeployed = true;
+            _slots.Add(new WorkSlot(work));
+        }
+
+        if (_strays.Count > 0 && !_hasKilledBesideStray
+            && _slots.Find(slot => slot.Name == Traits.KillsBesideStray) is { Task: { } task })
+        {
+            _hasKilledBesideStray = true;
+            Send(CallType.Kill, call => call with { Kill = new() { TaskId = task } });
         }
     }
 

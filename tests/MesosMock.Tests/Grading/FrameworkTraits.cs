@@ -52,6 +52,13 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>The one work item whose task the framework never replaces; null for none.</summary>
     public string? ForgottenWork { get; init; }
 
+    /// <summary>When the framework's user adds a further service; null for never.</summary>
+    public (double At, string Work)? Deploys { get; init; }
+
+    /// <summary>The work whose task the framework also kills when it finds its first stray; null
+    /// for none.</summary>
+    public string? KillsBesideStray { get; init; }
+
     /// <summary>Whether the framework launches its last work item first.</summary>
     public bool StartsBackwards { get; init; }
 

@@ -270,7 +270,8 @@ public sealed class StatedHealthTests
         var grade = await SimulatedGrade.RunAsync(queue, SimulatedGrade.Quick());
 
         Assert.Equal(0, grade.ExitCode);
-        Assert.Equal("2 passed, 10 not fully verified", GradeText.Tally(grade).Single().Parts);
+        Assert.Equal(
+            "2 passed, 8 not fully verified, 2 weak", GradeText.Tally(grade).Single().Parts);
     }
 
     [Theory]

@@ -368,6 +368,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private (int Running, int Expected) CountServices(Judge judge, Problem? problem)
     {
         var replicas = judge.Steady?.Replicas ?? 0;
+        if (problem is { Kind: ProblemKind.WorkMissing } && problem.Found < problem.Expected)
+        {
+            // Another app's new task must not fill the place of a missing service.
+            return ((int)problem.Found, replicas);
+        }
+
         if (problem is not null)
         {
             // Under a stated condition the baseline does not follow the workload.

@@ -81,7 +81,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             Doubt = judge.Doubt,
             LintError = _source.FindLintError(judge.Framework.Info.Name),
             Unverified = isSteady ? judge.Evidence.OfLastPass : [],
-            Weakness = judge.Jobs.Weakness,
+            Weakness = judge.Weakness,
             Suspicion = judge.Suspicion,
             PatienceLeft = judge.Jobs.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,

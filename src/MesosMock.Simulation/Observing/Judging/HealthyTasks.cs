@@ -3,7 +3,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>The long-running tasks that a framework had when it was last steady. A broken stream,
-/// an agent's restart or a duplicate update is no reason to kill or relaunch one of them.</summary>
+/// an agent's restart or a duplicate update is no reason to kill or relaunch one of them. Nor is
+/// the return of another app's task.</summary>
 internal sealed class HealthyTasks(Simulator simulator)
 {
     private readonly HashSet<ClusterTask> _ended = [];
@@ -13,6 +14,10 @@ internal sealed class HealthyTasks(Simulator simulator)
     private bool _hasHadAction;
     private bool _mayReplaceTasks;
     private Problem? _harm;
+
+    // Whether a task is lost, at risk or back, so that some kills and copies are right.
+    private bool _hasReasonToKill;
+    private NeedlessKills _kills = new([]);
 
     private long _launchesAtLastPoll;
     private long _launchesWhenSteady;
@@ -42,6 +47,8 @@ internal sealed class HealthyTasks(Simulator simulator)
         _endedAtLaunch = 0;
         _steadyAt = simulator.Now;
         _isInterrupted = false;
+        _hasReasonToKill = false;
+        _kills = new(Tasks);
         _hasHadAction = false;
         _mayReplaceTasks = tasks.Services.Exists(task => task.IsKillAsked);
         _harm = null;
@@ -49,8 +56,11 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     public void OnAction() => _hasHadAction = true;
 
-    public void ForgetJobs(Func<ClusterTask, bool> isService) =>
+    public void ForgetJobs(Func<ClusterTask, bool> isService)
+    {
         Tasks = [.. Tasks.Where(isService)];
+        _kills = new(Tasks);
+    }
 
     /// <summary>Allows the framework to replace healthy tasks until it is steady again.</summary>
     public void AllowReplacing()
@@ -59,7 +69,8 @@ internal sealed class HealthyTasks(Simulator simulator)
         _harm = null;
     }
 
-    /// <returns>The harm that the framework has done since it was steady; null for none.</returns>
+    /// <returns>The harm that the framework has done since it was steady; null for none. Harm that
+    /// is not final may be its design, and only makes the verdict weak.</returns>
     public Problem? Poll(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
     {
         if (_harm is not null || _mayReplaceTasks)
@@ -83,42 +94,16 @@ internal sealed class HealthyTasks(Simulator simulator)
             NoteDisturbances(task);
         }
 
-        var killed = FindKilled();
-        NoteLaunches(framework, hasKilled: killed.Length > 0);
-        var hasKilledHealthyTask = killed.Length > 0 && !MayKill(killed.Length);
-        if (!_isInterrupted)
-        {
-            if (hasKilledHealthyTask)
-            {
-                OnKillWithoutInterruption();
-            }
+        var needless = _kills.Poll(tasks);
 
-            // Note a returned task now, since a new master lists it only once its agent is back.
-            if (copies is not [] && framework.Tasks.Any(HasComeBack))
-            {
-                _mayReplaceTasks = true;
-            }
-
-            return null;
-        }
-
-        if ((Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [])
-        {
-            return null;
-        }
-
-        // Allow kills if a lost task has come back, since it may now run beside its replacement.
-        if (framework.Tasks.Any(HasComeBack))
-        {
-            _mayReplaceTasks = true;
-        }
-
-        if (_mayReplaceTasks)
-        {
-            return null;
-        }
-
-        _harm = DescribeHarm(presence, hasKilledHealthyTask ? killed : [], copies);
+        // A task that came back before the framework was steady may still have its copy.
+        var mayHaveCopy = (_isInterrupted || copies is not [])
+            && framework.Tasks.Any(NeedlessKills.HasComeBack);
+        _hasReasonToKill |= _kills.HasSeenReturn || mayHaveCopy;
+        var harm = _hasReasonToKill
+            ? DescribeNeedless(presence, needless)
+            : FindHarmOfInterruption(presence, copies);
+        _harm = (Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [] ? null : harm;
         return _harm;
     }
 
@@ -129,6 +114,35 @@ internal sealed class HealthyTasks(Simulator simulator)
     {
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         return _wasUnhealthyAfterKill && framework.Launches != _launchesWhenSteady;
+    }
+
+    /// <summary>Amid other failures a kill may have a reason that the mock does not see, so only
+    /// the user's statement makes it fail.</summary>
+    private Problem? DescribeNeedless(Presence presence, List<ClusterTask> killed)
+    {
+        string[] ids = [.. killed.Select(task => task.Id.Value)];
+        var isSuspect = _isInterrupted || _kills.HasSeenReturn;
+        return isSuspect && DescribeHarm(presence, ids, copies: []) is { } harm
+            ? harm with { IsFinal = Design.ReplacesHealthyTasks is false }
+            : null;
+    }
+
+    private Problem? FindHarmOfInterruption(Presence presence, IReadOnlyList<string> copies)
+    {
+        var killed = FindKilled();
+        NoteLaunches(presence.Framework, hasKilled: killed.Length > 0);
+        var hasKilledHealthyTask = killed.Length > 0 && !MayKill(killed.Length);
+        if (_isInterrupted)
+        {
+            return DescribeHarm(presence, hasKilledHealthyTask ? killed : [], copies);
+        }
+
+        if (hasKilledHealthyTask)
+        {
+            OnKillWithoutInterruption();
+        }
+
+        return null;
     }
 
     private Problem? DescribeHarm(Presence presence, string[] killed, IReadOnlyList<string> copies)
@@ -147,9 +161,6 @@ internal sealed class HealthyTasks(Simulator simulator)
             ? null
             : harm.About(presence.LabelsOf(copies)) with { Kind = ProblemKind.HealthyTaskCopied };
     }
-
-    private static bool HasComeBack(ClusterTask task) =>
-        task.OverAt is not null && Steadiness.IsLive(task);
 
     /// <summary>Notes that the framework killed a healthy task although nothing had disturbed it.
     /// The kill then counts as intended.</summary>
@@ -171,13 +182,9 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     /// <summary>Whether the framework may kill this many healthy tasks. A gang restarts its tasks
     /// when one ends. If its size is unknown, it may kill until its next launch.</summary>
-    private bool MayKill(int count)
-    {
-        var isGangRestart = Design.GangSize is { } size
-            ? count <= _ended.Count * (size - 1)
-            : _ended.Count > _endedAtLaunch;
-        return isGangRestart || _mayReplaceTasks;
-    }
+    private bool MayKill(int count) => Design.GangSize is { } size
+        ? count <= _ended.Count * (size - 1)
+        : _ended.Count > _endedAtLaunch;
 
     /// <summary>Finds the healthy tasks that the framework killed. Killing the rest of a pod after
     /// one of its tasks ended does not count.</summary>
@@ -208,23 +215,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             _ended.Add(task);
         }
 
-        var agent = task.Agent;
-        var isRestarting = agent.Outage is { Kind: AgentOutageKind.Restarting };
-        if (isRestarting)
-        {
-            _isInterrupted = true;
-        }
-
-        var hasOtherOutage = agent.Outage is not null && !isRestarting;
-        var isAgentAtRisk = hasOtherOutage
-            || agent.IsPartitioned
-            || agent.IsDeactivated
-            || agent.Unavailability is not null;
-        var isLost = task.State is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
-            or TaskState.GoneByOperator;
-        if (isAgentAtRisk || isLost || task.Healthy is false || EmulatedCheck.HasFailed(task))
-        {
-            _mayReplaceTasks = true;
-        }
+        _isInterrupted |= task.Agent.Outage is { Kind: AgentOutageKind.Restarting };
+        _hasReasonToKill |= NeedlessKills.IsAtRisk(task);
     }
 }

@@ -3,10 +3,11 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>
-/// Says why one framework is not steady, and whether it is to blame. It writes each poll into a
-/// <see cref="HealthHistory"/>, from which <see cref="Recovery"/> makes the verdict. It only
-/// observes: it sets no timer and writes no entry. docs/reference/VERDICTS.md has its rules in
-/// plain words.</summary>
+/// Says why one framework is not steady, and whether it is to blame. Each poll surveys the tasks,
+/// looks for a problem and then for a doubt, and writes both into a <see cref="HealthHistory"/>,
+/// from which <see cref="Recovery"/> makes the verdict. A judge sets no timer and writes no entry.
+/// docs/contributing/ARCHITECTURE.md defines its words, and docs/reference/VERDICTS.md has its
+/// rules.</summary>
 internal sealed class Judge
 {
     private readonly Simulator _simulator;
@@ -22,7 +23,11 @@ internal sealed class Judge
     private Problem? _workProblem;
     private TaskSurvey _tasks;
 
-    // The statements and the observations by which the baseline has counted services.
+    // It outlasts the recovery, since a test may ask for the verdict much later.
+    private Problem? _needlessKill;
+
+    // What the baseline's count of services rests on. If that changes, as with "expect set
+    // kind=queue" or when a supposed service finishes, the services are counted again.
     private (FrameworkDesign Design, DurationDistribution? RunTime) _countedBy;
     private ServiceBasis _countedOn;
     private TimeSpan _changedAt;
@@ -94,8 +99,8 @@ internal sealed class Judge
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem { get; private set; }
 
-    /// <summary>The same without harm that is over, such as a healthy task that was killed and
-    /// runs again.</summary>
+    /// <summary>What is wrong right now. Unlike <see cref="Problem"/>, it leaves out a healthy task
+    /// that was killed and runs again.</summary>
     public Problem? PresentProblem =>
         Problem is { IsOfHealthyTask: true } && Jobs.Harm is null ? _workProblem : Problem;
 
@@ -109,10 +114,13 @@ internal sealed class Judge
     public Problem? Suspicion =>
         HasStatedHealth || HasEnded || Steady is null ? null : Unhealthy ?? Steady.Suspicion;
 
+    /// <inheritdoc cref="Judgement.Weakness"/>
+    public Problem? Weakness => Jobs.Weakness ?? _needlessKill;
+
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
 
-    /// <summary>How many more services the baseline has.</summary>
+    /// <summary>How many services of the baseline neither run nor start.</summary>
     public int Lack => Math.Max(0, (Steady?.Replicas ?? 0) - Running - _tasks.Starting);
 
     /// <summary>Why the framework is not to blame for its problem; null if it is, or has no
@@ -157,6 +165,7 @@ internal sealed class Judge
     public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
+        _needlessKill = null;
         UpdateExpectation();
         Jobs.BeginTest(ExpectsWholeJob);
         if (learnsAnew)
@@ -185,6 +194,7 @@ internal sealed class Judge
         _healthy.OnAction();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
+        _needlessKill = Expected.IsOneTest ? _needlessKill : null;
         _actionAt = _simulator.Now;
         _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
         if (givesWork && Problem is not { IsOfHealthyTask: true })
@@ -228,6 +238,7 @@ internal sealed class Judge
         UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
         _answers.Learn();
         _healthy.Poll(_presence, _tasks, copies: []);
+        _needlessKill = null;
         var before = Steady;
         var steady = SetBaseline(learnsWork);
 
@@ -417,17 +428,23 @@ internal sealed class Judge
         }
     }
 
+    /// <summary>The expectation and the survey depend on each other: the expectation says which
+    /// tasks are services, and the tasks show what kind of framework this is.</summary>
     private void SurveyTasks()
     {
+        // The user may have stated something since the last poll.
         UpdateExpectation();
         if (Design.Replicas is not null && Steady is null)
         {
             _kinds.FollowStatement();
         }
 
+        // A task that has finished may show that the framework runs jobs.
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         _kinds.Observe(_tasks, isLearning: Steady is null);
         UpdateExpectation();
+
+        // Either may change the number of services, which is part of the expectation.
         FollowExpectation();
         UpdateExpectation();
     }
@@ -452,6 +469,12 @@ internal sealed class Judge
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         _workProblem = workProblem;
         var harm = TrackHarm(workload.Baseline, workProblem);
+        if (harm is { IsFinal: false })
+        {
+            _needlessKill = harm;
+            harm = null;
+        }
+
         var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
         if (hasOnlyJobs && hasLeft && absence is not null)
         {
@@ -500,8 +523,8 @@ internal sealed class Judge
             _recorder.RestartLimit();
         }
 
-        // What begins after the failure may be a scheduler that has forgotten its tasks, and puts
-        // its new port into their copies.
+        // Only an upgrade from before the failure excuses kills. A restarted scheduler that
+        // relaunches all tasks with its new port in their commands looks like an upgrade, too.
         var isUpgrading = baseline.IsUpgrading && upgrades.HadBegunBy(_actionAt);
         if (isUpgrading && Design.ReplacesHealthyTasks is not false)
         {
@@ -509,8 +532,8 @@ internal sealed class Judge
         }
     }
 
-    /// <summary>Asks for a sign of life from a failure until the framework is steady after its last
-    /// step. At other times the judge learns how the framework answers.</summary>
+    /// <summary>A framework that hangs keeps its tasks, so during a failure it must also answer its
+    /// offers. Between failures, the judge learns whether it holds them by design.</summary>
     private Problem? FindSilence()
     {
         if (_recorder.IsInFailure)

@@ -144,6 +144,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// null for none.</summary>
     public string? DecidingKey => Guess switch
     {
+        _ when Kind == ProblemKind.ReplacementUncertain => FrameworkDesign.HealthyKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
         Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
         Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,
@@ -218,6 +219,7 @@ internal enum ProblemKind
     TaskUnhealthy,
     UpgradeUnfinished,
     FewerAfterKills,
+    ReplacementUncertain,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
@@ -313,6 +315,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public static Doubt OfFailedStart(string reason) => new(DoubtKind.NotSteadyBefore, reason);
 
     public static Doubt OfOtherAction(string action) => new(DoubtKind.OtherAction, action);
+
+    public static Doubt OfEarlierAbsence(string name) =>
+        NoFramework with { Detail = $"{name} was away already, and has not come back" };
 
     public static Doubt OfSameName(string name) => new(DoubtKind.SameName, name);
 

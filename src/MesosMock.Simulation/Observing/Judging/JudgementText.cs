@@ -135,6 +135,7 @@ internal static class JudgementText
             ProblemKind.UpgradeUnfinished =>
                 $"an upgrade is unfinished: {problem.Found} of {problem.Expected} tasks are old",
             ProblemKind.FewerAfterKills => $"{running}, perhaps after a rolling restart",
+            ProblemKind.ReplacementUncertain => $"{problem.Detail} runs in place of {tasks}",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",
@@ -229,6 +230,7 @@ internal static class JudgementText
                 $"the framework was not steady before the check: {subject}",
             DoubtKind.OtherAction => $"{subject} came in between",
             DoubtKind.SameName => $"two frameworks are named {subject}",
+            DoubtKind.NoFramework when doubt.Detail is not "" => doubt.Detail,
             DoubtKind.NoFramework when subject is not "" => $"the framework ended before {subject}",
             DoubtKind.NoFramework => "no framework was subscribed, so nothing was tested",
             DoubtKind.MayWait => $"the framework may wait for its unreachable tasks {subject}",

@@ -21,7 +21,7 @@ internal sealed class WorkComparison
     private Instant _steadyAt;
     private long? _comparedFingerprint;
     private Problem? _cachedProblem;
-    private Problem? _fewerAfterKills;
+    private Problem? _suspicion;
 
     /// <summary>Takes the framework's present tasks as its baseline workload.</summary>
     /// <param name="presence">The framework.</param>
@@ -76,7 +76,7 @@ internal sealed class WorkComparison
         && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services == Replicas);
 
     /// <inheritdoc cref="Judge.Suspicion"/>
-    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _fewerAfterKills;
+    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _suspicion;
 
     /// <summary>The tasks that were last counted as services.</summary>
     public List<ClusterTask> Services { get; private set; }
@@ -127,8 +127,9 @@ internal sealed class WorkComparison
             State = task.Kill is null ? task.State : TaskState.Killing,
         };
 
-    /// <summary>The ids of a returned task and its replacement. Without a surplus, or if another
-    /// task may be the replacement, only a sign shows that they are copies.</summary>
+    /// <summary>The ids of a returned task and its replacement, such as web-1.4 and web-1.7. If the
+    /// replacement is only a guess, as with UUIDs, they count as copies only while too many tasks
+    /// run and no other task fits the guess.</summary>
     public static IReadOnlyList<string> NameCopies(ClusterTask[] returned, bool hasSurplus) =>
         returned is [_, { Replaces: { } link }]
         && (link.IsCertain || (hasSurplus && !link.IsAmbiguous))
@@ -175,11 +176,11 @@ internal sealed class WorkComparison
             FollowUpgrade(upgrade, tasks);
         }
 
+        _suspicion = null;
         _cachedProblem = CompareServices(tasks, takesCensus);
-        _fewerAfterKills = null;
         if (_cachedProblem is { Kind: ProblemKind.WorkMissing } && MayLackOnlyExtras(tasks))
         {
-            _fewerAfterKills = _cachedProblem with
+            _suspicion = _cachedProblem with
             {
                 Kind = ProblemKind.FewerAfterKills,
                 Tasks = [],
@@ -196,8 +197,8 @@ internal sealed class WorkComparison
         .CountBy(task => task.Info.Name)
         .ToDictionary();
 
-    /// <summary>An app that was counted amid its upgrade may have had a task more or less. It is
-    /// complete with as many tasks as it had before.</summary>
+    /// <summary>Corrects a baseline that was taken amid an upgrade. An app of three tasks may have
+    /// had a fourth then, and is complete with three new ones.</summary>
     private void FollowUpgrade(Upgrade upgrade, TaskSurvey tasks)
     {
         var live = CountByName(tasks).Where(app => upgrade.HasName(app.Key)).ToList();
@@ -220,7 +221,8 @@ internal sealed class WorkComparison
 
         _countsByName = counted[false].Concat(live).ToDictionary();
 
-        // One task that was left of two has looked like a piece of work of its own.
+        // If only one of two tasks named web ran at the baseline, the second one would now look
+        // like its copy. So the name is learned again.
         var shared = live.Where(app => app.Value > 1).Select(app => app.Key).ToList();
         if (Known is { } known && shared is not [])
         {
@@ -230,10 +232,11 @@ internal sealed class WorkComparison
         }
     }
 
-    /// <summary>Only a baseline that was taken at once, without a calm time, can have caught a
-    /// rolling restart.</summary>
+    /// <summary>Whether three tasks of four may be enough, since a rolling restart ran the fourth
+    /// at the failure. A test has waited for a calm time, so its baseline has none such.</summary>
     private bool MayLackOnlyExtras(TaskSurvey tasks) =>
         AllowsNewWork && !IsStated && tasks.Busy is null && Copies is []
+        && tasks.Running < Replicas
         && Replicas - tasks.Running <= Upgrades.CountPossibleExtras(Services);
 
     /// <summary>The services that were lost, were killed when they came back, and are missing.
@@ -289,6 +292,11 @@ internal sealed class WorkComparison
             return problem.About(_presence.LabelsOf(Copies)) with { Kind = ProblemKind.WorkTwice };
         }
 
+        if (takesCensus && FindOtherWork(tasks) is { } missing)
+        {
+            return missing;
+        }
+
         if (hasSurplus && !mayGrow)
         {
             return problem with { Kind = ProblemKind.TooManyTasks };
@@ -301,31 +309,70 @@ internal sealed class WorkComparison
             return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Replicas };
         }
 
-        // Learn a new replica count only while no agent is away, since an extra task may then be a
-        // replacement.
-        if (tasks.Away is null && !tasks.Services.Exists(task => task.IsKillAsked))
-        {
-            if (takesCensus && tasks.Running > Replicas)
-            {
-                _countsByName = CountByName(tasks);
-            }
+        FollowGrowth(tasks, takesCensus);
+        IsByNumber |= !RunsSameWork(tasks, hasNameless);
+        return null;
+    }
 
-            Replicas = tasks.Running;
-            Services = tasks.Services;
+    /// <summary>Looks for lost services although enough tasks run. Where a new task may be the
+    /// replacement, that only raises a suspicion.</summary>
+    private Problem? FindOtherWork(TaskSurvey tasks)
+    {
+        var replacements = new Replacements(Services, tasks.Services, Upgrades.Kills > 0);
+        var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
+        {
+            Found = Math.Max(0, Replicas - replacements.Missing.Count),
+            Expected = Replicas,
+            Guess = Guess.SameTasks,
+        };
+        if (replacements.Missing is not [])
+        {
+            return problem.About(_presence.LabelsOf(replacements.Missing.Select(NameOfWork)));
         }
 
-        var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
-        var runsSameWork = _steadyPieces is not null && _steadyPieces.IsSubsetOf(pieces);
-        var isToldByNames = _countsByName is { Count: > 1 } counts
-            && tasks.Services.TrueForAll(task => counts.ContainsKey(task.Info.Name));
-        var hasSameTasks = Framework.Launches == _launchesAtBaseline;
-        var isSameWork = hasNameless ? isToldByNames || hasSameTasks : runsSameWork;
-        if (!isSameWork)
+        if (replacements.Uncertain is [var (old, other), ..])
         {
-            IsByNumber = true;
+            _suspicion = problem.About(old.Label) with
+            {
+                Kind = ProblemKind.ReplacementUncertain,
+                Detail = TaskLabel.List([other.Label], countMax: 1),
+            };
         }
 
         return null;
+    }
+
+    /// <summary>Takes the present services as the baseline. While an agent is away, an extra task
+    /// may be a replacement, and while a suspicion lasts, a lost one may still be missing.
+    /// </summary>
+    private void FollowGrowth(TaskSurvey tasks, bool takesCensus)
+    {
+        if (tasks.Away is not null || _suspicion is not null
+            || tasks.Services.Exists(task => task.IsKillAsked))
+        {
+            return;
+        }
+
+        if (takesCensus && tasks.Running > Replicas)
+        {
+            _countsByName = CountByName(tasks);
+        }
+
+        Replicas = tasks.Running;
+        Services = tasks.Services;
+    }
+
+    private bool RunsSameWork(TaskSurvey tasks, bool hasNameless)
+    {
+        if (!hasNameless)
+        {
+            var pieces = tasks.Services.Select(task => WorkCensus.PieceOf(task, Known));
+            return _steadyPieces is not null && _steadyPieces.IsSubsetOf(pieces);
+        }
+
+        var isToldByNames = _countsByName is { Count: > 1 } counts
+            && tasks.Services.TrueForAll(task => counts.ContainsKey(task.Info.Name));
+        return isToldByNames || Framework.Launches == _launchesAtBaseline;
     }
 
     /// <summary>Describes task counts by name that differ from the steady state, such as <c>web: 2
@@ -409,8 +456,8 @@ internal sealed class WorkComparison
         Framework.Succession.LastingSign is { } sign
         && services.CountBy(task => WorkSigns.Of(task, sign).ToString()).Count() == services.Count;
 
-    /// <returns>No names if they do not account for all missing tasks, or if other tasks may be
-    /// missing in their place.</returns>
+    /// <returns>No names unless they are certain. If two equal tasks were lost and one launch has
+    /// followed, nobody knows which of them is missing.</returns>
     private IReadOnlyList<string> NameMissing(TaskSurvey tasks)
     {
         var lack = Replicas - tasks.Running - tasks.Starting;

@@ -1,0 +1,71 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Tells which of a framework's kills a failure explains. If a lost <c>web</c> comes back,
+/// one <c>web</c> must go, but no <c>api</c>.</summary>
+/// <param name="steady">The services when the framework was last steady.</param>
+internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
+{
+    private readonly IReadOnlyList<ClusterTask> _steady = steady;
+
+    // The services that a failure has hit, even if they are well again.
+    private readonly HashSet<ClusterTask> _hit = [];
+
+    // The services that the framework had not killed at the last poll.
+    private IReadOnlyList<ClusterTask> _wanted = steady;
+
+    /// <summary>Whether a lost task has come back since the framework was steady.</summary>
+    public bool HasSeenReturn { get; private set; }
+
+    public static bool HasComeBack(ClusterTask task) =>
+        task.OverAt is not null && Steadiness.IsLive(task);
+
+    /// <summary>Whether a framework has a reason to replace a task that has not ended.</summary>
+    public static bool IsAtRisk(ClusterTask task)
+    {
+        var agent = task.Agent;
+        var isAgentAtRisk = agent.Outage is { Kind: not AgentOutageKind.Restarting }
+            || agent.IsPartitioned
+            || agent.IsDeactivated
+            || agent.Unavailability is not null;
+        var isLost = task.State is TaskState.Unreachable or TaskState.Lost or TaskState.Unknown
+            or TaskState.GoneByOperator;
+        return isAgentAtRisk || isLost || task.Healthy is false || EmulatedCheck.HasFailed(task);
+    }
+
+    /// <returns>The healthy tasks that were killed without a reason since the last poll.</returns>
+    public List<ClusterTask> Poll(TaskSurvey tasks)
+    {
+        var before = _wanted;
+        _wanted = tasks.Services.FindAll(task => !task.IsKillAsked);
+        var returned = tasks.Services.FindAll(HasComeBack);
+        HasSeenReturn |= returned is not [] && returned.Except(before).Any();
+
+        var killed = before.Where(Upgrade.WasKilledWhileWell).Except(_hit).ToList();
+        _hit.RemoveWhere(task => task.State.IsTerminal());
+        _hit.UnionWith(before.Where(IsAtRisk));
+        if (killed is [] || MayRestartGang(before))
+        {
+            return [];
+        }
+
+        // A task that was launched since the last poll may already replace a killed one.
+        var left = _wanted.Intersect(before.Concat(returned)).ToList();
+        var replicas = left.Select(task => task.Replica).ToHashSet();
+        var leftOfApp = left.ToLookup(AppOf);
+        var steadyOfApp = _steady.ToLookup(AppOf);
+        return killed.FindAll(task => !replicas.Contains(task.Replica)
+            && leftOfApp[AppOf(task)].Count() < steadyOfApp[AppOf(task)].Count());
+    }
+
+    /// <summary>Where replacements keep their names, web-1 cannot stand in for web-2.</summary>
+    private static string AppOf(ClusterTask task) =>
+        task.Framework.Succession.LastingSign == WorkSign.Name
+            ? task.Info.Name
+            : WorkLikeness.AppOf(task);
+
+    /// <summary>A gang or a pod kills its other tasks while one is missing or at risk.</summary>
+    private bool MayRestartGang(IReadOnlyList<ClusterTask> before) => before.Count < _steady.Count
+        || before.Any(task => IsAtRisk(task) || !(task.IsKillAsked || Steadiness.IsLive(task)));
+}
