@@ -93,15 +93,16 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         return runner;
     }
 
-    /// <summary>The user's actions, except those that set a breakpoint or the expectation.
-    /// </summary>
+    /// <summary>The user's actions, except those that change nothing, or set a breakpoint or the
+    /// expectation.</summary>
     public async Task<DoneAction[]> FindUserActionsAsync()
     {
         // A scenario may end before its last action has a reply, and therefore a sequence number.
         await _findLastAction().WaitAsync(ReplyTimeout, live.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
-        var ofUser = run.Actions.Where(action => !IsOwn(action.Entry.Sequence));
+        var ofUser = run.Actions
+            .Where(action => !IsOwn(action.Entry.Sequence) && !action.Facts.ChangesNothing);
         return [.. ofUser.Where(one => one.Name != BreakActions.Noun && !one.IsOfExpectation)];
     }
 

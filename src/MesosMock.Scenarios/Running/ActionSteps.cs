@@ -165,7 +165,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             _firstLineEntry ??= outcome.Result.Sequence ?? before;
             var past = run.Cluster.Simulator.Actions.History.Find(outcome.Result.Sequence ?? 0);
             run.Notes.Facts.Add(past?.Result.Facts ?? ActionFacts.None);
-            Disturb(line);
+            Disturb(line, outcome.Result);
 
             // The action may have made the cluster stop at a breakpoint.
             run.PollForStop();
@@ -223,7 +223,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                     yield return true;
                 }
 
-                Disturb(line);
+                Disturb(line, outcome.Result);
 
                 // A periodic step sometimes finds no target; that is no error.
                 if (outcome.Result.Refusal is { } refusal)
@@ -260,8 +260,14 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
             : action.Action is UndoAction && run.Hits.Exists(hit => hit.Tasks == 0);
     }
 
-    private void Disturb(string line) =>
-        run.Subject.Disturb(line, ActionLines.ChangesProcess(run.Variables.Fill(line)));
+    private void Disturb(string line, LineOutcome outcome)
+    {
+        var past = run.Cluster.Simulator.Actions.History.Find(outcome.Sequence ?? 0);
+        if (!run.Subject.IsDisturbed || past is not { Result.Facts.ChangesNothing: true })
+        {
+            run.Subject.Disturb(line, ActionLines.ChangesProcess(run.Variables.Fill(line)));
+        }
+    }
 
     private Task<LineOutcome> StartLine(Step step, string line)
     {

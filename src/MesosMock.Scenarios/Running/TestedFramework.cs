@@ -23,7 +23,6 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     private TimeSpan? _exitedAt;
     private TimeSpan _blamelessAt;
     private TimeSpan _standstillBefore;
-    private bool _isDisturbed;
     private bool _hasNewWork;
     private bool _hasPods;
     private bool _hasVolumes;
@@ -162,7 +161,10 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     private bool IsLearning => Replicas is null && Assumptions.Kind != FrameworkKind.Batch;
 
     private bool IsTooLateToLearn =>
-        IsLearning && _isDisturbed && _judge is not { IsWorkStated: true };
+        IsLearning && IsDisturbed && _judge is not { IsWorkStated: true };
+
+    /// <summary>Whether the scenario has run an action since the baseline.</summary>
+    public bool IsDisturbed { get; private set; }
 
     private bool OutlivesProcess => IsDetached || CanAnswer;
 
@@ -193,7 +195,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _hitSorts.Clear();
         if (assumptions.LearnsAnew)
         {
-            _isDisturbed = false;
+            IsDisturbed = false;
         }
 
         _judge?.Expect(assumptions, assumptions.LearnsAnew);
@@ -219,7 +221,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             _judge = new Judge(first, Assumptions, _simulator, new HealthHistory());
         }
 
-        if (!_isDisturbed)
+        if (!IsDisturbed)
         {
             _sorts.Observe(Running, _simulator);
             ObserveRoom();
@@ -254,7 +256,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     public void MarkStart(string line)
     {
         // A scenario that has not waited for steady is judged like a story, by the present tasks.
-        var isFirstFailure = line != Step.Work && !_isDisturbed && !Assumptions.KnowsEndOfFailure;
+        var isFirstFailure = line != Step.Work && !IsDisturbed && !Assumptions.KnowsEndOfFailure;
         if (isFirstFailure && IsLearning
             && _judge is { IsWorkStated: false } or { HasJobs: true, Design.Replicas: null })
         {
@@ -281,7 +283,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _hasNewWork = line == Step.Work && Problem is null or { Kind: ProblemKind.RecentChange };
         _judge?.OnAction(givesWork: line == Step.Work);
         _judge?.Poll(_facts);
-        _isDisturbed |= line != Step.Work;
+        IsDisturbed |= line != Step.Work;
         WasStopped |= changesProcess;
     }
 
@@ -291,7 +293,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         if (_hasNewWork && Replicas is not null)
         {
-            _isDisturbed = false;
+            IsDisturbed = false;
             _judge?.Expect(Assumptions, learnsAnew: true);
             _judge?.Poll(_facts);
         }
@@ -433,7 +435,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
                 .DistinctBy(task => task.Group?[0] ?? task);
 
         // Among jobs target the newest, since the oldest may end before the action runs.
-        var wantsJob = Replicas == 0 || sort is { IsJob: true } || (IsCheckOfJobs && _isDisturbed);
+        var wantsJob = Replicas == 0 || sort is { IsJob: true } || (IsCheckOfJobs && IsDisturbed);
         var ordered = wantsJob ? candidates.Reverse() : candidates;
         return IsCheckOfJobs ? ordered.MinBy(CountFailures) : ordered.FirstOrDefault();
 

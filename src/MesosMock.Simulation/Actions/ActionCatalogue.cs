@@ -271,6 +271,10 @@ internal abstract class TargetedAction<T>(
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string> Describe { get; init; } = (_, _) => "";
 
+    /// <summary>Whether the action would leave a target as it is, and is accepted all the same.
+    /// </summary>
+    public Func<T, ActionContext, bool> LeavesAsItIs { get; init; } = (_, _) => false;
+
     public Action<T, ActionContext> Act { get; init; } = (_, _) => { };
 
     /// <summary>
@@ -299,7 +303,10 @@ internal abstract class TargetedAction<T>(
         var found = context.FindTargets<T>(Kind).Found;
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
         var targets = context.Pick(eligible, DrawKeyOf);
-        var facts = CollectFacts(targets);
+        var facts = CollectFacts(targets) with
+        {
+            ChangesNothing = targets.All(target => LeavesAsItIs(target, context)),
+        };
         var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
         var mayFailTogether = Info.FailsAgents || context.Line.EndsTasks;
         if (isPicked || mayFailTogether || context.Line.Selectors.All(one => one.IsExact))

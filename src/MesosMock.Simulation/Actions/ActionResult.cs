@@ -50,6 +50,9 @@ internal sealed record ActionOutcome
 
     public static ActionOutcome Done(string effect) => new() { Effect = effect };
 
+    public static ActionOutcome Unchanged(string effect) =>
+        Done(effect) with { Facts = new() { ChangesNothing = true } };
+
     public static implicit operator ActionOutcome(ActionRefusal refusal) =>
         new() { Refusal = refusal };
 }

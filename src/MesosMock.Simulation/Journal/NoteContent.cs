@@ -61,6 +61,10 @@ internal sealed record ActionFacts
 
     public bool ReplacesCluster { get; init; }
 
+    /// <summary>Whether the action has left all as it was, like <c>heal</c> with nothing to heal.
+    /// </summary>
+    public bool ChangesNothing { get; init; }
+
     /// <summary>The simulated time that the action has skipped.</summary>
     public TimeSpan TimeJump { get; init; }
 

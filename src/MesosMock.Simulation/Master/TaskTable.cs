@@ -306,6 +306,10 @@ internal sealed class TaskTable(Simulator simulator)
         task.State = newest;
         task.Framework.TaskCounts.Count(task, sign: 1);
         simulator.Observers.OnTaskChanged(task);
+        if (becomesOver)
+        {
+            simulator.Observers.OnTaskOver(task, status.Reason);
+        }
     }
 
     private void NoteOver(ClusterTask task, TaskState state)

@@ -198,12 +198,14 @@ internal sealed class Observers
     /// <param name="result">The action's result; null if it was refused.</param>
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
-        var repaired = result is null ? [] : _related.FindRepaired(action, result);
-        var isDisturbance = result is not null && action.Action.Info.HasStory;
-        if (isDisturbance)
+        var repaired = result is { Facts.ChangesNothing: false }
+            ? _related.FindRepaired(action, result)
+            : [];
+
+        // Without a journal there are no stories, which would tell when the action takes effect.
+        if (result is not null && action.Action.Info.HasStory && !_simulator.Journal.IsKept)
         {
-            Health?.RestartCounts();
-            Awaited.AfterAction();
+            RestartWaits();
         }
 
         Stories.AfterAction(action, result, repaired);
@@ -211,6 +213,14 @@ internal sealed class Observers
         {
             _related.AfterAction(result);
         }
+    }
+
+    /// <summary>An action has taken effect, so what waits have seen before no longer counts.
+    /// </summary>
+    public void RestartWaits()
+    {
+        Health?.RestartCounts();
+        Awaited.AfterAction();
     }
 
     /// <summary>Tells the linter that an injected fault has intercepted the current call.</summary>
@@ -241,6 +251,16 @@ internal sealed class Observers
         if (task.State is TaskState.Running or TaskState.Finished)
         {
             Stories.OnRunning(task);
+        }
+    }
+
+    /// <summary>A task has ended or become unreachable.</summary>
+    public void OnTaskOver(ClusterTask task, TaskStatusReason? reason)
+    {
+        var isFailure = task.State.IsFailure() && reason != TaskStatusReason.FrameworkRemoved;
+        if (isFailure && !task.Framework.IsConnected)
+        {
+            Stories.OnUnheardFailure(task);
         }
     }
 

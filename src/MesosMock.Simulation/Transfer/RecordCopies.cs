@@ -255,6 +255,7 @@ internal static class RecordCopies
         Agent = codec.TextOrNull(source?.Agent),
         Tasks = [.. codec.List<TaskIdentity>(source?.Tasks, CopyTaskIdentity)],
         Agents = [.. codec.List<string>(source?.Agents, (part, item) => part.Text(item, "agent"))],
+        ChangesNothing = codec.Flag(source?.ChangesNothing),
     };
 
     private static TaskIdentity CopyTaskIdentity(ViewCodec codec, TaskIdentity? source) => new(

@@ -29,7 +29,7 @@ public sealed class ReachTests
         Golden.Verify("Judging/reach.txt", string.Concat(actions.Union(faults).Select(Play)));
     }
 
-    private static string LineOf(ActionInfo action)
+    internal static string LineOf(ActionInfo action)
     {
         var target = action.Targets switch
         {

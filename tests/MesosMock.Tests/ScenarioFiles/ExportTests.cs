@@ -47,7 +47,7 @@ public sealed class ExportTests
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8
-              #   seen: back after 10.0 s, 1 of 1 running; not steady yet
+              #   seen: recovered after 10.0 s, 1 of 1 running
               { after = "14s", do = "agents partition agent(S1)", id = "partition" },
               #   +1s S1 is marked unreachable
               #   +1s told web: RESCIND of 5192-O1

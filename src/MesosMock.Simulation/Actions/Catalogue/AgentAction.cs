@@ -277,6 +277,8 @@ internal sealed class AgentAction(ActionInfo info)
             return $"gives {Names(agents)} other revocable resources: "
                 + $"{Counts.Of(taskCount, "task")} preempted";
         },
+        LeavesAsItIs = (agent, context) =>
+            agent.Total.Revocable.IsEmpty && RevocableOf(context).IsEmpty,
         Describe = (_, context) => $"revocable: {context.Arguments.Required(Revocable)}",
         Act = (agent, context) =>
             context.Simulator.Oversubscription.Change(agent, RevocableOf(context)),

@@ -63,7 +63,7 @@ internal static class RatioLines
             .ToArray();
         if (changed.Length == 0)
         {
-            return ActionOutcome.Done("all ratios are as configured already");
+            return ActionOutcome.Unchanged("all ratios are as configured already");
         }
 
         return ActionOutcome.Done($"{Of(changed, configured)} as configured") with
@@ -145,6 +145,7 @@ internal sealed class SetRatios : ClusterAction
         var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
         var resumption = span is null ? WriteResumption(changes, context.Simulator) : null;
         var formerEvery = RatioLines.EveryOption(keys.Max(overrides.LastingIntervalOf));
+        var isAsBefore = changes.Concat(laterValues).All(change => IsIdle(change, overrides));
         overrides.Set(laterValues, span: null);
         overrides.Set(changes, span, every);
 
@@ -159,6 +160,7 @@ internal sealed class SetRatios : ClusterAction
         var effect = $"{string.Join(", ", pairs)}{duration}; was {before}";
         return ActionOutcome.Done(AddNotes(effect, changes, context.Simulator)) with
         {
+            Facts = new() { ChangesNothing = isAsBefore },
             UndoAction = $"ratio set {undoArguments}",
             IsInEffect = () => changes.Exists(IsActive) || laterValues.Exists(IsNewPermanentValue),
         };
@@ -184,6 +186,12 @@ internal sealed class SetRatios : ClusterAction
             [.. changed.Select(change => change.Key)], simulator.SettingOverrides.Active);
         return string.Join("; ", notes.Prepend(effect));
     }
+
+    /// <summary>A ratio above 0 is never idle, since setting it again begins a new story.</summary>
+    private static bool IsIdle(SettingValue change, SettingOverrides overrides) =>
+        change.Value is not RatioValue.Share { Value: > 0 }
+        && HasValue(overrides.Active, change)
+        && HasValue(overrides.Lasting, change);
 
     private static bool HasValue(EmulationValues values, SettingValue setting) =>
         setting.Key.Read(values).Equals(setting.Value);

@@ -133,7 +133,7 @@ internal sealed class UndoAction : ClusterAction
         var outcome = context.Simulator.Actions.Run(line, context.Sequence);
         if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
         {
-            outcome = ActionOutcome.Done("its tasks have ended");
+            outcome = ActionOutcome.Unchanged("its tasks have ended");
         }
 
         if (outcome.Refusal is { } impossible)
@@ -149,6 +149,7 @@ internal sealed class UndoAction : ClusterAction
             {
                 UndoneLine = past.Result.Line,
                 NeedsSupervisor = outcome.Facts.NeedsSupervisor,
+                ChangesNothing = outcome.Facts.ChangesNothing,
             },
             Touched = outcome.Touched,
         };
@@ -233,6 +234,7 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
             done.Add("time runs at 1x");
         }
 
+        var facts = new ActionFacts { ChangesNothing = done is [] };
         EmulationSetting[] changed = [.. overrides.PermanentlyChanged];
         if (changed.Length > 0)
         {
@@ -241,7 +243,7 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         }
 
         var effect = done.Count > 0 ? string.Join("; ", done) : "nothing to heal";
-        return ActionOutcome.Done(effect) with { Touched = touched };
+        return ActionOutcome.Done(effect) with { Touched = touched, Facts = facts };
     }
 
     private static void AddCount(List<string> done, int count, string noun, string what)

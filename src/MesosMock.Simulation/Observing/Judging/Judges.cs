@@ -24,7 +24,7 @@ internal sealed class Judges(Simulator simulator)
     private readonly WorkGlance _glance = new(simulator);
     private TimeSpan _nextPollAt;
 
-    // The judge of the tested framework, while no other has taken the place that it left.
+    // The judge of the tested framework after that has left, until another framework subscribes.
     private Judge? _departed;
 
     public AwaitedFramework Awaited => field ??= new(simulator, this);
@@ -35,9 +35,9 @@ internal sealed class Judges(Simulator simulator)
     /// null if none has.</summary>
     public Problem? BystanderFailure { get; set; }
 
-    /// <summary>Whether the judges are about a failure that an action has asked for. Waits know
-    /// nothing of other failures, so they then share no judge, and nobody needs a quick poll.
-    /// </summary>
+    /// <summary>Whether an action has caused the failure, so that a test may be waiting for its
+    /// verdict. After a failure by the configuration, waits keep their own judge, and these judges
+    /// poll less often.</summary>
     public bool ServesWaits { get; set; }
 
     /// <summary>The judges that waits may use.</summary>
@@ -55,6 +55,9 @@ internal sealed class Judges(Simulator simulator)
         && CostOfPoll() <= Steadiness.CensusTasksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
+
+    /// <inheritdoc cref="Decision.IsLate"/>
+    public bool IsLate => _watched.Exists(watched => watched.IsLate);
 
     /// <summary>The framework under test; null without one.</summary>
     public Framework? Tested => All.FirstOrDefault()?.Framework
@@ -107,6 +110,37 @@ internal sealed class Judges(Simulator simulator)
         AddNewFrameworks(learnsWork && takesCensus);
     }
 
+    /// <summary>Takes the baseline of a framework that has left its tasks running, if no other is
+    /// subscribed. When it comes back, it must replace what it has lost meanwhile.</summary>
+    public void WatchAbsentFramework()
+    {
+        var framework = simulator.FrameworkTable.Known
+            .LastOrDefault(known => known is { IsPhantom: false, Tasks.Count: > 0 });
+        if (_watched is [] && framework is not null)
+        {
+            Watch(framework, IsSmallEnoughForCensus).IsAway = true;
+        }
+    }
+
+    /// <summary>Nobody waits for that framework once it is removed, or another one has come.
+    /// </summary>
+    public bool TryForgetAbsentFramework()
+    {
+        if (_watched is not [{ IsAway: true, Judge.Framework: var absent }])
+        {
+            return false;
+        }
+
+        var present = simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
+        var isOver = present is null ? absent.UnregisteredAt is not null : present.Id != absent.Id;
+        if (isOver)
+        {
+            _watched.Clear();
+        }
+
+        return isOver;
+    }
+
     /// <summary>What is seen of the tested framework, for people to read.</summary>
     public TestedWork Observe()
     {
@@ -136,7 +170,7 @@ internal sealed class Judges(Simulator simulator)
             return null;
         }
 
-        // A fresh cluster does not have what an earlier failure has left behind.
+        // If an earlier failure has left two of three services, a replay still starts with three.
         var before = tested.ReplicasAtFailure;
         return before > work.Services ? work with { Running = before, Services = before } : work;
     }
@@ -205,8 +239,8 @@ internal sealed class Judges(Simulator simulator)
         _nextPollAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : unhurried);
     }
 
-    /// <summary>The judge of the waits, if its baseline also serves the stories; else null. A new
-    /// story must not be blamed for the framework's earlier problem.</summary>
+    /// <summary>The judge of the waits, so that a story and a wait agree. Null if it still misses a
+    /// task of an earlier failure, for which a new story must not fail.</summary>
     private Judge? FindSharedJudge(bool isBeforeAction)
     {
         var staysShared = !isBeforeAction
@@ -226,14 +260,19 @@ internal sealed class Judges(Simulator simulator)
         {
             if (framework.CanAnswer && !judged.Contains(framework.Id))
             {
-                var expected = SettingsOf(framework);
-                var judge = new Judge(framework, expected, simulator, new HealthHistory());
-                judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
-                _watched.Add(new WatchedFramework(judge));
+                Watch(framework, learnsWork);
             }
         }
 
         _departed = _watched is [] ? _departed : null;
+    }
+
+    private WatchedFramework Watch(Framework framework, bool learnsWork)
+    {
+        var judge = new Judge(framework, SettingsOf(framework), simulator, new HealthHistory());
+        judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
+        _watched.Add(new WatchedFramework(judge));
+        return _watched[^1];
     }
 
     private static bool IsGoneWithoutBlame(Judge judge)
@@ -254,6 +293,17 @@ internal sealed class Judges(Simulator simulator)
 
     private Judgement Decide(WatchedFramework watched)
     {
+        if (watched.IsAway)
+        {
+            watched.RestartLimit();
+            if (watched.Judge is { Framework.CanAnswer: false, Problem: { } absence })
+            {
+                return Verdicts.OfEarlierAbsence(absence);
+            }
+
+            watched.IsAway = false;
+        }
+
         var limits = simulator.Observers.TimeLimits;
         var since = limits.AreOff ? watched.Since : Durations.Max(watched.Since, limits.OnSince);
         var question = new RecoveryQuestion(since, limits.OfStories, VerdictPolicy.WholeFailure);
@@ -261,6 +311,7 @@ internal sealed class Judges(Simulator simulator)
 
         // A story shows a recovery at once, and is opened again by the failure's next step.
         var judgement = decision.SoFar ?? decision.Judgement;
+        watched.IsLate = decision.IsLate;
         watched.HasFailed = judgement.Verdict == Verdict.Fail;
         if (watched.HasFailed)
         {
@@ -290,6 +341,11 @@ internal sealed class Judges(Simulator simulator)
         public bool HasProgressed => _progress != ProgressOf(Judge);
 
         public bool HasFailed { get; set; }
+
+        public bool IsLate { get; set; }
+
+        /// <summary>Whether the framework has been away since before the failure.</summary>
+        public bool IsAway { get; set; }
 
         /// <summary>The expected replica count when the framework failed to recover. It is kept,
         /// since the unreplaced tasks may still come back, unless they turn out to be jobs.

@@ -64,8 +64,9 @@ internal sealed class Recovery
     private static bool WaitsForReturn(Problem? problem, PlannedStep? planned) =>
         problem?.Guess == Guess.ReplacesUnreachable && planned is { IsReturn: true };
 
-    /// <summary>Reads how the newest failure went before the question. That time does not count
-    /// towards the limits, but a late question must not miss what an early one sees.</summary>
+    /// <summary>Reads the polls between the newest failure and the question. That time does not
+    /// count towards the limits. But a test that asks only after an agent's return must still learn
+    /// that the framework has waited for it, and replaced nothing.</summary>
     private void ReadFailureSoFar(HealthHistory history)
     {
         var newest = history.Last?.Failures.Newest;
@@ -114,8 +115,8 @@ internal sealed class Recovery
         return decision;
     }
 
-    /// <summary>A suspicion is the poll's problem while a pass is within reach, and then its
-    /// weakness. The rest of the failure is judged as usual.</summary>
+    /// <summary>A suspicion, such as an unhealthy task, delays the verdict for as long as a pass is
+    /// possible. If the task is still unhealthy then, the verdict is weak.</summary>
     private Poll WeighSuspicion(Poll poll)
     {
         if (poll.Suspicion is not { } suspicion || poll.IsUnhealthy || Policy.IsPrecondition)
@@ -320,6 +321,8 @@ internal sealed class Recovery
         var countdown = Limits.AreOff ? null : timeLeft;
         return new(new(Verdict.Open, problem) { TimeLeft = countdown }, IsFinal: false)
         {
+            IsLate = problem.Kind == ProblemKind.RecentChange
+                && _times.Counted + problem.CalmLeft > Limits.Prompt,
             Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
         };
     }

@@ -132,6 +132,9 @@ internal sealed record Decision(Judgement Judgement, bool IsFinal)
     /// excused time, ends the wait now; null if it is to blame.</summary>
     public Doubt? Excuse { get; init; }
 
+    /// <summary>Whether only the calm time is missing, and will end too late for a pass.</summary>
+    public bool IsLate { get; init; }
+
     /// <summary>How long after the question the framework became steady.</summary>
     public TimeSpan SteadyAfter { get; init; }
 }

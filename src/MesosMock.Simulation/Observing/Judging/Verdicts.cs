@@ -100,6 +100,16 @@ internal static class Verdicts
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
             : judgement;
 
+    /// <param name="pass">The judgement so far.</param>
+    /// <param name="weakness">Null if the recovery was only slow.</param>
+    public static Judgement Weaken(Judgement pass, Problem? weakness) =>
+        pass with { Verdict = Verdict.Weak, Weakness = weakness };
+
+    /// <summary>A framework that was away before a failure may stay away, as when its user has
+    /// stopped it.</summary>
+    public static Judgement OfEarlierAbsence(Problem absence) =>
+        new(Verdict.Unclear, absence, Doubt.OfEarlierAbsence(absence.Framework));
+
     public static Judgement With(Judgement pass, string unverified) =>
         pass with { Unverified = [.. pass.Unverified, unverified] };
 

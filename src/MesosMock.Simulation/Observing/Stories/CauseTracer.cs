@@ -142,7 +142,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
         return FindRememberedCause(entry.Cause);
     }
 
-    private StoryDraft? FindRememberedCause(long entry) =>
+    public StoryDraft? FindRememberedCause(long entry) =>
         _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
 
     private StoryDraft? FindStory(long action) =>

@@ -24,6 +24,12 @@ internal sealed class KeptStories
     /// <summary>The stories whose causes kept failing things when that was last checked.</summary>
     public List<StoryDraft> Failing { get; private set; } = [];
 
+    public bool IsActionUndecided => Undecided.Exists(story => story.IsOfAction);
+
+    /// <summary>Whether an open story waits for a framework to become steady.</summary>
+    public bool IsAmidRecovery =>
+        Undecided.Exists(story => story.End.Judgement.Problem is not null);
+
     public CauseTracer Causes => field ??= new(All);
 
     public void FindFailing() => Failing = All.FindAll(story => story.KeepsFailing);
@@ -46,12 +52,14 @@ internal sealed class KeptStories
         }
     }
 
-    public void AnnounceNextAction()
+    /// <summary>The stories into which an action comes. Those of the configuration are left out,
+    /// since that keeps injecting failures whatever the user does.</summary>
+    /// <param name="own">The action's story; null for none.</param>
+    public List<StoryDraft> FindEarlier(StoryDraft? own)
     {
-        foreach (var earlier in Followed.Union(All.TakeLast(1)))
-        {
-            earlier.OnNextAction();
-        }
+        var before = All.TakeWhile(story => story != own).ToList();
+        var recent = Followed.Intersect(before).Union(before.TakeLast(1));
+        return [.. recent.Where(story => story.Head.Source != StorySource.Configuration)];
     }
 
     /// <summary>Adds the story of something that somebody has just done.</summary>
@@ -64,7 +72,6 @@ internal sealed class KeptStories
             Drop(last);
         }
 
-        AnnounceNextAction();
         Keep(story);
     }
 

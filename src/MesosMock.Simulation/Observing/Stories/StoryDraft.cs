@@ -63,6 +63,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// same effects and findings.</summary>
     public StoryDraft? OfRepair { get; set; }
 
+    /// <summary>Whether the action came amid a recovery, and has had no effect yet.</summary>
+    public bool AwaitsEffect { get; set; }
+
     /// <summary>How many services were missing before the action.</summary>
     public int LackBefore { get; set; }
 
@@ -103,16 +106,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
-    /// <summary>Tells the story that another action begins, which may repair the framework's
-    /// current problem.</summary>
+    /// <inheritdoc cref="StoryEnd.OnNextAction"/>
     public void OnNextAction()
     {
-        // The configuration keeps injecting failures, whatever the user does.
-        if (head.Source == StorySource.Configuration)
-        {
-            return;
-        }
-
         End.OnNextAction();
         _suggestion = null;
         _view = null;
@@ -122,6 +118,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnRepair(long action, string title)
     {
         OnNextAction();
+        End.OnEffectOfNextAction();
         cause.EndsAt = null;
         End.OnRepair(action, title);
         Add(simulator.Now, StepText.OfRepair(title), isCaused: false);

@@ -30,8 +30,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private LastingProblem? _unmendedBefore;
     private bool _hasNextAction;
 
-    // Whether the time limits were off before a next action, which then explains no recovery.
-    private bool _wasUntimed;
+    // Whether another action has had an effect since the failure, or since its repair.
+    private bool _hasNextEffect;
+    private LastingProblem? _leftToNextAction;
     private StoryRepair? _repair;
     private bool _isRepairNewest;
     private FrameworkEnd? _frameworkEnd;
@@ -129,18 +130,29 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
     }
 
-    /// <summary>Tells the story that another action begins, which may repair the framework's
-    /// current problem.</summary>
+    /// <summary>Notes how far the story had got, since its export repeats both actions.</summary>
     public void OnNextAction()
     {
         _unmendedBefore = Unmended;
         _hasNextAction = true;
-        _wasUntimed |= !simulator.Observers.TimeLimits.WereOnFor(Prompt);
         _repair = Repair;
         _isRepairNewest = false;
+    }
+
+    /// <summary>Another action may end the present problem, in place of the framework.</summary>
+    public void OnEffectOfNextAction()
+    {
+        var isTimed = simulator.Observers.TimeLimits.WereOnFor(Prompt);
+        var problem = isTimed && !_hasNextEffect ? FindUnmended(start) : null;
+        _leftToNextAction ??= problem?.Length >= Prompt * simulator.Clock.Speed ? problem : null;
+        _hasNextEffect = true;
         _isRecoveryOvertaken = _recovery is not null;
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
     }
+
+    /// <summary>Rules out a pass if the recovery so far is late or has a weakness.</summary>
+    public void KeepWeak(bool isLate) =>
+        _passed = isLate || Weakness is not null ? Verdicts.Weaken(_passed, Weakness) : _passed;
 
     /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
     /// story's start.</summary>
@@ -160,6 +172,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         _repair = new StoryRepair(action, simulator.Now, Unmended: null) { Title = title };
         _isRepairNewest = true;
+        _hasNextEffect = false;
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: true) : null;
         _blamedSince = null;
     }
@@ -254,7 +267,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             BlamedFor = _blamedFor,
             HasEndedProblem = _recovery is not null,
             IsRecoveryFirm = _isRecoveryFirm,
-            LeftToNextAction = FindLeftToNextAction(),
+            LeftToNextAction = _leftToNextAction,
         };
 
     /// <summary>Puts a verdict of <see cref="StoryVerdict"/> into words.</summary>
@@ -470,13 +483,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         // problem is added to its age.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
-    }
-
-    private LastingProblem? FindLeftToNextAction()
-    {
-        var promptLimit = Prompt * simulator.Clock.Speed;
-        LastingProblem?[] problems = _wasUntimed ? [] : [_unmendedBefore, _repair?.Unmended];
-        return problems.FirstOrDefault(problem => problem?.Length >= promptLimit);
     }
 
     private LastLine DescribeRatio(Judgement pass, StoryFacts facts)

@@ -15,6 +15,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private readonly KeptStories _stories = new();
     private readonly List<ClusterTask> _launches = [];
+    private readonly List<ClusterTask> _unheardOfRunningAction = [];
     private readonly FailureRate _rate = new();
     private readonly LateHarm _lateHarm = new(judges);
 
@@ -40,7 +41,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public bool IsEmpty => _stories.OfActions.Count == 0;
 
-    public bool IsFollowing => _stories.Undecided.Exists(story => story.IsOfAction);
+    public bool IsFollowing => _stories.IsActionUndecided;
 
     /// <summary>Whether a story waits for its verdict, which needs real time to pass.</summary>
     public bool NeedsTurns => _stories.Undecided.Count > 0;
@@ -94,6 +95,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private UncausedSteps Uncaused => field ??= new(_stories, simulator);
 
+    private ActionEffects Effects => field ??= new(_stories, judges, simulator);
+
     private FrameworkEnds Ends => field ??= new(_stories, judges, simulator);
 
     private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
@@ -115,7 +118,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             PollJudges();
         }
 
-        TakeBaselines(isForAction: true);
+        TakeBaselines(info);
         _entriesOfRunningAction = [];
         _firedByAction = null;
         _moment = judges.Tested is { } tested ? StoryMoment.Of(tested, simulator) : null;
@@ -149,7 +152,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Hits.Add(hit);
         }
 
-        story.Cause.HasReachedTask |= !story.IsOfAction && hit.Tasks.Count > 0;
+        story.Cause.HasReachedTask |= hit.Tasks.Count > 0;
         if (OnlyCounts && story.IsFollowed)
         {
             Count(hit, story);
@@ -162,7 +165,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         if (!NeedsTurns && _entriesOfRunningAction is null)
         {
-            TakeBaselines(isForAction: false);
+            TakeBaselines(action: null);
             judges.OnAction();
         }
 
@@ -176,7 +179,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _operatorHit = simulator.Journal.IsKept ? new OperatorFailures(simulator).Find(call) : null;
         if (_operatorHit is not null)
         {
-            TakeBaselines(isForAction: false);
+            TakeBaselines(action: null);
             _entriesOfRunningAction = [];
         }
     }
@@ -199,10 +202,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Hits.Add(hit);
             _stories.Add(story);
             Follow(story);
-            judges.OnAction();
+            Effects.OnOperatorCall(story);
         }
 
-        entries.ForEach(one => Observe(one));
+        CatchUp(entries);
         return story;
     }
 
@@ -220,13 +223,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         var storyWithProblem = _stories.Followed.Find(followed => followed.End.Problem is not null);
         var earlierJudgement = storyWithProblem?.End.Judgement;
-        if (repaired.Count > 0)
+        var start = new StoryStart(action, result, simulator) { IsStep = repaired is not [] };
+        var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
+        Effects.OnAction(result, own, repaired);
+        if (repaired is not [])
         {
-            Continue(repaired, action, result);
-        }
-        else if (StoryStart.NeedsOwnStory(action, result, entries))
-        {
-            Begin(new StoryStart(action, result, simulator));
+            var title = new StoryTitle(action, result, simulator).Write();
+            _stories.AddRepair(repaired, result.Sequence, title, own).ForEach(Follow);
         }
 
         if (earlierJudgement is not null)
@@ -240,9 +243,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             }
         }
 
-        judges.OnAction();
         Progress.OnAction();
-        entries.ForEach(entry => Observe(entry));
+        CatchUp(entries);
         PollJudges();
     }
 
@@ -302,6 +304,23 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     }
 
     public void OnRunning(ClusterTask task) => _stories.OnRunning(task);
+
+    /// <summary>A task has failed, and no update tells of it, since its framework is away.
+    /// </summary>
+    public void OnUnheardFailure(ClusterTask task)
+    {
+        if (_entriesOfRunningAction is not null)
+        {
+            _unheardOfRunningAction.Add(task);
+        }
+        else if ((Causes.Due ?? Causes.FindRememberedCause(simulator.Timers.Cause)) is { } story)
+        {
+            story.Cause.HasReachedTask = true;
+            story.End.Failures.OnHit(task);
+            GiveMoreTime(story);
+            NoteChange(simulator.Now);
+        }
+    }
 
     /// <param name="finding">A finding that is new, or has happened again.</param>
     /// <param name="entry">The newest entry of the finding's evidence; 0 for none.</param>
@@ -379,8 +398,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
-    /// <summary>The failures of the configuration are judged at leisure while nobody looks.
-    /// </summary>
+    /// <summary>No wait asks about the failures of a configured ratio, so their judges poll seldom.
+    /// This brings them up to date for the console or the web page.</summary>
     public void PollForReader()
     {
         _stories.FindFailing();
@@ -390,27 +409,19 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
     }
 
-    /// <summary>Takes the frameworks' state as the reference for judging their recovery, unless
-    /// they are still recovering from an earlier failure.</summary>
-    private void TakeBaselines(bool isForAction)
+    private void TakeBaselines(ActionInfo? action)
     {
         _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
-        var servesWaits = isForAction || IsFollowing;
-        judges.ServesWaits |= servesWaits;
-        if (_stories.Followed.Exists(story => story.End.Problem is not null))
-        {
-            return;
-        }
+        new StoryBaselines(_stories, judges).Take(action);
+    }
 
-        judges.ServesWaits = servesWaits;
-        judges.AssumeBaselines(learnsWork: true);
-
-        // A failure that nobody has asked for may come before the framework was ever healthy.
-        if (isForAction)
-        {
-            judges.All.FirstOrDefault()?.CheckPrecondition();
-        }
+    /// <summary>Adds what an action has done before its story could begin.</summary>
+    private void CatchUp(List<JournalEntry> entries)
+    {
+        entries.ForEach(entry => Observe(entry));
+        _unheardOfRunningAction.ForEach(OnUnheardFailure);
+        _unheardOfRunningAction.Clear();
     }
 
     private void Count(FailureHit hit, StoryDraft story)
@@ -425,11 +436,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         NoteChange(simulator.Now);
     }
 
-    /// <summary>Further failures give a framework no more time for one that it has passed over.
-    /// </summary>
+    /// <summary>Restarts the time limit at a further hit. If a ratio has failed web-1 long ago and
+    /// that still lacks its replacement, the next hit on web-2 restarts nothing.</summary>
     private void GiveMoreTime(StoryDraft story)
     {
-        if (!NeedsTurns || !story.Hits.IsOverdue)
+        Effects.OnEffect(story);
+        if (!NeedsTurns || !(story.Hits.IsOverdue || story.AwaitsEffect))
         {
             judges.OnEffect(wasIdle: !NeedsTurns);
         }
@@ -450,18 +462,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _stories.Add(story);
         Follow(story);
         return story;
-    }
-
-    private void Continue(List<StoryDraft> repaired, ParsedAction action, ActionResult result)
-    {
-        _stories.AnnounceNextAction();
-
-        // Programs ask for the story of any other repair by its number.
-        var own = action.Action is UndoAction or HealAllAction
-            ? null
-            : Begin(new StoryStart(action, result, simulator) { IsStep = true });
-        var title = new StoryTitle(action, result, simulator).Write();
-        _stories.AddRepair(repaired, result.Sequence, title, own).ForEach(Follow);
     }
 
     private void Follow(StoryDraft story)
@@ -495,7 +495,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         GiveMoreTime(story);
-        if (story.IsOfAction)
+        if (story.IsOfAction && !story.AwaitsEffect)
         {
             TellWaits(story, text);
         }
@@ -549,6 +549,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// recorded.</summary>
     private void PollJudges()
     {
+        if (judges.TryForgetAbsentFramework())
+        {
+            _stories.Undecided.ToList().ForEach(StopFollowing);
+        }
+
         var changedAt = _hasChanged ? _changedAt : simulator.Now;
         var judgement = judges.Poll(changedAt);
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };

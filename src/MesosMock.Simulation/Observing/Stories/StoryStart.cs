@@ -15,11 +15,17 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster.
     /// Other repairs always need one, since programs ask for it by their number.
     /// </summary>
-    public static bool NeedsOwnStory(
-        ParsedAction action, ActionResult result, List<JournalEntry> entries) =>
-        action.Action is not UndoAction
-        || result.Touched.Count > 0
-        || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
+    public bool NeedsOwnStory(List<JournalEntry> entries)
+    {
+        if (IsStep)
+        {
+            return action.Action is not (UndoAction or HealAllAction);
+        }
+
+        return action.Action is not UndoAction
+            || result.Touched.Count > 0
+            || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
+    }
 
     /// <param name="rules">The fault rules that the action has added.</param>
     /// <param name="moment">Where the framework stood before the action; null without one.</param>
@@ -71,10 +77,16 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             NeedsDemand = info.WithholdsOffers && !endsShortage,
             HasReachedFramework = Role is not (ActionRole.Failure or ActionRole.AgentFailure)
                 || action.Action.Info.Noun == SchedulerActions.Noun,
-            HasReachedTask = rules is [] && agents.Exists(agent => agent.Tasks.Count > 0),
+            HasReachedTask = HasFailedTasks(rules, agents),
         };
         return new(head, cause, simulator);
     }
+
+    /// <summary>A removed agent has no tasks left by now, and a framework that is away gets no
+    /// update. So the tasks count that the agents had before the action.</summary>
+    private bool HasFailedTasks(IReadOnlyList<FaultRule> rules, List<Agent> agents) => rules is []
+        ? result.Facts.TasksHit > 0 || agents.Exists(agent => agent.Tasks.Count > 0)
+        : rules.Any(rule => rule.FailedAgents is { Tasks.Count: > 0 });
 
     private TimeSpan FindLength()
     {

@@ -1,0 +1,46 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Gives the judges their baselines just before a failure, unless the frameworks are still
+/// recovering from an earlier one.</summary>
+internal sealed class StoryBaselines(KeptStories stories, Judges judges)
+{
+    /// <param name="action">The action; null for a failure of the configuration or an
+    /// operator.</param>
+    public void Take(ActionInfo? action)
+    {
+        var servesWaits = action is not null || stories.IsActionUndecided;
+        judges.ServesWaits |= servesWaits;
+        if (stories.Followed.Exists(story => story.End.Problem is not null))
+        {
+            return;
+        }
+
+        KeepWeakVerdicts();
+        judges.ServesWaits = servesWaits;
+        judges.AssumeBaselines(learnsWork: true);
+
+        // A restart of the framework ends its absence, and is judged by the tasks at its return.
+        if (action is not ({ Role: ActionRole.Repair } or { Noun: SchedulerActions.Noun }))
+        {
+            judges.WatchAbsentFramework();
+        }
+
+        // A failure that nobody has asked for may come before the framework was ever healthy.
+        if (action is not null)
+        {
+            judges.All.FirstOrDefault()?.CheckPrecondition();
+        }
+    }
+
+    /// <summary>A story may lack only its calm time. The judges forget with their old baselines
+    /// that its recovery was slow, or that a healthy task was killed.</summary>
+    private void KeepWeakVerdicts()
+    {
+        // Amid lasting failures, the time since the last calm belongs to no single recovery.
+        var isLate = judges.IsLate && stories.Failing is [];
+        foreach (var story in stories.Undecided)
+        {
+            story.End.KeepWeak(isLate);
+        }
+    }
+}

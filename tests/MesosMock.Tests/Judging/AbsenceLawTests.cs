@@ -1,0 +1,97 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+using static MesosMock.Tests.Judging.AgreementTests;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A failure counts, whether or not the framework was there to hear of it.</summary>
+public sealed class AbsenceLawTests
+{
+    private const string Remove = "agents remove agent({agent})";
+
+    // The linter would fail a framework that comes back with a new id.
+    private const string Cluster =
+        $"{Roomy}\nframework.timeout = '60s'\nlint.ignore = ['SUB-NEW-ID']";
+
+    private static readonly MasterServerOptions Options =
+        new Row(Bug.None, Fail, "", Cluster).Options;
+
+    private static readonly FrameworkTraits Forgetful = new() { Forgets = _ => true };
+
+    public static TheoryData<string> Failures =>
+    [
+        Remove,
+        "ratio set task_failed=1 --every 1m --for 2s",
+        "agents maintenance agent({agent}) --in 1s --for 2s",
+        "tasks crash-loop task({task}) after=1s --max 1",
+        .. ActionCatalogue.Infos
+            .Where(action => action.Role == ActionRole.AgentFailure
+                || action is { Targets: TargetKind.Task, Danger: Danger.Lasting })
+            .Select(ReachTests.LineOf),
+        .. FaultCatalogue.All.Where(fault => fault.FailsAgents)
+            .Select(fault => $"fault add {fault.Id} --target agent(S3)"),
+    ];
+
+    [SampledTheory(4)]
+    [MemberData(nameof(Failures))]
+    public void A_failure_has_the_same_verdict_if_the_framework_is_away(string failure)
+    {
+        foreach (var traits in new[] { new FrameworkTraits(), Forgetful })
+        {
+            var heard = new HandRun(traits, Options).Act(failure, 200);
+            var run = new HandRun(traits with { ReconnectPause = 8 }, Options);
+            run.Act(Disconnect, 1);
+
+            var unheard = run.Act(failure, 200);
+            var stopped = PlayWhileStopped(traits, failure, seconds: 7).Wait(200);
+
+            Assert.All([unheard, stopped], story => Assert.True(
+                (heard.Verdict, heard.TasksHit) == (story.Verdict, story.TasksHit),
+                $"{heard.TasksHit}: {heard.End}\n{story.TasksHit}: {story.End}"));
+        }
+    }
+
+    [SampledTheory(2)]
+    [InlineData(Design.Task, Bug.None, Verdict.Pass)]
+    [InlineData(Design.Task, Bug.ExpungesUnknownTasks, Verdict.Fail)]
+    [InlineData(Design.Task, Bug.NeverReconciles, Verdict.Fail)]
+    [InlineData(Design.Task, Bug.ReconcilesOnlyImplicitly, Verdict.Fail)]
+    [InlineData(Design.Pod, Bug.None, Verdict.Pass)]
+    [InlineData(Design.Gang, Bug.None, Verdict.Pass)]
+    [InlineData(Design.Executor, Bug.None, Verdict.Pass)]
+    [InlineData(Design.Executor, Bug.NeverReconciles, Verdict.Fail)]
+    internal void A_framework_that_its_user_has_stopped_is_judged_from_its_return(
+        Design design, Bug bug, Verdict expected)
+    {
+        var run = PlayWhileStopped(new(bug) { Design = design }, Remove, seconds: 100);
+        var away = run.Stories[0];
+
+        var back = run.Wait(100);
+
+        Assert.Equal(DoubtKind.NoFramework, away.Judgement?.Doubt?.Kind);
+        Assert.True(back.Verdict == expected, back.End);
+    }
+
+    [Fact]
+    public void A_new_framework_gets_no_verdict_for_the_failure_of_an_absent_one()
+    {
+        var run = PlayWhileStopped(new(Bug.ForgetsItsId), Remove, seconds: 1);
+
+        var old = run.Wait(30);
+        var next = run.Act(Disconnect, 30);
+
+        Assert.True(old.Verdict == Verdict.Unclear, old.End);
+        Assert.Equal(Verdict.Pass, next.Verdict);
+    }
+
+    /// <summary>Stops the framework as in an IDE, and starts it again after a failure.</summary>
+    private static HandRun PlayWhileStopped(FrameworkTraits traits, string failure, double seconds)
+    {
+        var run = new HandRun(traits, Options);
+        run.Runner.Stop(isPause: false);
+        run.Wait(1);
+        run.Act(failure, seconds);
+        Assert.True(run.Runner.ContinueAsync().IsCompleted);
+        return run;
+    }
+}
