@@ -40,7 +40,7 @@ internal sealed class ExpectedWork(
         return new(kind, framework) { Found = tasks.Running, Expected = replicas };
     }
 
-    /// <summary>Compares with the same baseline by other statements.</summary>
+    /// <summary>Keeps the baseline after the user has changed <c>[framework]</c>.</summary>
     public ExpectedWork Restate(FrameworkDesign stated, StatedHealth? statedHealth) =>
         new(baseline, stated, statedHealth, isService, _since);
 
@@ -77,7 +77,7 @@ internal sealed class ExpectedWork(
 
         if (ofServices is { IsOfStatedHealth: true })
         {
-            // Known copies are the evidence of why a statement does not hold.
+            // If "count(task(*)) == 3" fails since web-1 runs twice, the verdict names the copies.
             return ofHistory is { Kind: ProblemKind.WorkTwice }
                 ? ofServices with { Tasks = ofHistory.Tasks, Labels = ofHistory.Labels }
                 : ofServices.About();

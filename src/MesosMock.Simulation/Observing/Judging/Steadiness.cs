@@ -70,7 +70,7 @@ internal record JudgeSettings
     /// again.</summary>
     public bool MayReplaceTasks { get; init; }
 
-    /// <summary>Whether the judge only serves a reader, and so must leave alone which framework the
-    /// condition <c>healthy</c> is about.</summary>
+    /// <summary>Whether the judge only serves a framework's line on the screen. It must not point
+    /// the condition <c>healthy</c> at its framework, or looking would change verdicts.</summary>
     public bool OnlyWatches { get; init; }
 }

@@ -25,7 +25,8 @@ internal sealed class Trouble(Instant began)
     /// <summary>Whether a failure has done harm, unlike tasks that merely start.</summary>
     public bool IsHarm { get; private set; }
 
-    /// <summary>Whether the last problem is one whose end is no recovery.</summary>
+    /// <summary>Whether the framework has killed or copied a healthy task. Its line must not call
+    /// the end of that a recovery.</summary>
     public bool IsPastMending => _problem is { IsOfHealthyTask: true };
 
     public void Add(Problem problem, Judge judge, bool isHarm, Instant changedAt)
