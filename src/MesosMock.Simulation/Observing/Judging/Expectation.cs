@@ -84,8 +84,8 @@ internal sealed record Expectation
         return isCountExpected ? design with { Replicas = Services } : design;
     }
 
-    /// <summary>Unless a rule makes some tasks jobs, a statement about jobs can only be about
-    /// all of them. It does not say whether the work ends.</summary>
+    /// <summary>A user who states <c>retries_jobs</c> means all tasks, unless a task rule makes
+    /// only some of them jobs. That key does not say whether the work ends.</summary>
     private static FrameworkKind? FindImpliedKind(FrameworkDesign stated, SeenWork seen)
     {
         if (!stated.SpeaksOfJobs() || seen.HasJobRule)

@@ -63,7 +63,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var lacksTasks = problem.Found < problem.Expected || problem.Expected == 0;
         if (needsOffers || (problem.IsOfStatedHealth && lacksTasks))
         {
-            // A ratio only excuses a backoff, so a lack of room is the better explanation.
+            // If a ratio is on and no agent has room, the verdict names the lack of room.
             var mayLack = doubt is null or { IsOfRatio: true };
             var lack = mayLack ? FindLackOfOffers(findUnplaced()) : null;
             doubt = lack is { Kind: DoubtKind.NoRoom } ? lack : doubt ?? lack;
@@ -212,7 +212,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var hitting = simulator.SettingOverrides.ServiceDraws.FirstOrDefault(
             draws => draws.LastHit is { } hit && hit >= Since && simulator.Now - hit < excusedFor);
 
-        // New failures of other tasks are no excuse for one that the framework has passed over.
+        // If web-1 has been down for long, the failure of web-2 a moment ago does not excuse that.
         var lost = framework.Succession.Open
             .Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
         var isBackingOff = lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));

@@ -63,9 +63,9 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
     public void FollowStatement() => TakesJobsAsServices =
         Expectation.Stated.Replicas is not null && !Framework.Tasks.Any(Finished.IsService);
 
-    /// <summary>While the judge learns, it gives tasks with a run time the benefit of the doubt,
-    /// unless the framework has tasks of both kinds, or other tasks are its stated replicas.
-    /// </summary>
+    /// <summary>A task with a run time of an hour may be a service, so it counts as one until such
+    /// a task finishes. It is a job from the start if the framework also has tasks without a run
+    /// time, or if those are its stated replicas.</summary>
     public void Learn(bool ignoresJobs)
     {
         var allTasks = Framework.Tasks.Concat(Framework.CompletedTasks);
