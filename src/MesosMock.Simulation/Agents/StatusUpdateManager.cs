@@ -68,7 +68,8 @@ internal sealed class StatusUpdateManager(Simulator simulator)
             simulator.Metrics.AcknowledgementLatency.Count(simulator.Now - sentAt);
         }
 
-        task.AcknowledgedUuid = uuid;
+        // The task keeps its update's uuid anyway. The call's copy would cost 40 bytes more.
+        task.AcknowledgedUuid = updates.InFlight.Uuid.GetValueOrDefault();
         Hold(task);
         if (updates.MoveNext())
         {

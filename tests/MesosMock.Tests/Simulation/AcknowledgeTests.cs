@@ -25,6 +25,18 @@ public sealed class AcknowledgeTests
     }
 
     [Fact]
+    public void A_task_keeps_no_second_copy_of_an_acknowledged_uuid()
+    {
+        var story = new TaskStory([], acknowledges: false).Launch().Advance(1);
+        var sent = story.Last.Uuid.GetValueOrDefault();
+
+        story.Framework.Acknowledge(story.Last with { Uuid = new Bytes(sent.Span) });
+
+        Assert.Equal(sent, story.Task.AcknowledgedUuid);
+        Assert.True(story.Task.AcknowledgedUuid.Span.Overlaps(sent.Span));
+    }
+
+    [Fact]
     public void The_master_forwards_a_resent_update_of_a_task_that_it_has_already_removed()
     {
         var story = new TaskStory([]).Launch().Advance(TaskStory.UntilRunning);
