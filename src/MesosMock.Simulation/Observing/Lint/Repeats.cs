@@ -79,7 +79,7 @@ internal sealed class RecentMap<T>
     private Dictionary<string, T> _oldGeneration = [];
     private long _characters;
 
-    public bool IsEmpty => _newGeneration.Count == 0;
+    public bool IsEmpty => _newGeneration.Count == 0 && _oldGeneration.Count == 0;
 
     public T? Find(string key) =>
         _newGeneration.TryGetValue(key, out var value)
@@ -102,6 +102,15 @@ internal sealed class RecentMap<T>
         if (_newGeneration.Count > countBefore)
         {
             _characters += key.Length;
+        }
+    }
+
+    public void Remove(string key)
+    {
+        _oldGeneration.Remove(key);
+        if (_newGeneration.Remove(key))
+        {
+            _characters -= key.Length;
         }
     }
 

@@ -33,8 +33,8 @@ internal sealed class LaunchNoPause : FrameworkRule
 
         if (status.State == TaskState.Finished && !_chains.IsEmpty)
         {
-            _chains.Set(KeyOf(task), Chain.Empty);
-            _chains.Set(task.Work ?? "", Chain.Empty);
+            _chains.Remove(KeyOf(task));
+            _chains.Remove(task.Work ?? "");
         }
         else if (status.State is TaskState.Failed or TaskState.Error)
         {
