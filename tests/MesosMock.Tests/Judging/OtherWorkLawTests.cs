@@ -164,6 +164,18 @@ public sealed class OtherWorkLawTests
     }
 
     [Fact]
+    public void A_gang_may_restart_for_a_task_that_was_lost_and_back_during_its_pause()
+    {
+        var run = new HandRun(new() { Design = Design.Gang }, Options);
+        run.Act($"{Cut} --detect 1s --return-after 2s", 0);
+
+        run.Runner.StopInDebugger(4);
+
+        Assert.Equal(Verdict.Pass, run.Wait(30).Verdict);
+        Assert.Equal(3, run.Cluster.View.Frameworks[0].CompletedTasks.Count);
+    }
+
+    [Fact]
     public void A_loss_that_is_mended_excuses_no_kills_after_a_broken_stream()
     {
         var run = new HandRun(new(Bug.KillsTasksWhenSubscribed) { ReconnectPause = 2 }, Options);

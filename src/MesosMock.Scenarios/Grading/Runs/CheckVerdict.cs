@@ -247,7 +247,12 @@ internal sealed class CheckVerdict(
 
     private static CheckResult JudgeWeakness(CheckResult plain, Problem weakness)
     {
-        plain = plain with { DecidingProblem = weakness.Kind, IsAboutWork = true };
+        plain = plain with
+        {
+            DecidingProblem = weakness.Kind,
+            IsAboutWork = true,
+            HasReplacedHealthyTask = weakness.IsOfHealthyTask,
+        };
         return Weak(plain, WeakReason.Other, new CheckReason.WeakJob(weakness), weakness);
     }
 

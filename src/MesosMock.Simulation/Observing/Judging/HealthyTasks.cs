@@ -94,7 +94,7 @@ internal sealed class HealthyTasks(Simulator simulator)
             NoteDisturbances(task);
         }
 
-        var needless = _kills.Poll(tasks);
+        var needless = _kills.Poll(tasks, framework.Launches);
 
         // A task that came back before the framework was steady may still have its copy.
         var mayHaveCopy = (_isInterrupted || copies is not [])

@@ -15,6 +15,10 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
     // The services that the framework had not killed at the last poll.
     private IReadOnlyList<ClusterTask> _wanted = steady;
 
+    // The framework's launches at the last poll, and when a failure last hit one of its services.
+    private long _launches;
+    private long? _launchesAtHit;
+
     /// <summary>Whether a lost task has come back since the framework was steady.</summary>
     public bool HasSeenReturn { get; private set; }
 
@@ -35,7 +39,7 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
     }
 
     /// <returns>The healthy tasks that were killed without a reason since the last poll.</returns>
-    public List<ClusterTask> Poll(TaskSurvey tasks)
+    public List<ClusterTask> Poll(TaskSurvey tasks, long launches)
     {
         var before = _wanted;
         _wanted = tasks.Services.FindAll(task => !task.IsKillAsked);
@@ -43,9 +47,9 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
         HasSeenReturn |= returned is not [] && returned.Except(before).Any();
 
         var killed = before.Where(Upgrade.WasKilledWhileWell).Except(_hit).ToList();
-        _hit.RemoveWhere(task => task.State.IsTerminal());
-        _hit.UnionWith(before.Where(IsAtRisk));
-        if (killed is [] || MayRestartGang(before))
+        var isExplained = killed is [] || MayRestartGang(before);
+        NoteHits(before, launches);
+        if (isExplained)
         {
             return [];
         }
@@ -65,7 +69,22 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
             ? task.Info.Name
             : WorkLikeness.AppOf(task);
 
-    /// <summary>A gang or a pod kills its other tasks while one is missing or at risk.</summary>
+    /// <summary>A gang or a pod kills its other tasks while one is missing or at risk. After a
+    /// pause it does so even if that one is back, but before it launches anything.</summary>
     private bool MayRestartGang(IReadOnlyList<ClusterTask> before) => before.Count < _steady.Count
+        || _launches == _launchesAtHit
         || before.Any(task => IsAtRisk(task) || !(task.IsKillAsked || Steadiness.IsLive(task)));
+
+    private void NoteHits(IReadOnlyList<ClusterTask> before, long launches)
+    {
+        _launches = launches;
+        _hit.RemoveWhere(task => task.State.IsTerminal());
+        foreach (var task in before.Where(IsAtRisk))
+        {
+            if (_hit.Add(task))
+            {
+                _launchesAtHit = launches;
+            }
+        }
+    }
 }
