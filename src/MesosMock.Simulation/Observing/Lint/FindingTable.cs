@@ -56,8 +56,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             };
         if (simulator.Observers.Stories.IsOn)
         {
-            var newestEvidence = claim.Evidence.DefaultIfEmpty().Max();
-            simulator.Observers.Stories.OnFinding(finding, newestEvidence);
+            simulator.Observers.Stories.OnFinding(finding, claim.Evidence);
         }
 
         if (existing is null)

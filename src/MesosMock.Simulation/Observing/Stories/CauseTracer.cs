@@ -89,7 +89,17 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     /// <summary>The story of the action that caused a journal entry, or else the newest story that
     /// was being recorded at that time.</summary>
     public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
-        ?? stories.FindLast(story => story.Head.Sequence <= entry && entry <= story.LastEntry);
+        ?? stories.FindLast(story => WasRecording(story, entry));
+
+    /// <summary>The stories that may have led to some entries. The journal gives no cause for a
+    /// framework's reaction, such as its SUBSCRIBE after a failover, so each story of that time
+    /// counts. The configuration needs no action to act again.</summary>
+    public IEnumerable<StoryDraft> FindAll(long[] entries) => stories.Where(story =>
+        story.Head.Source != StorySource.Configuration
+        && entries.Any(entry => WasRecording(story, entry)));
+
+    private static bool WasRecording(StoryDraft story, long entry) =>
+        story.Head.Sequence <= entry && entry <= story.LastEntry;
 
     private StoryDraft? TakeDue(in JournalEntry entry)
     {

@@ -1,7 +1,8 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Records for each story which other actions a test of the story needs: the actions that
-/// were active at its start, the actions that ended those, and jumps in time.</summary>
+/// were active at its start, the actions that ended those, jumps in time, and the actions that
+/// its findings cite.</summary>
 internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
 {
     // The most still-active actions that are tracked, since each new action rechecks them all.
@@ -9,6 +10,27 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
     private const int LastingMax = 64;
 
     private readonly List<PastAction> _lasting = [];
+
+    /// <summary>A finding may need an action that is long over. A framework that ignores RESCIND
+    /// uses its dead offer only when a task fails, so the test of that failure must rescind first.
+    /// </summary>
+    /// <param name="story">The story that has got the finding.</param>
+    /// <param name="finding">The finding. A hint changes no verdict, and so needs nothing.</param>
+    /// <param name="cited">The stories from which its evidence comes.</param>
+    public static void RelateCited(StoryDraft story, Finding finding, IEnumerable<StoryDraft> cited)
+    {
+        if (finding.Severity == Severity.Hint)
+        {
+            return;
+        }
+
+        var actions = cited.Where(other => other.Head.Sequence < story.Head.Sequence)
+            .SelectMany(earlier => earlier.Related.Append(earlier.Head.Sequence));
+        foreach (var action in actions)
+        {
+            story.Relate(action);
+        }
+    }
 
     public void BeforeAction() => _lasting.RemoveAll(past => !IsInForce(past));
 

@@ -48,6 +48,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryHits Hits { get; } = new(simulator);
 
+    public IEnumerable<long> Related => _related;
+
     /// <summary>Whether an action has asked for the failure. Only those matter to waits and tests.
     /// </summary>
     public bool IsOfAction => head.Source == StorySource.Action;
@@ -164,7 +166,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
-    public void Add(Finding finding, Instant now)
+    public void Add(Finding finding, Instant now, IEnumerable<StoryDraft> cited)
     {
         if (_findings.Exists(
             kept => kept.Finding.Rule == finding.Rule && kept.Finding.Severity == finding.Severity))
@@ -174,7 +176,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         Add(now, StepOf(finding), isCaused: false);
         _findings.Add((finding, now));
-        OfRepair?.Add(finding, now);
+        OfRepair?.Add(finding, now, cited);
+        RelatedActions.RelateCited(this, finding, cited);
     }
 
     public void Withdraw(Finding finding)

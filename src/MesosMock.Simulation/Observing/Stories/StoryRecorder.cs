@@ -323,13 +323,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     }
 
     /// <param name="finding">A finding that is new, or has happened again.</param>
-    /// <param name="entry">The newest entry of the finding's evidence; 0 for none.</param>
-    public void OnFinding(Finding finding, long entry)
+    /// <param name="evidence">The entries that prove it this time; 0 stands for none.</param>
+    public void OnFinding(Finding finding, long[] evidence)
     {
         if (!finding.IsIgnored)
         {
-            var evidence = entry > 0 ? entry : simulator.Journal.Last;
-            Causes.FindByEntry(evidence)?.Add(finding, simulator.Now);
+            var newest = evidence.Where(entry => entry > 0).DefaultIfEmpty(simulator.Journal.Last);
+            Causes.FindByEntry(newest.Max())?.Add(finding, simulator.Now, Causes.FindAll(evidence));
         }
     }
 
