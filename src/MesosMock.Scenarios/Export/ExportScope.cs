@@ -96,8 +96,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
         var inStories = Stories.SelectMany(story => story.Findings).ToLookup(seen => seen.Rule);
         return from finding in findings
                where inStories.Contains(finding.Rule)
-               let time = inStories[finding.Rule].Max(seen => seen.Time)
-               select finding with { First = time, Last = time };
+               let last = inStories[finding.Rule].MaxBy(seen => seen.Time)
+               select finding with { First = last.Time, Last = last.Time, Waited = last.Waited };
     }
 
     private static long StartOf(ActionStory story) =>

@@ -121,8 +121,8 @@ internal sealed class ScenarioSteps(
         {
             // The framework never became steady, which is its failure. A "wait" step would report
             // the test itself as broken.
-            var pause = PauseOf(bugs.FirstPause);
-            yield return Table(("after", pause), ("expect", Healthy), ("within", StartWithin));
+            var pause = KeysOf(bugs.FirstPause);
+            yield return Table([.. pause, ("expect", Healthy), ("within", StartWithin)]);
         }
         else if (FindStart() is { } condition)
         {
@@ -269,17 +269,18 @@ internal sealed class ScenarioSteps(
     private string[] WriteClosing(string healthy, TimeSpan waited)
     {
         var pauseMin = repeated.AwaitedFault is null ? TimeSpan.Zero : FaultEffectTime;
-        var pause = PauseOf(Durations.Max(bugs.LastPause - waited, pauseMin));
+        var pause = bugs.LastPause.Without(waited).AtLeast(pauseMin);
         if (bugs.Obstacle is not { } obstacle)
         {
-            return [Table(("after", pause), ("expect", healthy), ("within", LimitOf(healthy)))];
+            return [Table([.. KeysOf(pause), ("expect", healthy), ("within", LimitOf(healthy))])];
         }
 
+        var after = PairsOf(KeysOf(pause));
         var cures = string.Join(", ", RemediesOf(obstacle).Select(Quote));
         return
         [
             Comment($"unclear without the next step: {obstacle.Text}"),
-            $"{{ after = {Quote(pause ?? "0s")}, do = [{cures}] }},",
+            $"{{ {(after is "" ? "after = \"0s\"" : after)}, do = [{cures}] }},",
             Table(("expect", healthy), ("within", LimitOf(healthy))),
         ];
     }
@@ -434,7 +435,13 @@ internal sealed class ScenarioSteps(
 
     private static string? PauseOf(TimeSpan span) => span >= PauseMin ? Seconds(span) : null;
 
-    private static string Table(params (string Key, string? Value)[] keys)
+    private static (string Key, string? Value)[] KeysOf(ExportPause pause) =>
+        [("after", PauseOf(pause.Shortest)), (StepReader.AwaitLintKey, PauseOf(pause.AwaitLint))];
+
+    private static string Table(params (string Key, string? Value)[] keys) =>
+        $"{{ {PairsOf(keys)} }},";
+
+    private static string PairsOf((string Key, string? Value)[] keys)
     {
         var pairs = from key in keys
                     where key.Value is not null
@@ -442,6 +449,6 @@ internal sealed class ScenarioSteps(
                         is not (Optional or StepReader.TogetherKey or StepReader.PlacementKey)
                     let value = isText ? Quote(key.Value) : key.Value
                     select $"{key.Key} = {value}";
-        return $"{{ {string.Join(", ", pairs)} }},";
+        return string.Join(", ", pairs);
     }
 }

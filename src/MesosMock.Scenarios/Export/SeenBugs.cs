@@ -30,6 +30,7 @@ internal sealed class SeenBugs
     private readonly Finding[] _findings;
     private readonly Instant? _frameworkLeftAt;
     private readonly TimeSpan _timeout;
+    private readonly bool _wasTimePaused;
 
     /// <param name="steps">The actions of the run.</param>
     /// <param name="run">The run's journal.</param>
@@ -40,6 +41,7 @@ internal sealed class SeenBugs
         StepList steps, PastRun run, ClusterView view, ExportScope scope, TimeSpan timeout)
     {
         _timeout = timeout;
+        _wasTimePaused = run.Actions.Any(action => action.Name == "time pause");
         var isPart = !scope.IsWholeRun;
         _steps = steps;
         _written = [.. steps.Steps.Where(step => step.Line is not null)];
@@ -64,13 +66,12 @@ internal sealed class SeenBugs
         }
 
         var subscribed = run.FirstSubscription?.Time ?? view.StartedAt;
-        var lastEarlyFinding =
-            isPart ? null : _findings.LastOrDefault(finding => finding.First <= firstActionAt);
-        Instant?[] earlyBugs = [lastEarlyFinding?.First, _frameworkLeftAt];
-        if (earlyBugs.Max() is { } lastEarlyBugAt)
+        FirstPause = _findings.Where(finding => !isPart && finding.First <= firstActionAt)
+            .Select(finding => PauseFor(finding, finding.First - subscribed))
+            .Aggregate(default(ExportPause), ExportPause.Cover);
+        if (_frameworkLeftAt is { } leftAt)
         {
-            IsFoundAtStart = true;
-            FirstPause = Pad(lastEarlyBugAt - subscribed);
+            FirstPause = FirstPause.AtLeast(Pad(leftAt - subscribed));
         }
 
         // A repeated failure comes without the many others that may have left no room.
@@ -82,13 +83,13 @@ internal sealed class SeenBugs
             return;
         }
 
-        LastPause = FindLastPause(lastStepAt, run, isPart);
+        LastPause = FindLastPause(lastStepAt, isPart);
         var hasLateCrash = scope.IsWholeRun && StoryChoice.HasCrashedOutsideStories(view);
         var streamEnd = framework?.DisconnectedAt ?? framework?.UnregisteredAt;
         if (hasLateCrash && streamEnd is { } goneAt)
         {
             _frameworkLeftAt = goneAt;
-            LastPause = Durations.Max(Pad(goneAt - lastStepAt), LastPause);
+            LastPause = LastPause.AtLeast(Pad(goneAt - lastStepAt));
         }
 
         if (Obstacle is not null)
@@ -96,7 +97,7 @@ internal sealed class SeenBugs
             // In the exported scenario, what blocks the recovery lasts about as long as it did
             // while the user watched.
             var length = Durations.Min(view.Now - lastStepAt, ObstacleTimeMax);
-            LastPause = Durations.Max(length, LastPause);
+            LastPause = LastPause.AtLeast(length);
         }
     }
 
@@ -119,21 +120,21 @@ internal sealed class SeenBugs
         || _written.Any(step => step.Story?.Verdict == Verdict.Weak);
 
     /// <summary>Whether the framework showed a bug before the first action.</summary>
-    public bool IsFoundAtStart { get; }
+    public bool IsFoundAtStart => FirstPause != default;
 
     /// <summary>The pause before the first assertion, for bugs that need no action.</summary>
-    public TimeSpan FirstPause { get; }
+    public ExportPause FirstPause { get; }
 
     /// <summary>The pause before the last assertion, so that the assertion does not run before the
     /// problem occurs.</summary>
-    public TimeSpan LastPause { get; }
+    public ExportPause LastPause { get; }
 
     /// <summary>How long the scenario's pauses and assertions may take.</summary>
     public TimeSpan RealTime
     {
         get
         {
-            var pauses = (FirstPause + LastPause) / _steps.Speed;
+            var pauses = (FirstPause.Longest + LastPause.Longest) / _steps.Speed;
             var unrecoveredSteps = _written.Count(step => FindUnrecovered(step) is not null);
             return pauses + (_timeout * (unrecoveredSteps + 1));
         }
@@ -232,7 +233,7 @@ internal sealed class SeenBugs
 
     private static TimeSpan Pad(TimeSpan seen)
     {
-        var padded = (seen * Slowness) + Margin;
+        var padded = (Durations.Max(seen, TimeSpan.Zero) * Slowness) + Margin;
         return Durations.RoundUpToSeconds(Durations.Min(padded, PauseMax));
     }
 
@@ -265,7 +266,7 @@ internal sealed class SeenBugs
 
     /// <summary>How long the exported scenario waits after its last step for all changes and lint
     /// findings to occur.</summary>
-    private TimeSpan FindLastPause(Instant end, PastRun run, bool isPart)
+    private ExportPause FindLastPause(Instant end, bool isPart)
     {
         var untilPlannedChanges = _written
             .Where(step => !_steps.IsEnded(step))
@@ -280,19 +281,42 @@ internal sealed class SeenBugs
 
         // The judge sees two copies as soon as they run, a minute before the linter reports them.
         var seesCopies = stories.Any(story => story.Judgement?.Problem?.Damage == Damage.Twice);
-        var pausesForFindings = _findings
-            .Where(finding => !seesCopies || finding.Rule != TaskTwoCopies.RuleId)
-            .Select(finding => isPart ? finding.Last : finding.First)
-            .Where(time => time >= _written[0].Action.Entry.Time)
-            .Select(time => Pad(Durations.Max(time - end, TimeSpan.Zero)));
+        var pausesForFindings = from finding in _findings
+                                where !seesCopies || finding.Rule != TaskTwoCopies.RuleId
+                                let time = isPart ? finding.Last : finding.First
+                                where time >= _written[0].Action.Entry.Time
+                                select PauseFor(finding, time - end);
 
-        List<TimeSpan> pauses = [TimeSpan.Zero, .. pausesForChanges, .. pausesForFindings];
-        var wasTimePaused = run.Actions.Any(action => action.Name == "time pause");
-        if (wasTimePaused && _findings.Length > 0)
-        {
-            pauses.Add(PausedLintTime * _steps.Speed);
-        }
-
-        return pauses.Max();
+        var pause = pausesForFindings.Aggregate(default(ExportPause), ExportPause.Cover)
+            .AtLeast(pausesForChanges.DefaultIfEmpty().Max());
+        return _wasTimePaused && _findings.Length > 0
+            ? pause.AtLeast(PausedLintTime * _steps.Speed)
+            : pause;
     }
+
+    /// <summary>RECON-MISSING may come 126 s after a failover: 6 s until SUBSCRIBED, and the rule's
+    /// 2 min. Each run needs the first part, and only a run without a RECONCILE needs the second.
+    /// </summary>
+    private ExportPause PauseFor(Finding finding, TimeSpan seenAfter)
+    {
+        // A paused clock hides when the rule began to wait.
+        var waited = _wasTimePaused ? TimeSpan.Zero : finding.Waited * _steps.Speed;
+        return new(Pad(seenAfter - waited), Pad(seenAfter));
+    }
+}
+
+/// <summary>A pause of an export, in simulated time.</summary>
+/// <param name="Shortest">Its length if no finding can come any more.</param>
+/// <param name="Longest">Its length while a lint rule waits for the framework.</param>
+internal readonly record struct ExportPause(TimeSpan Shortest, TimeSpan Longest)
+{
+    /// <inheritdoc cref="Step.AwaitLint"/>
+    public TimeSpan AwaitLint => Longest - Shortest;
+
+    public static ExportPause Cover(ExportPause one, ExportPause other) => new(
+        Durations.Max(one.Shortest, other.Shortest), Durations.Max(one.Longest, other.Longest));
+
+    public ExportPause AtLeast(TimeSpan span) => Cover(this, new(span, span));
+
+    public ExportPause Without(TimeSpan passed) => new(Shortest - passed, Longest - passed);
 }

@@ -106,6 +106,10 @@ internal sealed record Step(Verb Verb)
     /// null if it begins with something else.</summary>
     public string? AwaitedCall { get; init; }
 
+    /// <summary>The lint rule with which the expression begins, such as <c>RECON-MISSING</c>; null
+    /// if it begins with something else.</summary>
+    public string? LintRule { get; init; }
+
     /// <summary>Whether the step's expression waits for the framework's process to exit.</summary>
     public bool AwaitsExit { get; init; }
 
@@ -121,6 +125,10 @@ internal sealed record Step(Verb Verb)
     public TimeSpan? After { get; init; }
 
     public TimeSpan? At { get; init; }
+
+    /// <summary>How much longer the pause lasts at most, while a finding that a <c>never</c>
+    /// forbids can still come.</summary>
+    public TimeSpan AwaitLint { get; init; }
 
     public DurationDistribution? Every { get; init; }
 

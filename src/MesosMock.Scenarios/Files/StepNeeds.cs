@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using LintCatalogue = MesosMock.Simulation.Lint.LintCatalogue;
 
 namespace MesosMock.Scenarios.Files;
 
@@ -31,6 +32,7 @@ internal static partial class StepNeeds
             AwaitsExit = expressions.Any(expression => expression.AwaitsExit),
             AwaitedEvent = ReadLeadingType("event", step.Expression ?? ""),
             AwaitedCall = ReadLeadingType("call", step.Expression ?? ""),
+            LintRule = FindRule(ReadLeadingType("lint", Fill(step.Expression ?? ""))),
         };
 
         string Fill(string text) =>
@@ -40,6 +42,9 @@ internal static partial class StepNeeds
     private static WaitExpression? ParseExpression(string text) =>
         WaitExpression.TryParse(text, isOfScenario: true, out var parsed, out _) ? parsed : null;
 
+    private static string? FindRule(string? name) => LintCatalogue.All
+        .FirstOrDefault(rule => rule.Id.Equals(name, StringComparison.OrdinalIgnoreCase))?.Id;
+
     private static string? ReadLeadingType(string function, string expression)
     {
         var match = LeadingMessage().Match(expression);
@@ -47,6 +52,6 @@ internal static partial class StepNeeds
     }
 
     // Captures SUBSCRIBED from "event(SUBSCRIBED, framework=web) and …".
-    [GeneratedRegex(@"^\s*(?<function>event|call)\s*\(?(?<type>\w*)")]
+    [GeneratedRegex(@"^\s*(?<function>event|call|lint)\s*\(?(?<type>[\w-]*)")]
     private static partial Regex LeadingMessage();
 }

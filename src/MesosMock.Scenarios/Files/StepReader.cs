@@ -10,6 +10,7 @@ internal sealed class StepReader(
 {
     public const string TogetherKey = "together";
     public const string PlacementKey = "placement";
+    public const string AwaitLintKey = "await_lint";
 
     private const string StepKey = "step";
     private const string CountStart = "count(";
@@ -19,7 +20,7 @@ internal sealed class StepReader(
     // A short recovery timeout must not shorten the time that the framework has to start.
     private static readonly TimeSpan StartTime = TimeSpan.FromMinutes(1);
 
-    private static readonly string[] ForAll = ["after", "at", "id"];
+    private static readonly string[] ForAll = ["after", "at", "id", AwaitLintKey];
     private static readonly string[] ForExpressions = ["since", "because"];
 
     // The step verbs and their allowed keys, in the order of the enum Verb.
@@ -167,6 +168,7 @@ internal sealed class StepReader(
     {
         After = table.ReadDuration("after"),
         At = table.ReadDuration("at"),
+        AwaitLint = table.ReadDuration(AwaitLintKey) ?? TimeSpan.Zero,
         Within = table.ReadDuration("within") ?? Step.WithinDefault,
         Late = table.ReadDuration("late"),
         Down = table.ReadDuration("down") ?? TimeSpan.Zero,

@@ -7,6 +7,10 @@ internal sealed class NeverSteps(ScenarioRun run)
 
     public bool IsActive(Step step) => _watches.Exists(never => ReferenceEquals(never.Step, step));
 
+    /// <summary>A forbidden lint rule whose finding can still come; null for none.</summary>
+    public string? FindAwaitedRule() => _watches.Select(never => never.Step.LintRule)
+        .FirstOrDefault(rule => rule is not null && run.Subject.MayYetBreak(rule));
+
     public void Begin(Step step)
     {
         if (!IsActive(step) && run.StartWatch(step) is { } watch)

@@ -224,8 +224,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
-        _run.StepDueAt = due;
-        while ((_run.Cluster.Now < due && !IsDecidedByExit) || _run.Stops.IsStopped)
+        while ((IsPausing() && !IsDecidedByExit) || _run.Stops.IsStopped)
         {
             yield return true;
         }
@@ -234,6 +233,15 @@ internal sealed class ScenarioInterpreter
         if (step.Id is { } id)
         {
             _nevers.PassUntil(id);
+        }
+
+        bool IsPausing()
+        {
+            var now = _run.Cluster.Now;
+            var isExtra = now >= due && now < due + step.AwaitLint;
+            _run.AwaitedRule = isExtra ? _nevers.FindAwaitedRule() : null;
+            _run.StepDueAt = _run.AwaitedRule is null ? due : due + step.AwaitLint;
+            return now < _run.StepDueAt;
         }
     }
 

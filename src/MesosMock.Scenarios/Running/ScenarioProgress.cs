@@ -97,6 +97,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
 
         return step switch
         {
+            _ when run.AwaitedRule is not null => $"{seconds}; {WaitText.Of(run)}",
             { After: { } after } => $"{seconds}; it begins after {DurationText.Format(after)}",
             { At: { } at } => $"{seconds}; it begins at {DurationText.Format(at)}",
             _ => seconds,

@@ -74,6 +74,9 @@ internal sealed class ScenarioRun(
     /// <summary>When the <c>after</c> or the <c>at</c> of the current step is over.</summary>
     public Instant StepDueAt { get; set; }
 
+    /// <summary>The lint rule for which that pause is prolonged; null for none.</summary>
+    public string? AwaitedRule { get; set; }
+
     /// <summary>What the current step waits for; null for nothing.</summary>
     public Watch? CurrentWatch { get; set; }
 

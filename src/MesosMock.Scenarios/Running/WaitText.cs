@@ -17,6 +17,11 @@ internal static class WaitText
         }
 
         var left = run.StepDueAt - run.Cluster.Now;
+        if (run.AwaitedRule is { } rule)
+        {
+            return $"{rule} can still come, so it waits at most {SpanText.Countdown(left)}";
+        }
+
         return left > TimeSpan.Zero ? $"the next step comes in {SpanText.Countdown(left)}" : null;
     }
 

@@ -47,6 +47,7 @@ internal static class RecordCopies
         LastEntry = codec.Number(source?.LastEntry),
         Evidence = codec.List(source?.Evidence, (part, item) => part.Number<long>(item, "entry")),
         IsIgnored = codec.Flag(source?.IsIgnored),
+        Waited = codec.Number(source?.Waited),
     };
 
     public static ReportedState Of(ViewCodec codec, ReportedState? source) => new(

@@ -114,7 +114,8 @@ internal static class StoryCopies
 
     private static StoryFinding CopyFinding(ViewCodec codec, StoryFinding? source) => new(
         codec.Text(source?.Rule),
-        codec.Number(source?.Time));
+        codec.Number(source?.Time),
+        codec.Number(source?.Waited));
 
     private static Judgement CopyJudgement(ViewCodec codec, Judgement? source) => new(
         codec.Number(source?.Verdict),

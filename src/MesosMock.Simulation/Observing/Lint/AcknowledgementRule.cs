@@ -25,6 +25,8 @@ internal abstract class AcknowledgementRule : FrameworkRule
         return oldest >= UsualDelay ? ErrorAfter - oldest : null;
     }
 
+    public override bool IsWaiting(SeenStream stream) => _pending.Count > 0;
+
     public override void OnTick(SeenStream stream)
     {
         if (Simulator.Masters.RefusesCallsOf(Framework.Record))
@@ -78,7 +80,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
     {
         var message = $"{Name} has not acknowledged {status.State} of {LabelOf(id)} for "
             + $"{Text(waited)}, so later updates of it are held back";
-        Report(new Claim(id, message, status.Entry) { Severity = severity });
+        Report(new Claim(id, message, status.Entry) { Severity = severity, Waited = waited });
     }
 
     private readonly record struct PendingStatus(

@@ -86,6 +86,9 @@ public sealed record Finding
     /// <summary>Whether <c>[lint] ignore</c> names the finding, which is then listed but fails
     /// nothing.</summary>
     public required bool IsIgnored { get; init; }
+
+    /// <summary>The <see cref="Claim.Waited"/> of the finding's first time.</summary>
+    internal TimeSpan Waited { get; init; }
 }
 
 /// <summary>The linter's findings so far.</summary>

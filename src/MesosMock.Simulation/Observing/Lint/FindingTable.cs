@@ -56,7 +56,8 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             };
         if (simulator.Observers.Stories.IsOn)
         {
-            simulator.Observers.Stories.OnFinding(finding, claim.Evidence);
+            var thisTime = finding with { Waited = claim.Waited };
+            simulator.Observers.Stories.OnFinding(thisTime, claim.Evidence);
         }
 
         if (existing is null)
@@ -149,6 +150,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         Source = rule.Source,
         Count = milder?.Count ?? 1,
         First = milder?.First ?? simulator.Now,
+        Waited = milder?.Waited ?? claim.Waited,
         Last = simulator.Now,
         LastEntry = simulator.Journal.Last,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
@@ -221,6 +223,10 @@ internal sealed record Claim(string Subject, string Message, params long[] Evide
 
     /// <summary>The finding's remedy; null for that of its lint rule.</summary>
     public string? Remedy { get; init; }
+
+    /// <summary>The real time that the rule has given the framework, such as 2 min for a RECONCILE.
+    /// All that time, <see cref="WatchedFramework.IsWaiting"/> must have been true.</summary>
+    public TimeSpan Waited { get; init; }
 }
 
 /// <summary>A finding that is new or worse, or that happened for the 10th, 100th or 1000th time.

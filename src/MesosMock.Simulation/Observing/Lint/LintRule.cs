@@ -103,6 +103,11 @@ internal abstract class FrameworkRule : LintRule
     /// none.</summary>
     public virtual Owed? FindOwed(SeenStream stream) => null;
 
+    /// <summary>Whether a time limit of the rule runs, so that a finding may come if the framework
+    /// does nothing. In doubt it is true: a test that stops waiting too early misses the bug.
+    /// </summary>
+    public virtual bool IsWaiting(SeenStream stream) => false;
+
     /// <summary>The real time until the rule reports an error, unless the framework acts; null if
     /// no such time runs.</summary>
     public virtual TimeSpan? FindTimeToError(SeenStream stream) => null;

@@ -163,6 +163,11 @@ internal sealed class WatchedFramework
         ? _rules.Select(rule => rule.FindOwed(stream)).OfType<Owed>()
         : [];
 
+    /// <summary>Whether a rule may yet report that the framework is too late. Any rule may while it
+    /// is away, since a limit such as that for a RECONCILE begins only with SUBSCRIBED.</summary>
+    public bool IsWaiting(string ruleId) => Stream is not { } stream
+        || Array.Exists(_rules, rule => rule.Info.Id == ruleId && rule.IsWaiting(stream));
+
     /// <inheritdoc cref="FrameworkRule.FindTimeToError"/>
     public TimeSpan? FindTimeToError() => Stream is { } stream
         ? _rules.Where(rule => !Findings.IsIgnored(rule.Info, Name))

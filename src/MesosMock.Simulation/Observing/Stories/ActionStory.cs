@@ -266,8 +266,9 @@ internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? 
     } = "";
 }
 
-/// <summary>A lint rule that a framework violated during a story, and when.</summary>
-internal sealed record StoryFinding(string Rule, Instant Time);
+/// <summary>A lint rule that a framework violated during a story, when, and after what wait.
+/// </summary>
+internal sealed record StoryFinding(string Rule, Instant Time, TimeSpan Waited);
 
 /// <summary>One line of a story, the account of what followed an action.</summary>
 /// <param name="After">Simulated time since the action.</param>

@@ -405,7 +405,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Lapse = _lapse,
             Judgement = Shorten(decision.Judgement),
             Related = [.. _related],
-            Findings = _findings.ConvertAll(kept => new StoryFinding(kept.Finding.Rule, kept.At)),
+            Findings = _findings.ConvertAll(
+                kept => new StoryFinding(kept.Finding.Rule, kept.At, kept.Finding.Waited)),
             Repair = End.Repair,
             FirstHit = Hits.First,
             Hits = Hits.Views,

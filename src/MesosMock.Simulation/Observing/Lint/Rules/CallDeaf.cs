@@ -45,12 +45,13 @@ internal sealed class CallDeaf : FrameworkRule
         _refused = _refused.Increment(Now, seen.Entry, window: TimeSpan.MaxValue);
         if (_refused.Count >= CallsMin && _refused.Span >= SpanMin)
         {
-            Report(
+            var claim = new Claim(
                 NoSubject,
                 $"{Name} has made {_refused.Count} calls in {Text(_refused.Span)} without a "
                     + "subscription",
                 _refused.FirstEntry,
                 seen.Entry);
+            Report(claim with { Waited = _refused.Span });
             _refused = default;
         }
     }

@@ -42,6 +42,8 @@ internal sealed class HbIgnored : FrameworkRule
         return isOver ? null : Durations.Max(Limit, ErrorAfter) - (Now - stream.SilentSince);
     }
 
+    public override bool IsWaiting(SeenStream stream) => stream.SilentSince is not null;
+
     public override void OnTick(SeenStream stream)
     {
         if (stream.SilentSince is not { } silentSince)
@@ -60,6 +62,10 @@ internal sealed class HbIgnored : FrameworkRule
 
         _reported = (silentSince, severity);
         var message = $"{Name} has not noticed in {Text(silence)} that its stream is dead";
-        Report(new Claim(NoSubject, message, stream.SilenceEntry) { Severity = severity });
+        Report(new Claim(NoSubject, message, stream.SilenceEntry)
+        {
+            Severity = severity,
+            Waited = silence,
+        });
     }
 }

@@ -73,6 +73,8 @@ internal sealed class KillForgotten : FrameworkRule
         .Where(kill => Framework.Tasks.Find(kill.Key) is { State: TaskState.Running })
         .Max(kill => (TimeSpan?)Framework.Since(kill.Value.At));
 
+    public override bool IsWaiting(SeenStream stream) => _lostKills.Count > 0;
+
     public override void OnTick(SeenStream stream)
     {
         foreach (var (id, (at, entry, _)) in _lostKills)
@@ -87,7 +89,7 @@ internal sealed class KillForgotten : FrameworkRule
                 && Framework.Tasks.FindRunning(task) is not null)
             {
                 var message = $"{Name} asked once to kill {LabelOf(id.Value)}, which still runs";
-                Report(id.Value, message, entry);
+                Report(new Claim(id.Value, message, entry) { Waited = Limit });
             }
         }
     }

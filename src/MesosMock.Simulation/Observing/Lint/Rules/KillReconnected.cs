@@ -77,6 +77,8 @@ internal sealed class KillReconnected : FrameworkRule
 
     /// <summary>Tasks killed after a reconnection may merely have reached the framework's own time
     /// limit. Only a replacement that runs much longer disproves that.</summary>
+    public override bool IsWaiting(SeenStream stream) => _suspicion is not null;
+
     public override void OnTick(SeenStream stream)
     {
         if (_suspicion is not { } suspicion)
@@ -92,7 +94,7 @@ internal sealed class KillReconnected : FrameworkRule
         else if (task.State == TaskState.Running
             && Framework.Since(task.StateSince) > suspicion.ProvenAfter)
         {
-            Report(suspicion.Claim);
+            Report(suspicion.Claim with { Waited = suspicion.ProvenAfter });
             _suspicion = null;
         }
     }

@@ -67,6 +67,8 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
         }
     }
 
+    public override bool IsWaiting(SeenStream stream) => _unconfirmed.Count > 0;
+
     public override void OnTick(SeenStream stream)
     {
         // No status update can be expected while simulated time is paused or slowed.
@@ -88,7 +90,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
                 var task = SubjectOf(id);
                 var message =
                     $"{LabelOf(task)} was launched {Text(Now - at)} ago, and has had no update";
-                Report(task, message, entry);
+                Report(new Claim(task, message, entry) { Waited = Limit });
             }
         }
     }

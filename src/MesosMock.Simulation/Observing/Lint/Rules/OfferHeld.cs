@@ -73,6 +73,8 @@ internal sealed class OfferHeld : FrameworkRule
         }
     }
 
+    public override bool IsWaiting(SeenStream stream) => Framework.Record.Offers.Count > 0;
+
     public override void OnTick(SeenStream stream)
     {
         if (_hasDeclinedAll && !_holdsByDesign)
@@ -143,6 +145,7 @@ internal sealed class OfferHeld : FrameworkRule
             Report(new Claim(NoSubject, message, oldest.Entry, oldest.StateEntry)
             {
                 Severity = severity,
+                Waited = limit,
             });
         }
 

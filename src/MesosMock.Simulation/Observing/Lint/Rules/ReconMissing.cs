@@ -49,6 +49,8 @@ internal sealed class ReconMissing : FrameworkRule
             ? Limit - Framework.Since(stream.SubscribedAt)
             : null;
 
+    public override bool IsWaiting(SeenStream stream) => _isOwed;
+
     public override void OnTick(SeenStream stream)
     {
         if (!_isOwed || Framework.Since(stream.SubscribedAt) <= Limit)
@@ -65,11 +67,12 @@ internal sealed class ReconMissing : FrameworkRule
             Report(new Claim(NoSubject, message, ended.StateEntry, stream.SubscribedEntry)
             {
                 Severity = Severity.Error,
+                Waited = Limit,
             });
         }
         else if (Framework.Tasks.All.Any(task => NeedsReconciliation(task, stream)))
         {
-            Report(NoSubject, message, stream.SubscribedEntry);
+            Report(new Claim(NoSubject, message, stream.SubscribedEntry) { Waited = Limit });
         }
     }
 

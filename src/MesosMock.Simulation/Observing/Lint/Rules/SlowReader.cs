@@ -19,6 +19,8 @@ internal sealed class SlowReader : FrameworkRule
         DependsOnTime = true,
     };
 
+    public override bool IsWaiting(SeenStream stream) => stream.StalledSince is not null;
+
     public override void OnTick(SeenStream stream)
     {
         if (stream.WasDisturbed || stream.StalledSince is not { } since || since == _reportedStall)
@@ -32,7 +34,7 @@ internal sealed class SlowReader : FrameworkRule
         {
             _reportedStall = since;
             var message = $"{Name} has not read its stream for {Text(Now - since)}";
-            Report(NoSubject, message, stream.SubscribedEntry);
+            Report(new Claim(NoSubject, message, stream.SubscribedEntry) { Waited = Limit });
         }
     }
 }

@@ -73,6 +73,8 @@ internal sealed class TaskTwoCopies : FrameworkRule
         return Repeats.Minute - ages.Max();
     }
 
+    public override bool IsWaiting(SeenStream stream) => FindTimeToError(stream) is not null;
+
     public override void OnTick(SeenStream stream)
     {
         // Throttle the search for duplicates: it scans all tasks, and a duplicate may stay in
@@ -110,13 +112,14 @@ internal sealed class TaskTwoCopies : FrameworkRule
             }
 
             _returned.Remove(old);
-            Report(
+            var claim = new Claim(
                 old.Id.Value,
                 $"{LabelOf(old.Id.Value)} came back {Text(Now - back.At)} ago, and "
                     + $"{LabelOf(copy.Id.Value)}, which replaced it, runs too",
                 back.LostEntry,
                 copy.LaunchEntry,
                 back.Entry);
+            Report(claim with { Waited = Repeats.Minute });
         }
     }
 

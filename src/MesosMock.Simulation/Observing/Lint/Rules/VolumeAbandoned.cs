@@ -89,6 +89,8 @@ internal sealed class VolumeAbandoned : FrameworkRule
             ? Limit - Framework.Since(oldest.At)
             : null;
 
+    public override bool IsWaiting(SeenStream stream) => FindOwed(stream) is not null;
+
     public override void OnTick(SeenStream stream)
     {
         // The tasks that moved away from their volumes are listed oldest first.
@@ -97,7 +99,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             _moves.RemoveAt(0);
             if (IsLeftBehind(move.From, move.Volume))
             {
-                Report(move.Claim);
+                Report(move.Claim with { Waited = Limit });
             }
         }
     }
