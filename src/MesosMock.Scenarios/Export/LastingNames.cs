@@ -97,6 +97,11 @@ internal sealed class LastingNames
         var options = bareLine[step.Action.Name.Length..];
         var head = string.Join(' ', [step.Action.Name, .. selectors.Select(TextOf).Distinct()]);
         step.Line = Escape(head + options);
+        step.HitsLoneTask = action.Facts is { Agents: [_], Tasks: [var lone] }
+            && !_start.Jobs.IsJob(lone)
+            && AgentsByTasks.IsBlamed(action, story)
+            && ActionLines.Parse(head + options) is { } written
+            && written.FailsAgents() && !written.DrawsTargets();
         if (step.Action is { Hit.Running: > 1 and var running, HitsStart: false })
         {
             found.Conditions.Add($"count(task(state=RUNNING)) >= {running}");

@@ -358,7 +358,7 @@ internal sealed class ScenarioSteps(
             ("when", awaitsAge ? acknowledged : Join([awaitedTasks, acknowledged])),
             ("within", awaitsAge && step.Together is null ? null : within),
             ("do", line),
-            (StepReader.TogetherKey, step.Together?.ToToml()),
+            (StepReader.TogetherKey, step.HitsLoneTask ? "1" : step.Together?.ToToml()),
             (StepReader.PlacementKey, step.Placement is { } placement ? TextOf(placement) : null),
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id),

@@ -434,6 +434,10 @@ internal sealed class WrittenStep(DoneAction action)
     /// <inheritdoc cref="Step.Together"/>
     public Together? Together { get; set; }
 
+    /// <summary>Whether harm has followed the failure of an agent with only one service. The file
+    /// says so, since that task may have neighbours next time.</summary>
+    public bool HitsLoneTask { get; set; }
+
     /// <inheritdoc cref="Step.Placement"/>
     public Placement? Placement { get; set; }
 

@@ -15,6 +15,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
     /// </summary>
     public string? Wait { get; init; }
 
+    /// <inheritdoc cref="StoryComparison.DescribeSurplus"/>
+    public string? Surplus { get; init; }
+
     /// <inheritdoc cref="Watch.TimeLeft"/>
     public TimeSpan? TimeLeft { get; init; }
 
@@ -26,6 +29,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
             Framework = run.Subject.Name,
             AwaitsWork = run.CurrentWatch is { AsksJudge: true } && run.Subject.LacksWork,
             Wait = run.IsOver ? null : WaitText.Of(run),
+            Surplus = StoryComparison.DescribeSurplus(run.Scenario, run.Hits),
             TimeLeft = run.CurrentWatch?.TimeLeft is { } left
                 ? run.Cluster.Simulator.Observers.Cut(left)
                 : null,

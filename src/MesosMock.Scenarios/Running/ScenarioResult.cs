@@ -66,7 +66,8 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
                 return null;
             }
 
-            MissedAttempt[] misses = [.. attempts.Misses, new(Miss, Match.LacksPair)];
+            MissedAttempt[] misses =
+                [.. attempts.Misses, new(Miss, Match.LacksPair, Match.HasHitMore)];
             return Scenario with { Attempts = attempts with { Misses = misses } };
         }
     }

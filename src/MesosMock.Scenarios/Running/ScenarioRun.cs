@@ -271,9 +271,10 @@ internal sealed class ScenarioRun(
         }
 
         var told = Cluster.Simulator.Observers.Stories.Told;
-        var works = from task in Subject.FindMissing(problem)
+        var missing = Subject.FindMissing(problem);
+        var works = from task in missing
                     let failures = told.CountFailedLaunches(task, StartEntry)
-                    select new MissingWork(TaskTraits.NameOf(task), failures);
+                    select new MissingWork(TaskTraits.NameOf(task), failures, missing.Count);
         return works.MaxBy(work => work.Failures);
     }
 

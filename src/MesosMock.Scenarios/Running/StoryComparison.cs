@@ -21,9 +21,9 @@ internal static class StoryComparison
         IReadOnlyList<StepHit> hits,
         IReadOnlyList<StepResult> steps)
     {
-        if (FindExcess(story, steps) is { } excess)
+        if (FindExcess(story, hits, steps) is { } excess)
         {
-            return new(Likeness.TooMuch, excess);
+            return excess;
         }
 
         var counts = FailureCounts.Of(told);
@@ -39,23 +39,74 @@ internal static class StoryComparison
         return StoryMatch.Same with { Unverified = [.. clauses.Distinct()] };
     }
 
-    /// <summary>A framework with a limit of three tries rightly gives up a task at its third
-    /// failure. That says nothing about a story in which no task failed more than twice.</summary>
-    private static string? FindExcess(Scenario story, IReadOnlyList<StepResult> steps)
+    /// <summary>Says that the steps so far have hit more than in the story; null if they have not.
+    /// </summary>
+    public static string? DescribeSurplus(Scenario story, List<StepHit> hits)
     {
-        var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
-        if (FindMostLosses(story) is not { } inStory || worst is not (Verdict.Fail or Verdict.Weak))
+        var (inRun, inStory) = SumHarm(hits);
+        if (story.Told.Count == 0)
         {
             return null;
         }
 
-        // A step that has failed for another reason makes the run final.
-        var deciding = steps.Where(step => step.Verdict == worst);
-        var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
-        return work is not null && work.Failures > inStory
-            ? $"{work.Name} is missing, but it has failed more often than in the story: "
-                + $"{work.Failures} times, not {inStory}"
+        if (inRun.Agents > inStory.Agents)
+        {
+            return $"it hit {inRun.Agents} agents, the story only {inStory.Agents}";
+        }
+
+        return inRun.Tasks > inStory.Tasks
+            ? $"it hit {inRun.Tasks} tasks, the story only {inStory.Tasks}"
             : null;
+    }
+
+    /// <summary>A framework with a limit of three tries rightly gives up a task at its third
+    /// failure. That says nothing about a story in which no task failed more than twice. The same
+    /// holds for a limit that all its tasks share.</summary>
+    private static StoryMatch? FindExcess(
+        Scenario story, IReadOnlyList<StepHit> hits, IReadOnlyList<StepResult> steps)
+    {
+        var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
+        var deciding = steps.Where(step => step.Verdict == worst).ToList();
+
+        // A step that has failed for another reason makes the run final.
+        var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
+        if (work is null || worst is not (Verdict.Fail or Verdict.Weak))
+        {
+            return null;
+        }
+
+        if (FindMostLosses(story) is { } inStory && work.Failures > inStory)
+        {
+            var difference = $"{work.Name} is missing, but it has failed more often than in the "
+                + $"story: {work.Failures} times, not {inStory}";
+            return new(Likeness.TooMuch, difference);
+        }
+
+        var earlier = steps.TakeWhile(step => step.Verdict != worst).Select(step => step.Step);
+        var before = hits.Where(hit => earlier.Contains(hit.Step)).ToList();
+        return DescribeSurplus(story, before) is { } surplus && MayExplain(before, deciding[0])
+            ? new(Likeness.TooMuch, surplus) { HasHitMore = true }
+            : null;
+    }
+
+    /// <summary>One task more than in the story explains one missing task, or an exit. If three are
+    /// missing, the framework has not even replaced as many as the story had lost.</summary>
+    private static bool MayExplain(List<StepHit> hits, StepResult failed)
+    {
+        var (inRun, inStory) = SumHarm(hits);
+        return inRun.Agents > inStory.Agents
+            || failed.Problem?.Damage == Damage.Dead
+            || failed.Missing?.MissingInAll <= inRun.Tasks - inStory.Tasks;
+    }
+
+    private static (Harm InRun, Harm InStory) SumHarm(List<StepHit> hits)
+    {
+        var ofAgents = hits.Where(hit => hit.Harm.Agents > 0);
+        var inRun = new Harm(hits.Sum(hit => hit.Harm.Tasks), hits.Sum(hit => hit.Harm.Agents));
+        var inStory = new Harm(
+            hits.Sum(hit => hit.Step.Together?.Tasks ?? 0),
+            ofAgents.Sum(hit => hit.Step.Together?.Agents ?? 0));
+        return (inRun, inStory);
     }
 
     /// <summary>How often the story has failed one piece of work at most. <c>[told]</c> has only
@@ -78,6 +129,11 @@ internal static class StoryComparison
     private static StoryMatch? FindLack(StepHit hit, FailureCounts counts)
     {
         var step = hit.Step;
+        if (hit.IsPart)
+        {
+            return TooLittle($"step {step.Number} hit only a part of the story's tasks");
+        }
+
         // Exports of 0.8.0 have "together = 1" with a placement where an earlier step has failed
         // the pair's first task.
         var hasPair = step.Together is { IsAnyShared: true } ? hit.HasPair : counts.OnOneAgent > 1;
@@ -138,6 +194,12 @@ internal static class StoryComparison
     private static IEnumerable<string> FindUnverified(StepHit hit)
     {
         var wanted = hit.Step.Together!; // without it, the run has too little
+        if (hit.Spared is not [])
+        {
+            var names = Counts.Names(hit.Spared, name => name, "task");
+            yield return $"that it survives the loss of {names} (a similar task stood in)";
+        }
+
         if (hit.Tasks < wanted.Tasks)
         {
             yield return $"that it survives {wanted.Tasks} lost tasks (only {hit.Tasks} ran)";
@@ -200,7 +262,7 @@ internal enum Likeness
     /// <summary>The run lacks a failure of the story.</summary>
     TooLittle,
 
-    /// <summary>The run misses work that it has failed more often than the story did.</summary>
+    /// <summary>The run misses work after more harm than the story had.</summary>
     TooMuch,
 }
 
@@ -213,6 +275,9 @@ internal sealed record StoryMatch(Likeness Likeness, string? Difference)
 
     /// <inheritdoc cref="MissedAttempt.LacksPair"/>
     public bool LacksPair { get; init; }
+
+    /// <inheritdoc cref="MissedAttempt.HasHitMore"/>
+    public bool HasHitMore { get; init; }
 
     /// <summary>What the user can do after the last attempt, to follow the difference; may be
     /// empty.</summary>
@@ -243,6 +308,16 @@ internal sealed record StoryMatch(Likeness Likeness, string? Difference)
 /// <param name="HasPair">Whether one agent had two of them, as the step needs them.</param>
 internal sealed record StepHit(Step Step, int Tasks, int AgentsWithTasks, bool HasPair)
 {
+    /// <summary>What it has hit, as <c>together</c> counts that.</summary>
+    public Harm Harm { get; init; }
+
+    /// <summary>The tasks that the step names, and has left alone.</summary>
+    public IReadOnlyList<string> Spared { get; init; } = [];
+
+    /// <summary>Whether it has left out what the bug may need, to hit no more than its story.
+    /// </summary>
+    public bool IsPart { get; init; }
+
     public bool LacksSecondTask => Step.Together is { Tasks: > 1 } && Tasks < 2;
 
     public bool LacksSecondAgent =>
@@ -258,4 +333,11 @@ internal sealed record StepHit(Step Step, int Tasks, int AgentsWithTasks, bool H
 /// <summary>A piece of work whose last task has failed, and has no replacement.</summary>
 /// <param name="Name">That task's name.</param>
 /// <param name="Failures">How many of the work's launches have failed in this run.</param>
-internal sealed record MissingWork(string Name, int Failures);
+/// <param name="MissingInAll">How many pieces of work are missing, with this one.</param>
+internal sealed record MissingWork(string Name, int Failures, int MissingInAll);
+
+/// <summary>How many tasks and agents have failed. A step on tasks fails no agent.</summary>
+internal readonly record struct Harm(int Tasks, int Agents)
+{
+    public bool Exceeds(Together story) => Tasks > story.Tasks || Agents > story.Agents;
+}

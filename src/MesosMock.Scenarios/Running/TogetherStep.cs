@@ -28,12 +28,13 @@ internal sealed class TogetherStep(ScenarioRun run, ActionSteps actions, Step st
             }
 
             var targets = new TogetherTargets(action, step, run);
+            targets.Reduce(run.Scenario);
             run.Hits.Add(targets.Hit);
-            if (targets.Line is { } wider)
+            if (targets.Line is { } chosen)
             {
                 actions.NoteSubstitutes(line);
                 actions.Further.Add(targets.NamedAgents, targets.Agents);
-                line = Template.Escape(wider);
+                line = Template.Escape(chosen);
             }
 
             if (targets.Note is { } note)

@@ -8,7 +8,8 @@ namespace MesosMock.Scenarios.Running;
 /// <summary>
 /// What a step with <c>together</c> would hit now: what its line selects, and as few further agents
 /// or tasks as its numbers need. With <c>together = 2</c>, <c>agents kill task(web-1)</c> also
-/// kills the agent of web-2 if each agent has only one task.
+/// kills the agent of web-2 if each agent has only one task. <see cref="Reduce"/> then drops what
+/// the story did not have.
 /// </summary>
 internal sealed class TogetherTargets
 {
@@ -21,6 +22,11 @@ internal sealed class TogetherTargets
     private readonly List<Target> _further = [];
     private readonly HashSet<Agent> _agents = [];
     private readonly HashSet<ClusterTask> _tasks = [];
+    private readonly List<Target> _selected;
+    private readonly List<Target> _others = [];
+
+    // Whether the targets stay within the story's numbers, and so may lack selected ones.
+    private bool _isReduced;
 
     public TogetherTargets(ParsedAction action, Step step, ScenarioRun run)
     {
@@ -32,22 +38,25 @@ internal sealed class TogetherTargets
         _live = TaskForecast.Living(_simulator.AgentTable.All)
             .Where(task => task.Framework.Info.Name == run.Subject.Name)
             .ToLookup(task => task.Agent);
-        var selected = action.EndsTasks
+        _selected = action.EndsTasks
             ? FindSelectedTasks(run.Subject.Name)
             : [.. SelectedAgents.Where(CanFail).Select(TargetOf)];
-        foreach (var target in selected)
-        {
-            Include(target);
-        }
+        _selected.ForEach(Include);
 
         // A line that selects nothing, as with a misspelt name, must not hit others instead.
-        if (action.EndsTasks ? selected is not [] : SelectedAgents.Any())
+        if (action.EndsTasks ? _selected is not [] : SelectedAgents.Any())
         {
-            AddFurther(action.EndsTasks ? FindOtherTasks() : FindOtherAgents());
+            _others = action.EndsTasks ? FindOtherTasks() : FindOtherAgents();
+            AddFurther(_others);
         }
     }
 
-    public StepHit Hit => new(_step, _tasks.Count, AgentsWithTasks, HasPair);
+    public StepHit Hit => new(_step, _tasks.Count, AgentsWithTasks, HasPair)
+    {
+        Harm = HarmOf(_tasks, _agents),
+        Spared = _isReduced ? [.. NamedTasks.Except(_tasks).Select(TaskTraits.NameOf)] : [],
+        IsPart = _isReduced && !StandsForStory,
+    };
 
     public bool NamesJob => _selectors.Any(one => one.Find(TargetField.ElseJob) is not null);
 
@@ -68,7 +77,8 @@ internal sealed class TogetherTargets
         {
             if (_action.EndsTasks)
             {
-                Selector[] all = [.. _selectors, .. FurtherTasks.Select(Select)];
+                var kept = _isReduced ? [] : _selectors;
+                Selector[] all = [.. kept, .. FurtherTasks.Select(Select)];
                 return _further is [] ? null : ActionFormatter.Of(_action with { Selectors = all });
             }
 
@@ -79,11 +89,17 @@ internal sealed class TogetherTargets
         }
     }
 
-    /// <summary>What the step hits beyond its story, for its result; null for nothing.</summary>
+    /// <summary>How the targets differ from the line, for the result; null if not.</summary>
     public string? Note
     {
         get
         {
+            if (_isReduced)
+            {
+                var names = Counts.Names([.. _tasks], TaskTraits.NameOf, "task");
+                return $"the tasks ran elsewhere, so it hit only {names}";
+            }
+
             if (_action.EndsTasks && _further is not [])
             {
                 var names = Counts.Names([.. FurtherTasks], TaskTraits.NameOf, "task");
@@ -116,6 +132,69 @@ internal sealed class TogetherTargets
         _selectors.SelectMany(_simulator.ActionTargets.Agents).Distinct();
 
     private IEnumerable<ClusterTask> FurtherTasks => _further.Select(target => target.Tasks[0]);
+
+    /// <summary>The live tasks that the line names. An export names the blamed one first.</summary>
+    private List<ClusterTask> NamedTasks => field ??=
+    [
+        .. _selectors.Where(one => one.Kind == TargetKind.Task)
+            .SelectMany(one => _simulator.ActionTargets.Tasks(one).OrderByDescending(
+                task => one.Names is [var first, ..] && first.Matches(task.Info.Name)))
+            .Intersect(_selected.SelectMany(target => target.Tasks)),
+    ];
+
+    /// <summary>Whether a pass with these targets says that the story's bug is gone: they have its
+    /// numbers and its blamed task, and web-3 stands in for web-2, but not for db.</summary>
+    private bool StandsForStory
+    {
+        get
+        {
+            var hasNumbers = _tasks.Count >= _wanted.Tasks
+                && AgentsWithTasks >= _wanted.AgentsWithTasks
+                && (HasPair || !_wanted.IsAnyShared);
+            var patterns = _tasks.Select(task => NamePattern.Of(task.Info.Name)).ToHashSet();
+            return hasNumbers
+                && _agents.IsSupersetOf(NamedAgents)
+                && _tasks.IsSupersetOf(NamedTasks.Take(1))
+                && NamedTasks.TrueForAll(task => patterns.Contains(NamePattern.Of(task.Info.Name)));
+        }
+    }
+
+    /// <summary>
+    /// Hits no more than the story, if that will do. The story's agent had web-1 and web-2. If
+    /// web-1 now runs beside web-3, that one agent will do. If it runs alone, the bug may need
+    /// web-1 or a pair, so the step hits both, and a pass counts. A failure does not count, and the
+    /// next attempts take the pair and web-1 in turn.
+    /// </summary>
+    public void Reduce(Scenario story)
+    {
+        // A selector would read an id with * or ? as a pattern.
+        var canSelect = !_action.EndsTasks || _tasks.All(task => Glob.IsPlain(task.Id.Value));
+        var whole = HarmOf(_tasks, _agents);
+        if (story.Told.Count == 0 || !whole.Exceeds(_wanted) || !canSelect)
+        {
+            return;
+        }
+
+        var misses = story.Attempts.Misses;
+        var sinceTooMuch = misses.SkipWhile(miss => !miss.HasHitMore).Count();
+        var blamed = _selected.Where(target => NamedTasks.Take(1).Any(target.Tasks.Contains));
+        ChooseWithinStory(blamed);
+        var isExact = StandsForStory && !HarmOf(_tasks, _agents).Exceeds(_wanted);
+        if (!isExact && int.IsOddInteger(sinceTooMuch))
+        {
+            ChooseWithinStory(first: []);
+        }
+
+        // An attempt may have missed [told] because a later step needed the task that was spared.
+        var willDo = StandsForStory && misses.All(miss => miss.LacksPair);
+        var isLess = _tasks.Count > 0 && HarmOf(_tasks, _agents) != whole;
+        if (!isLess || !(willDo || sinceTooMuch > 0))
+        {
+            Clear();
+            _selected.ForEach(Include);
+            AddFurther(_others);
+        }
+    }
 
     private static Selector Select(ClusterTask task) => new(
         TargetKind.Task,
@@ -205,6 +284,41 @@ internal sealed class TogetherTargets
             : AgentFault.CanFail(agent);
     }
 
+    private void ChooseWithinStory(IEnumerable<Target> first)
+    {
+        Clear();
+        Add([.. first.Take(1)]);
+        _isReduced = true;
+        AddFurther([.. _selected.Concat(_others).Except(_further).Where(one => Fits([one]))]);
+    }
+
+    private void Clear()
+    {
+        _isReduced = false;
+        _further.Clear();
+        _agents.Clear();
+        _tasks.Clear();
+    }
+
+    private bool Fits(List<Target> targets)
+    {
+        var tasks = _tasks.Union(targets.SelectMany(target => target.Tasks));
+        var agents = _agents.Union(targets.Select(target => target.Agent));
+        return !_isReduced || !HarmOf(tasks, agents).Exceeds(_wanted);
+    }
+
+    /// <summary>Counts as an export does: jobs beside a blamed service only make up a pair.
+    /// </summary>
+    private Harm HarmOf(IEnumerable<ClusterTask> tasks, IEnumerable<Agent> agents)
+    {
+        var count = NamesJob ? tasks.Count() : tasks.GroupBy(task => task.Agent).Sum(Count);
+        return new(count, _action.EndsTasks ? 0 : agents.Count());
+
+        int Count(IGrouping<Agent, ClusterTask> ofAgent) => Math.Max(
+            ofAgent.Count(_simulator.Observers.FinishedWork.IsService),
+            Math.Min(ofAgent.Count(), 2));
+    }
+
     /// <summary>Adds targets until there are two tasks on one agent, tasks on enough agents, enough
     /// tasks, and enough agents.</summary>
     private void AddFurther(List<Target> others)
@@ -213,7 +327,7 @@ internal sealed class TogetherTargets
         if (_wanted.IsAnyShared && !HasPair)
         {
             var choices = withTasks.GroupBy(target => target.Agent).Select(CompletePair);
-            var smallest = choices.OfType<List<Target>>().MinBy(choice => choice.Count);
+            var smallest = choices.OfType<List<Target>>().Where(Fits).MinBy(choice => choice.Count);
             Add(smallest ?? []);
         }
 
@@ -253,7 +367,8 @@ internal sealed class TogetherTargets
     {
         foreach (var target in targets)
         {
-            if (!_agents.Contains(target.Agent) || !_tasks.IsSupersetOf(target.Tasks))
+            var isNew = !_agents.Contains(target.Agent) || !_tasks.IsSupersetOf(target.Tasks);
+            if (isNew && Fits([target]))
             {
                 _further.Add(target);
                 Include(target);

@@ -53,5 +53,6 @@ internal static class SchedulerCopies
 
     private static MissedAttempt CopyMiss(ViewCodec codec, MissedAttempt? source) => new(
         codec.Text(source?.Difference),
-        codec.Flag(source?.LacksPair));
+        codec.Flag(source?.LacksPair),
+        codec.Flag(source?.HasHitMore));
 }

@@ -144,4 +144,5 @@ internal sealed record PlayedScenario(string Title, string Body)
 /// <summary>A run of a scenario that did not count, since it differed from its story.</summary>
 /// <param name="Difference">What differed, as a sentence.</param>
 /// <param name="LacksPair">Whether no agent had the two tasks that a placement demands.</param>
-internal sealed record MissedAttempt(string Difference, bool LacksPair);
+/// <param name="HasHitMore">Whether it failed after more tasks or agents were hit.</param>
+internal sealed record MissedAttempt(string Difference, bool LacksPair, bool HasHitMore);

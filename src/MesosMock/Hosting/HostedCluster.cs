@@ -282,6 +282,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             wait = wait is null ? null : $"{repetition}; {wait}";
         }
 
+        if (progress is { Surplus: { } surplus, Wait: not null })
+        {
+            wait = $"{surplus}; {progress.Wait}";
+        }
+
         Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });
 
         string? NoteOf(CheckRun run) => run.State switch

@@ -212,7 +212,7 @@ internal sealed class TestPlayer(
     {
         _shown = progress.Scenario;
         var repetition = progress.Scenario.Attempts.DescribeRepetition();
-        var note = cluster.Advise(progress) ?? Note ?? repetition;
+        var note = cluster.Advise(progress) ?? Note ?? progress.Surplus ?? repetition;
         cluster.Checks.ChangeFirst(run => run with
         {
             Framework = progress.Framework ?? run.Framework,
