@@ -132,7 +132,12 @@ internal sealed class OfferSteering
     {
         var listed = step.Placement?.Agents.Count ?? 0;
         var needed = Math.Min(listed, step.Together?.AgentsWithTasks ?? 1);
-        return Math.Max(needed, listed - scenario.Attempts.Misses.Count(miss => miss.LacksPair));
+        var misses = scenario.Attempts.Misses;
+
+        // After the first surplus a step hits as little as it can, so another one means that too
+        // many tasks have met.
+        var crowded = misses.Where(miss => miss.HasHitMore).Skip(1).Count();
+        return Math.Max(needed, listed + crowded - misses.Count(miss => miss.LacksPair));
     }
 
     /// <summary>The indexes of the agents that can be offered, the preferred ones first.</summary>

@@ -347,8 +347,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     /// <summary>Whether a time limit of a lint rule runs, or may begin with the calls by which the
     /// framework has yet to recover.</summary>
-    public bool MayYetBreak(string rule) => !HasExited && Record is { } record
-        && (IsBlamed || _simulator.Observers.Linter?.Find(record.Id)?.IsWaiting(rule) is true);
+    public bool MayYetBreak(string rule) => !HasExited && _judge?.Framework.Id is { } id
+        && (IsBlamed || _simulator.Observers.Linter?.Find(id)?.IsWaiting(rule) is true);
 
     /// <summary>Whether failures were injected after the given journal entry, but none of them had
     /// any effect.</summary>

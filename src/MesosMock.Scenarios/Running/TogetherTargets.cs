@@ -163,7 +163,7 @@ internal sealed class TogetherTargets
     /// Hits no more than the story, if that will do. The story's agent had web-1 and web-2. If
     /// web-1 now runs beside web-3, that one agent will do. If it runs alone, the bug may need
     /// web-1 or a pair, so the step hits both, and a pass counts. A failure does not count, and the
-    /// next attempts take the pair and web-1 in turn.
+    /// next attempts take turns: any pair, then web-1, then any unlike task that the line names.
     /// </summary>
     public void Reduce(Scenario story)
     {
@@ -176,19 +176,21 @@ internal sealed class TogetherTargets
         }
 
         var misses = story.Attempts.Misses;
-        var sinceTooMuch = misses.SkipWhile(miss => !miss.HasHitMore).Count();
-        var blamed = _selected.Where(target => NamedTasks.Take(1).Any(target.Tasks.Contains));
-        ChooseWithinStory(blamed);
+        var sinceTooMuch = misses.SkipWhile(miss => !miss.HasHitMore).ToList();
+        ChooseWithinStory(NamedTasks.FirstOrDefault());
         var isExact = StandsForStory && !HarmOf(_tasks, _agents).Exceeds(_wanted);
-        if (!isExact && int.IsOddInteger(sinceTooMuch))
+        if (!isExact && sinceTooMuch is not [])
         {
-            ChooseWithinStory(first: []);
+            var ofEachSort = NamedTasks.DistinctBy(task => NamePattern.Of(task.Info.Name));
+            ClusterTask?[] turns = [null, .. ofEachSort];
+            var turnsTaken = sinceTooMuch.Count(miss => !miss.HasHitMore);
+            ChooseWithinStory(turns[turnsTaken % turns.Length]);
         }
 
         // An attempt may have missed [told] because a later step needed the task that was spared.
         var willDo = StandsForStory && misses.All(miss => miss.LacksPair);
         var isLess = _tasks.Count > 0 && HarmOf(_tasks, _agents) != whole;
-        if (!isLess || !(willDo || sinceTooMuch > 0))
+        if (!isLess || !(willDo || sinceTooMuch is not []))
         {
             Clear();
             _selected.ForEach(Include);
@@ -284,10 +286,11 @@ internal sealed class TogetherTargets
             : AgentFault.CanFail(agent);
     }
 
-    private void ChooseWithinStory(IEnumerable<Target> first)
+    /// <param name="first">A task to hit in any case; null if any will do.</param>
+    private void ChooseWithinStory(ClusterTask? first)
     {
         Clear();
-        Add([.. first.Take(1)]);
+        Add([.. _selected.Where(target => target.Tasks.Contains(first)).Take(1)]);
         _isReduced = true;
         AddFurther([.. _selected.Concat(_others).Except(_further).Where(one => Fits([one]))]);
     }
@@ -307,16 +310,13 @@ internal sealed class TogetherTargets
         return !_isReduced || !HarmOf(tasks, agents).Exceeds(_wanted);
     }
 
-    /// <summary>Counts as an export does: jobs beside a blamed service only make up a pair.
-    /// </summary>
+    /// <summary>Jobs beside a blamed service are left out, since an export does not say how many
+    /// its story had.</summary>
     private Harm HarmOf(IEnumerable<ClusterTask> tasks, IEnumerable<Agent> agents)
     {
-        var count = NamesJob ? tasks.Count() : tasks.GroupBy(task => task.Agent).Sum(Count);
+        var work = _simulator.Observers.FinishedWork;
+        var count = NamesJob ? tasks.Count() : tasks.Count(work.IsService);
         return new(count, _action.EndsTasks ? 0 : agents.Count());
-
-        int Count(IGrouping<Agent, ClusterTask> ofAgent) => Math.Max(
-            ofAgent.Count(_simulator.Observers.FinishedWork.IsService),
-            Math.Min(ofAgent.Count(), 2));
     }
 
     /// <summary>Adds targets until there are two tasks on one agent, tasks on enough agents, enough

@@ -6,6 +6,9 @@ namespace MesosMock.Tests.Lint;
 /// would.</summary>
 internal sealed class LintedCluster
 {
+    private static readonly List<string> AwaitedRules =
+        [.. LintCatalogue.All.Where(rule => rule.DependsOnTime).Select(rule => rule.Id)];
+
     /// <param name="options">The cluster; its tasks are running 2 s after their launch, and keep
     /// running.</param>
     /// <param name="lint">Null for no linter.</param>
@@ -56,7 +59,7 @@ internal sealed class LintedCluster
             Test.Advance(0);
             if (Now.Ticks % interval == 0)
             {
-                Linter?.Tick(Stalled.Contains);
+                Tick();
                 afterTick();
             }
         }
@@ -68,5 +71,25 @@ internal sealed class LintedCluster
     {
         Now += span;
         Linter?.Now = Now;
+    }
+
+    /// <summary>An export stops waiting for a rule that says it does not wait. So each case of each
+    /// rule checks that no time limit runs out unannounced.</summary>
+    private void Tick()
+    {
+        if (Linter is not { } linter)
+        {
+            return;
+        }
+
+        var before = linter.View;
+        var frameworks = Test.Simulator.FrameworkTable.Known.Select(one => linter.Find(one.Id));
+        var waiting = AwaitedRules.FindAll(
+            rule => frameworks.Any(framework => framework?.IsWaiting(rule) is true));
+        linter.Tick(Stalled.Contains);
+        var found = linter.View == before ? [] : linter.View.Findings.Except(before.Findings);
+        Assert.All(
+            found.Where(one => one.Severity > Severity.Hint && AwaitedRules.Contains(one.Rule)),
+            one => Assert.True(waiting.Contains(one.Rule) && one.Waited > TimeSpan.Zero, one.Rule));
     }
 }

@@ -109,6 +109,7 @@ public sealed class PlacementLawTests
         {
             var withBug = await HandRun.PlayAsync(text, TraitsOf(flaw, seed));
             var mended = await HandRun.PlayAsync(text, TraitsOf(flaw: null, seed));
+            Assert.True(withBug.Miss is null, withBug.AttemptText);
             verdicts.Add((withBug.Verdict, mended.Verdict));
         }
 
