@@ -271,10 +271,9 @@ internal sealed class ScenarioRun(
         }
 
         var told = Cluster.Simulator.Observers.Stories.Told;
-        var missing = Subject.FindMissing(problem);
-        var works = from task in missing
+        var works = from task in Subject.FindMissing(problem)
                     let failures = told.CountFailedLaunches(task, StartEntry)
-                    select new MissingWork(TaskTraits.NameOf(task), failures, missing.Count);
+                    select new MissingWork(TaskTraits.NameOf(task), failures);
         return works.MaxBy(work => work.Failures);
     }
 

@@ -66,16 +66,15 @@ internal static class StoryComparison
         Scenario story, IReadOnlyList<StepHit> hits, IReadOnlyList<StepResult> steps)
     {
         var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
-        var deciding = steps.Where(step => step.Verdict == worst).ToList();
-
-        // A step that has failed for another reason makes the run final.
-        var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
-        if (work is null || worst is not (Verdict.Fail or Verdict.Weak))
+        if (worst is not (Verdict.Fail or Verdict.Weak))
         {
             return null;
         }
 
-        if (FindMostLosses(story) is { } inStory && work.Failures > inStory)
+        // A step that has failed for another reason makes the run final.
+        var deciding = steps.Where(step => step.Verdict == worst).ToList();
+        var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
+        if (FindMostLosses(story) is { } inStory && work?.Failures > inStory)
         {
             var difference = $"{work.Name} is missing, but it has failed more often than in the "
                 + $"story: {work.Failures} times, not {inStory}";
@@ -84,19 +83,25 @@ internal static class StoryComparison
 
         var earlier = steps.TakeWhile(step => step.Verdict != worst).Select(step => step.Step);
         var before = hits.Where(hit => earlier.Contains(hit.Step)).ToList();
-        return DescribeSurplus(story, before) is { } surplus && MayExplain(before, deciding[0])
+        var isExplained = deciding.TrueForAll(step => MayExplain(before, step.Judgement));
+        return isExplained && DescribeSurplus(story, before) is { } surplus
             ? new(Likeness.TooMuch, surplus) { HasHitMore = true }
             : null;
     }
 
     /// <summary>One task more than in the story explains one missing task, or an exit. If three are
     /// missing, the framework has not even replaced as many as the story had lost.</summary>
-    private static bool MayExplain(List<StepHit> hits, StepResult failed)
+    private static bool MayExplain(List<StepHit> hits, Judgement judgement)
     {
+        var problem = judgement.Problem ?? judgement.Weakness;
+        if (problem is not { Damage: Damage.Lost })
+        {
+            return problem?.Damage == Damage.Dead;
+        }
+
         var (inRun, inStory) = SumHarm(hits);
-        return inRun.Agents > inStory.Agents
-            || failed.Problem?.Damage == Damage.Dead
-            || failed.Missing?.MissingInAll <= inRun.Tasks - inStory.Tasks;
+        var missing = Math.Max(problem.Tasks.Count, problem.Expected - problem.Found);
+        return inRun.Agents > inStory.Agents || missing <= inRun.Tasks - inStory.Tasks;
     }
 
     private static (Harm InRun, Harm InStory) SumHarm(List<StepHit> hits)
@@ -131,7 +136,8 @@ internal static class StoryComparison
         var step = hit.Step;
         if (hit.IsPart)
         {
-            return TooLittle($"step {step.Number} hit only a part of the story's tasks");
+            var part = TooLittle($"step {step.Number} hit only a part of the story's tasks");
+            return part with { IsPart = true };
         }
 
         // Exports of 0.8.0 have "together = 1" with a placement where an earlier step has failed
@@ -279,12 +285,16 @@ internal sealed record StoryMatch(Likeness Likeness, string? Difference)
     /// <inheritdoc cref="MissedAttempt.HasHitMore"/>
     public bool HasHitMore { get; init; }
 
+    /// <inheritdoc cref="StepHit.IsPart"/>
+    public bool IsPart { get; init; }
+
     /// <summary>What the user can do after the last attempt, to follow the difference; may be
     /// empty.</summary>
     public string Advice => this switch
     {
         { LacksPair: true } =>
             $"; if the framework avoids that now, delete {StepReader.PlacementKey} there",
+        { IsPart: true } => "; if the framework places them differently now, make a new export",
         { Likeness: Likeness.TooMuch } =>
             "; if the framework has no retry limit, "
             + $"delete [{ScenarioReader.ToldKey}] in the export",
@@ -333,8 +343,7 @@ internal sealed record StepHit(Step Step, int Tasks, int AgentsWithTasks, bool H
 /// <summary>A piece of work whose last task has failed, and has no replacement.</summary>
 /// <param name="Name">That task's name.</param>
 /// <param name="Failures">How many of the work's launches have failed in this run.</param>
-/// <param name="MissingInAll">How many pieces of work are missing, with this one.</param>
-internal sealed record MissingWork(string Name, int Failures, int MissingInAll);
+internal sealed record MissingWork(string Name, int Failures);
 
 /// <summary>How many tasks and agents have failed. A step on tasks fails no agent.</summary>
 internal readonly record struct Harm(int Tasks, int Agents)

@@ -97,7 +97,7 @@ internal sealed class TogetherTargets
             if (_isReduced)
             {
                 var names = Counts.Names([.. _tasks], TaskTraits.NameOf, "task");
-                return $"the tasks ran elsewhere, so it hit only {names}";
+                return $"the tasks ran elsewhere, so it hit {names}, and not all that it selects";
             }
 
             if (_action.EndsTasks && _further is not [])

@@ -282,12 +282,15 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             wait = wait is null ? null : $"{repetition}; {wait}";
         }
 
+        var timeLeft = progress.TimeLeft;
         if (progress is { Surplus: { } surplus, Wait: not null })
         {
+            // A failure may not count, so the panel says why in place of "fails in 0:29".
             wait = $"{surplus}; {progress.Wait}";
+            timeLeft = null;
         }
 
-        Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = progress.TimeLeft });
+        Checks.ChangeFirst(run => run with { Note = NoteOf(run), TimeLeft = timeLeft });
 
         string? NoteOf(CheckRun run) => run.State switch
         {

@@ -10,6 +10,9 @@ public sealed class SurplusHarmTests
     private const string BlamedAlone = "agents gone task(work-1) task(work-0)";
     private const string TwoAgents = "it hit 2 agents, the story only 1";
 
+    private const string Partition =
+        "agents partition task(work-1) task(work-0) --detect 1s --return-after 10s";
+
     [Theory]
     [InlineData(BlamedInPair)]
     [InlineData("tasks force task(work-0) task(work-1) LOST")]
@@ -36,12 +39,15 @@ public sealed class SurplusHarmTests
         Assert.Equal((Verdict.Pass, 1), OutcomeOf(await HandRun.PlayAsync(text, traits)));
     }
 
-    [Fact]
-    public async Task A_failure_after_more_agents_does_not_count_and_says_so()
+    [Theory]
+    [InlineData(BlamedAlone)]
+    [InlineData(Partition)]
+    public async Task A_failure_after_more_agents_does_not_count_and_says_so(string line)
     {
-        var result = await HandRun.PlayAsync(FileOf(BlamedAlone), () => Replacing(2));
+        var result = await HandRun.PlayAsync(FileOf(line), () => Replacing(2));
 
         Assert.Equal((Verdict.Unclear, 5), OutcomeOf(result));
+        Assert.EndsWith("make a new export", TextReport.Summarize(result));
         Assert.Contains(TwoAgents, TextReport.Summarize(result));
         Assert.Contains(TwoAgents, LiveReplay.Conclude(result).Summary);
     }
@@ -73,6 +79,37 @@ public sealed class SurplusHarmTests
         var result = await HandRun.PlayAsync(text, Replacing(replaced) with { Bug = bug });
 
         Assert.Equal((miss, miss is null), (result.Miss, result.HasFailure));
+    }
+
+    [Fact]
+    public async Task More_agents_do_not_excuse_a_task_that_runs_twice()
+    {
+        var result = await HandRun.PlayAsync(FileOf(Partition), Bug.KeepsReplacedTasks);
+
+        Assert.Equal((Verdict.Fail, 1), OutcomeOf(result));
+    }
+
+    [Fact]
+    public async Task A_surplus_excuses_no_failure_that_came_before_it()
+    {
+        const string Earlier = "{ do = 'tasks force task(work-2) LOST' }, { expect = 'steady' }, ";
+        var text = FileOf(BlamedAlone).Replace("{ do", Earlier + "{ do");
+
+        var result = await HandRun.PlayAsync(text, () => Replacing(0));
+
+        Assert.Equal((Verdict.Fail, 1), OutcomeOf(result));
+    }
+
+    [Fact]
+    public async Task A_spared_task_is_hit_in_the_next_attempt_if_the_story_has_failed_it_twice()
+    {
+        const string Later = "{ after = '20s', do = 'tasks force task(work-1) LOST' }, ";
+        var text = FileOf(BlamedInPair).Replace("{ expect", Later + "{ expect")
+            .Replace("b = [", "b = ['LOST', ");
+
+        var result = await HandRun.PlayAsync(text, Bug.None);
+
+        Assert.Equal((Verdict.Pass, 2), OutcomeOf(result));
     }
 
     [Fact]
