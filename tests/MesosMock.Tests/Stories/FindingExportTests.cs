@@ -51,6 +51,24 @@ public sealed class FindingExportTests
         Assert.InRange(mended.Duration.TotalSeconds, 10, secondsMax);
     }
 
+    [Fact]
+    public async Task A_step_waits_for_a_rule_whose_limit_begins_only_with_a_late_retry()
+    {
+        const string Text = $$"""
+            step = [
+              { never = "lint(LAUNCH-UNCONFIRMED)" },
+              { wait = "steady" },
+              { do = ["fault add launch.lost --max 1", "{{Fail}}"] },
+              { after = "5s", await_lint = "6m", expect = "steady" },
+            ]
+            """;
+        var slow = new FrameworkTraits(Bug.HasNoLaunchTimeout) { Backoff = _ => 20 };
+
+        var result = await HandRun.PlayAsync(Text, slow);
+
+        Assert.Equal(Verdict.Fail, result.Steps[0].Verdict);
+    }
+
     [Theory]
     [InlineData("await_lint = '3m'", "RECON-MISSING", Verdict.Fail)]
     [InlineData("await_lint = '1m'", "RECON-MISSING", Verdict.Pass)]

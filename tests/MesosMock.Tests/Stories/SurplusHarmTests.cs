@@ -42,12 +42,13 @@ public sealed class SurplusHarmTests
     [Theory]
     [InlineData(BlamedAlone)]
     [InlineData(Partition)]
+    [InlineData("agents gone task(work-0) agent(S0,S1)")]
     public async Task A_failure_after_more_agents_does_not_count_and_says_so(string line)
     {
         var result = await HandRun.PlayAsync(FileOf(line), () => Replacing(2));
 
         Assert.Equal((Verdict.Unclear, 5), OutcomeOf(result));
-        Assert.EndsWith("make a new export", TextReport.Summarize(result));
+        Assert.EndsWith("make a new export", LiveReplay.Conclude(result).Sentence);
         Assert.Contains(TwoAgents, TextReport.Summarize(result));
         Assert.Contains(TwoAgents, LiveReplay.Conclude(result).Summary);
     }
