@@ -87,9 +87,10 @@ public sealed class StoryMomentTests
     }
 
     [Theory]
-    [InlineData("tasks force task(work-1) FAILED")]
-    [InlineData("agents kill task(work-1) --detect 1s")]
-    public void The_export_of_one_failure_has_only_the_action_between_two_waits(string line)
+    [InlineData("tasks force task(work-1) FAILED", "")]
+    [InlineData("agents kill task(work-1) --detect 1s", ", together = 1")]
+    public void The_export_of_one_failure_has_only_the_action_between_two_waits(
+        string line, string keys)
     {
         var run = new HandRun(new FrameworkTraits { ForgottenWork = "work-1" });
         run.Act(line, 130);
@@ -100,7 +101,7 @@ public sealed class StoryMomentTests
             steps,
             step => Assert.Contains("lint(error)", step),
             step => Assert.StartsWith("  { wait = \"steady\"", step),
-            step => Assert.Equal($"  {{ when = \"acknowledged\", do = \"{line}\" }},", step),
+            step => Assert.Equal($"  {{ when = \"acknowledged\", do = \"{line}\"{keys} }},", step),
             step => Assert.EndsWith(" expect = \"steady\" },", step));
     }
 
