@@ -98,6 +98,7 @@ internal sealed class LastingNames
         var head = string.Join(' ', [step.Action.Name, .. selectors.Select(TextOf).Distinct()]);
         step.Line = Escape(head + options);
         step.HitsLoneTask = action.Facts is { Agents: [_], Tasks: [var lone] }
+            && !action.IsRepeated
             && !_start.Jobs.IsJob(lone)
             && AgentsByTasks.IsBlamed(action, story)
             && ActionLines.Parse(head + options) is { } written

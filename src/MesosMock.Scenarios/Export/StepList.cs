@@ -434,8 +434,9 @@ internal sealed class WrittenStep(DoneAction action)
     /// <inheritdoc cref="Step.Together"/>
     public Together? Together { get; set; }
 
-    /// <summary>Whether harm has followed the failure of an agent with only one service. The file
-    /// says so, since that task may have neighbours next time.</summary>
+    /// <summary>Whether harm has followed the user's failure of an agent with only one service. The
+    /// file says so, since that task may have neighbours next time. The many failures of a ratio
+    /// would hardly all meet a lone task again.</summary>
     public bool HitsLoneTask { get; set; }
 
     /// <inheritdoc cref="Step.Placement"/>

@@ -81,8 +81,19 @@ internal static class StoryComparison
             return new(Likeness.TooMuch, difference);
         }
 
-        var earlier = steps.TakeWhile(step => step.Verdict != worst).Select(step => step.Step);
-        var before = hits.Where(hit => earlier.Contains(hit.Step)).ToList();
+        var earlier = steps.TakeWhile(step => step.Verdict != worst).ToList();
+        var before = hits.Where(hit => earlier.Exists(step => step.Step == hit.Step)).ToList();
+
+        // A step on agents without "together" may have hit fewer tasks than in the story, so the
+        // run may have no more in all.
+        var lacksCount = earlier.Exists(
+            step => step.Step.Together is null && step.Facts.Any(one => one.Agents is not []));
+        var (ofRun, ofStory) = SumHarm(before);
+        if (lacksCount && ofRun.Agents <= ofStory.Agents)
+        {
+            return null;
+        }
+
         var isExplained = deciding.TrueForAll(step => MayExplain(before, step.Judgement));
         return isExplained && DescribeSurplus(story, before) is { } surplus
             ? new(Likeness.TooMuch, surplus) { HasHitMore = true }
