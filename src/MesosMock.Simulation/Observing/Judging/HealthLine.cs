@@ -2,30 +2,34 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>
-/// Follows one framework's present health, and decides nothing itself. It shows the first of three
-/// judges that has a problem: the one whose story has failed, the one of the open stories, and one
-/// of its own, which serves while no story is open.
-/// </summary>
+/// <summary>One framework's line on the board, such as "2/3 services, web-1 missing for 32 s". The
+/// problem comes from the first of three judges that has one: the judge of a failed story, the
+/// judge of the open stories, and the line's own judge for the time between stories. The line gives
+/// no verdict. But it measures the problem's age, and turns red when it is too late for a
+/// pass.</summary>
 internal sealed class HealthLine(Framework first, Simulator simulator)
 {
-    // The line names a recovery for this much real time.
+    // How long the line says "recovered in 2.5 s", in real time.
     private static readonly TimeSpan RecoveryShownFor = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan RecoveryMin = TimeSpan.FromMilliseconds(100);
 
     // After this time the line asks whether a silent framework is in a debugger.
     private static readonly TimeSpan SilenceMin = TimeSpan.FromSeconds(5);
 
-    // The stories give their next judge a new baseline, so only this one still misses what is lost.
+    // The judge of a failed story. If web-1 was never replaced, the next story expects only the two
+    // tasks that are left. This judge still expects three, so the line keeps saying "web-1
+    // missing".
     private Judge? _failed;
     private (Judge Judge, TimeSpan? TimeLeft)? _ofStories;
     private Judge? _own;
 
-    // Further failures restart the time limit, and a countdown must not run backwards.
+    // Each further failure restarts the time limit. Under a ratio, "fails in 1:58" would keep
+    // jumping back to 2:00, so the line notes each restart and hides the countdown for a while.
     private (Judge? Judge, TimeSpan? TimeLeft) _lastLimit;
     private TimeSpan _limitRestartedAt;
 
-    // Whether the own judge keeps its baseline, since the framework has met a failure.
+    // Whether a task or the stream was lost while no story was open. The line's own judge then
+    // reads two tasks of three as "1 missing", and not as a framework that has scaled down.
     private bool _isOwnDisturbed;
     private (long Launches, int Tasks, string? Stream) _polledFor;
 
@@ -50,8 +54,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     public bool OwesRecovery => _ofStories?.Judge is { Doubt: null } judge
         && ProblemOf(judge) is { EndsByItself: false };
 
-    /// <summary>The problem of the open stories' judge with the doubt about it, if it has lasted
-    /// longer than a framework usually needs; else null.</summary>
+    /// <summary>The problem that keeps the stories open, and why the framework may not be to blame.
+    /// Null until it has lasted longer than a replacement usually takes.</summary>
     public OngoingFailures? Lasting =>
         _ofStories?.Judge is { } judge && ProblemOrSuspicionOf(judge) is { } problem
         && Age >= OngoingFailures.UsualGap
@@ -78,7 +82,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             _ofStories = (judge, judgement.TimeLeft);
         }
 
-        // A job that has run twice stays so, and must not hide what the next failure brings.
+        // "job-1 ran again" never ends, so it would hide that the next failure has lost job-2.
         if (_failed != judge && _failed?.Jobs.Harm is not null)
         {
             _failed = null;
@@ -130,7 +134,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         {
             _trouble ??= new Trouble(changedAt);
 
-            // A restart of the framework that no action has caused is no failure to recover from.
+            // If the user restarts the framework by hand, the line must not say "recovered"
+            // afterwards.
             var isFailure = judge != _own || (_isOwnDisturbed && problem.Damage != Damage.Dead);
             _trouble.Add(problem, judge, isHarm: isFailure && !problem.EndsByItself, changedAt);
             _trouble.BlamedSince = judge.Doubt is null ? _trouble.BlamedSince ?? RealNow : null;
@@ -153,7 +158,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var distinct = running - copies.Length + copies.DistinctBy(copy => copy.Work).Count();
         if (problem is { Kind: ProblemKind.WorkTwice } && distinct < expected)
         {
-            // A copy must not fill the place of a missing service.
+            // If web-1 runs twice and web-2 is missing, the line says 2/3 and not 3/3.
             running = distinct;
         }
 
@@ -195,12 +200,14 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         };
     }
 
-    /// <summary>Like a story, the line does not wait for the calm time.</summary>
+    /// <summary>The line turns green as soon as the last task runs again, without the calm time
+    /// that a test waits for.</summary>
     private static Problem? WithoutCalm(Problem? problem) =>
         problem is { Kind: ProblemKind.RecentChange } ? null : problem;
 
-    /// <summary>Amid many failures, an outlook is worth showing once the problem and its time limit
-    /// have lasted, or the limit is nearly over.</summary>
+    /// <summary>Whether to hide "fails in 1:58" under a ratio, where some task is nearly always
+    /// missing. It is hidden while the problem or the time limit is new, unless the limit is nearly
+    /// over.</summary>
     private bool IsRoutine(TimeSpan? timeLeft)
     {
         var usual = OngoingFailures.UsualGap;
@@ -226,7 +233,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         };
     }
 
-    /// <summary>A reader comes more often than the judge of many tasks is polled.</summary>
+    /// <summary>Lists the copies once for each poll. In a large cluster, the console draws many
+    /// frames between two polls.</summary>
     private TaskCopy[] FindCopies(Judge judge)
     {
         if (!ReferenceEquals(_copies.Poll, judge.History.Last))
@@ -237,13 +245,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         return _copies.Tasks;
     }
 
-    /// <summary>An open story also counts harm that is over, such as a killed healthy task.
-    /// </summary>
+    /// <summary>If the framework has killed a healthy task and launched it again, the line shows
+    /// that kill only while the story is open.</summary>
     private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
         ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
 
-    /// <summary>A framework without a problem is not shown as steady while it could not pass.
-    /// Without a story, only the health of its tasks counts for that.</summary>
+    /// <summary>An unhealthy task or a half-done upgrade prevents a pass, so the line shows it,
+    /// too. An upgrade while no story is open is normal work, and is not shown.</summary>
     private Problem? ProblemOrSuspicionOf(Judge judge)
     {
         var suspicion = judge == _ofStories?.Judge || judge.Unhealthy is not null
@@ -280,7 +288,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return;
         }
 
-        // Under a ratio one gap follows another, so only the last one has a time of its own.
+        // Under a ratio, one task or another may be missing for an hour. "recovered in" then gives
+        // the time of the last problem, not the hour.
         var began = simulator.Observers.Stories.KeepsFailing ? ended.ProblemSince : ended.Began;
         var took = Durations.Max(changedAt - began, ended.ProblemSince - began);
         if (ended.IsPastMending)
@@ -289,7 +298,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         }
         else if (took >= RecoveryMin)
         {
-            // A copy that is killed at once would replace the recovery that matters by 0.0 s.
+            // A returned copy that is killed at once must not turn "recovered in 4.0 s" into
+            // "recovered in 0.0 s".
             _recovery = (took, RealNow);
         }
     }
@@ -376,15 +386,16 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         if (problem is not null)
         {
-            // Under a stated condition the baseline does not follow the workload.
+            // With a condition such as "at least 2 run", growing from 3 tasks to 5 is fine. The
+            // baseline stays at 3, but the line must not say 5/3.
             var isFree = judge.HasStatedHealth && judge.Design.Replicas is null;
 
-            // Nor does that of a framework whose first tasks are still starting.
+            // The same holds while a framework is still starting its first tasks.
             isFree |= problem.EndsByItself && judge.Steady is { MayGrow: true };
             return (judge.Running, isFree ? Math.Max(replicas, judge.Running) : replicas);
         }
 
-        // The judge of many tasks is seldom polled, but the master counts them as they come.
+        // With many tasks the last poll may be seconds old, while the master's count is current.
         var hasOnlyServices = replicas > Steadiness.CensusTasksMax && !judge.HasJobs;
         var running = hasOnlyServices
             ? Math.Max(judge.Running, Framework.TaskCounts.Tracked(TaskState.Running))
@@ -392,7 +403,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         return (running, running);
     }
 
-    /// <summary>Whether a story has failed by the problem, or by a mistake during it.</summary>
+    /// <summary>Whether this problem has failed a story, or the linter has failed one since the
+    /// problem began.</summary>
     private bool HasFailedStory(Judge judge, Problem problem)
     {
         var mistakes = simulator.Observers.Stories.Drafts

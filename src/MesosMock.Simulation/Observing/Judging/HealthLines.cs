@@ -9,7 +9,7 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
     /// <summary>The most frameworks that have a line.</summary>
     public const int LinesMax = 64;
 
-    // A framework's own costs of a poll, beside those of its tasks, counted in tasks.
+    // Polling a framework without tasks takes about as long as polling this many tasks.
     private const int CostPerLine = 20;
 
     // A shorter pause between two polls would only make a line older than the board around it.
@@ -64,8 +64,8 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
     public bool OwesRecovery(Framework framework) =>
         _lines.Exists(line => line.Framework.Id == framework.Id && line.OwesRecovery);
 
-    /// <summary>The problem that stands out amid many failures. One for which a framework is to
-    /// blame comes first.</summary>
+    /// <summary>A problem that has lasted unusually long while a ratio keeps failing tasks. One for
+    /// which a framework is to blame comes first.</summary>
     public OngoingFailures FindLastingProblem() => _lines.Select(line => line.Lasting)
         .OfType<OngoingFailures>()
         .MinBy(lasting => lasting.Doubt is not null) ?? new(Problem: null, Doubt: null);

@@ -107,7 +107,8 @@ internal static class HealthText
             : $"{stated}time limit {SpanText.Exact(limit)}";
     }
 
-    /// <summary>Keeps the problem in step with the counts beside it.</summary>
+    /// <summary>Words the problem so that it fits the count before it: "1/3 services" needs "2
+    /// missing", even if one replacement is already starting.</summary>
     /// <returns>Null if the problem's own words agree with them.</returns>
     private static string? DescribeGaps(FrameworkHealth health)
     {

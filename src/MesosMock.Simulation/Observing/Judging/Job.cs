@@ -43,10 +43,11 @@ internal sealed class Job(JobAccount account, JobSigns signs)
     /// <summary>The launch that was lost last; null for none.</summary>
     public JobLaunch? Failed { get; set; }
 
-    /// <summary>How many of its lost launches no later one has answered.</summary>
+    /// <summary>How many of its lost launches have neither been retried nor come back.</summary>
     public long Unanswered { get; set; }
 
-    /// <summary>How many of its losses are answered only by a task that has come back.</summary>
+    /// <summary>How many of its lost launches need no retry only because they have come
+    /// back.</summary>
     public int AnsweredByReturn { get; set; }
 
     /// <inheritdoc cref="JobFate.Lost"/>

@@ -151,7 +151,7 @@ internal sealed class JobIndex
         }
     }
 
-    /// <summary>Where names count launches, the command alone is the job's sign.</summary>
+    /// <summary>If "task 7" is retried as "task 12", only the command identifies the job.</summary>
     private Job? FindRenamed(TaskInfo task, JobSigns signs)
     {
         if (_byCommand is not { Count: >= CommandsMin }

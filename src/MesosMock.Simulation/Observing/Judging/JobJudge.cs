@@ -438,7 +438,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => RepeatsSince
         .ToLookup(repeat => rules.OfRepeat(repeat) switch
         {
-            // Long after a failure, a second run that may be meant has nothing to do with it.
+            // A second run long after the recovery, as of an hourly job, is not due to the failure.
             Verdict.Weak when repeat.At > _watchedUntil => Verdict.Pass,
             Verdict.Open when CannotEnd(repeat) => Verdict.Fail,
             var verdict => verdict,

@@ -49,7 +49,8 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return Verdict.Weak;
         }
 
-        // A periodic job has its next run to show, if its period is shorter than the time limit.
+        // A job that runs every 30 s should have run again within a time limit of 2 min. One that
+        // runs every hour need not.
         var hadMoreWork = job.Finished is { } last
             ? job.Newest.At - last.At < (Design.Timeout ?? Steadiness.RecoveryTimeout) * Speed
             : Account.Followers > 0 && Design.RepeatsJobs is not true;
@@ -77,7 +78,8 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
         if (repeat.First.WasLost)
         {
-            // The lost run has finished after all, but the retry may have crossed that news.
+            // The lost run has finished after all, but the framework may have sent the retry before
+            // it read that update.
             var isNeedless = MayHaveSeenReturn(repeat) && !repeat.Second.IsKillAsked;
             return isNeedless && Design.RepeatsJobs is false ? Verdict.Weak : Verdict.Pass;
         }
@@ -199,7 +201,8 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
         return Design.RepeatsJobs is false || IsOfQueue(repeat) ? Verdict.Fail : Verdict.Weak;
     }
 
-    /// <summary>Whether the framework does the like without any failure.</summary>
+    /// <summary>Whether the framework also copies or repeats jobs when nothing has
+    /// failed.</summary>
     private bool IsUsual(JobRepeat repeat) =>
         FailedAt is null || repeat.At < FailedAt || WasUsual(repeat.Kind);
 

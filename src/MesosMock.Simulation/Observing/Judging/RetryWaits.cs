@@ -2,15 +2,14 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Tells people the jobs of one account that only wait for their retry from those that are
-/// lost. A job waits for as long as a judge would wait before it calls the framework weak.
-/// </summary>
+/// <summary>Decides whether a failed job is shown as "waiting" for its retry or as "lost". It is
+/// waiting for as long as a judge would wait before it calls the framework weak.</summary>
 internal sealed class RetryWaits(Simulator simulator)
 {
     // When a judge last found that the framework could not retry a job.
     private Instant _hinderedAt;
 
-    // A later obstacle does not make a job wait again that was lost before this.
+    // Jobs that failed before this moment stay "lost", even if offers are withheld later.
     private Instant _overdueUntil;
 
     private bool MayWait =>

@@ -78,9 +78,10 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
     public bool HadBegunBy(Instant moment) => _open.Exists(upgrade => upgrade.BeganAt <= moment
         || upgrade.Old.Where(Upgrade.WasKilledWhileWell).Any(task => task.OverAt <= moment));
 
-    /// <summary>A rolling restart shows no version. Its extra task is one that was added to older
-    /// services shortly before the baseline, after which the framework has killed some of those.
-    /// </summary>
+    /// <summary>A rolling restart launches a fourth task before it kills one of three, and all have
+    /// the same version. A baseline taken at that moment expects four. So a task may be an extra
+    /// one if it joined older services shortly before the baseline, and the framework then killed
+    /// one of them.</summary>
     /// <param name="counted">The services of the baseline.</param>
     /// <returns>How many of them may have been such extra tasks.</returns>
     public int CountPossibleExtras(List<ClusterTask> counted)
