@@ -1,0 +1,73 @@
+namespace MesosMock.Tests.Judging;
+
+/// <summary>Launches and kills that look like a rolling upgrade, each beside one that is.</summary>
+public sealed class UpgradeGuessTests
+{
+    [Theory]
+    [InlineData("broker-1.2", "Pass")]
+    [InlineData("broker-0.2", "Weak UpgradeUnfinished")]
+    public void A_second_broker_with_its_own_name_and_command_is_no_upgrade_of_the_first(
+        string second, string expected) =>
+        AssertOutcome(expected, $"launch broker-0.1; wait 20; launch {second}=v2", "disconnect");
+
+    [Theory]
+    [InlineData(2, "Pass")]
+    [InlineData(20, "Weak UpgradeUnfinished")]
+    public void Two_versions_that_run_side_by_side_from_the_start_are_no_upgrade(
+        int pause, string expected) =>
+        AssertOutcome(expected, $"launch web.1 web.2; wait {pause}; launch web.3=v2", "disconnect");
+
+    [Theory]
+    [InlineData(2, "Fail WorkMissing")]
+    [InlineData(20, "Pass")]
+    public void A_second_task_right_after_the_first_is_an_instance_that_does_not_replace_it(
+        int pause, string expected) => AssertOutcome(
+        expected,
+        $"launch web.1; wait {pause}; launch web.2=v2",
+        "fail web.2; wait 1; launch web.3=v2; kill web.1");
+
+    [Theory]
+    [InlineData("kill web.2", "Pass")]
+    [InlineData("fail web.2", "Fail WorkMissing")]
+    public void An_upgrade_is_not_complete_if_its_old_tasks_have_only_failed(
+        string end, string expected) => AssertOutcome(
+        expected,
+        "launch web.1 web.2; wait 20; launch web.3=v2",
+        $"fail web.1; {end}; wait 1; launch web.4=v2");
+
+    [Theory]
+    [InlineData("", "Pass")]
+    [InlineData("kill web.4", "Fail WorkMissing")]
+    public void An_upgrade_that_was_over_before_the_failure_does_not_restore_its_old_number(
+        string harm, string expected) => AssertOutcome(
+        expected,
+        "launch web.1 web.2; wait 20; launch web.3=v2 web.4=v2 web.5=v2; kill web.1 web.2; wait 20",
+        $"fail web.3; wait 1; launch web.6=v2; {harm}");
+
+    [Theory]
+    [InlineData(20, "Pass")]
+    [InlineData(2, "Fail WorkMissing")]
+    public void An_upgrade_need_not_replace_a_task_that_was_scaled_down_long_before(
+        int pause, string expected) => AssertOutcome(
+        expected,
+        $"launch web.1 web.2 web.3; wait 20; kill web.3; wait {pause}; launch web.4=v2",
+        "fail web.1; wait 1; launch web.5=v2; kill web.2");
+
+    [Theory]
+    [InlineData("db.5", "Weak FewerAfterKills")]
+    [InlineData("web.5", "Fail WorkMissing")]
+    public void The_extra_task_of_a_rolling_restart_does_not_excuse_a_task_that_stays_lost(
+        string next, string expected) => AssertOutcome(
+        expected,
+        "launch db.1 web.2 web.3; wait 20; launch web.4",
+        $"fail db.1; kill web.2; wait 1; launch {next}");
+
+    private static void AssertOutcome(string expected, string before, string failure)
+    {
+        var run = new ScriptedRun("timeout = '40s'");
+
+        run.Play(before, "wait 2", failure, "wait 60");
+
+        Assert.Equal(expected, run.Outcome);
+    }
+}
