@@ -43,12 +43,12 @@ internal static class StoryComparison
     /// </summary>
     public static string? DescribeSurplus(Scenario story, List<StepHit> hits)
     {
-        var (inRun, inStory) = SumHarm(hits);
         if (story.Told.Count == 0)
         {
             return null;
         }
 
+        var (inRun, inStory) = SumHarm(hits);
         if (inRun.Agents > inStory.Agents)
         {
             return $"it hit {inRun.Agents} agents, the story only {inStory.Agents}";
@@ -107,7 +107,7 @@ internal static class StoryComparison
         var problem = judgement.Problem ?? judgement.Weakness;
         if (problem is not { Damage: Damage.Lost })
         {
-            return problem?.Damage == Damage.Dead;
+            return problem is { IsExit: true };
         }
 
         var (inRun, inStory) = SumHarm(hits);
