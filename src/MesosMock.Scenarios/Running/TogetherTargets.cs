@@ -27,6 +27,7 @@ internal sealed class TogetherTargets
 
     // Whether the targets stay within the story's numbers, and so may lack selected ones.
     private bool _isReduced;
+    private Harm _harm;
 
     public TogetherTargets(ParsedAction action, Step step, ScenarioRun run)
     {
@@ -53,7 +54,7 @@ internal sealed class TogetherTargets
 
     public StepHit Hit => new(_step, _tasks.Count, AgentsWithTasks, HasPair)
     {
-        Harm = HarmOf(_tasks, _agents),
+        Harm = _harm,
         Spared = _isReduced ? [.. NamedTasks.Except(_tasks).Select(TaskTraits.NameOf)] : [],
         IsPart = _isReduced && !StandsForStory,
     };
@@ -169,7 +170,7 @@ internal sealed class TogetherTargets
     {
         // A selector would read an id with * or ? as a pattern.
         var canSelect = !_action.EndsTasks || _tasks.All(task => Glob.IsPlain(task.Id.Value));
-        var whole = HarmOf(_tasks, _agents);
+        var whole = _harm;
         if (story.Told.Count == 0 || !whole.Exceeds(_wanted) || !canSelect)
         {
             return;
@@ -178,7 +179,7 @@ internal sealed class TogetherTargets
         var misses = story.Attempts.Misses;
         var sinceTooMuch = misses.SkipWhile(miss => !miss.HasHitMore).ToList();
         ChooseWithinStory(NamedTasks.FirstOrDefault());
-        var isExact = StandsForStory && !HarmOf(_tasks, _agents).Exceeds(_wanted);
+        var isExact = StandsForStory && !_harm.Exceeds(_wanted);
         if (!isExact && sinceTooMuch is not [])
         {
             var ofEachSort = NamedTasks.DistinctBy(task => NamePattern.Of(task.Info.Name));
@@ -189,7 +190,7 @@ internal sealed class TogetherTargets
 
         // An attempt may have missed [told] because a later step needed the task that was spared.
         var willDo = StandsForStory && misses.All(miss => miss.LacksPair);
-        var isLess = _tasks.Count > 0 && HarmOf(_tasks, _agents) != whole;
+        var isLess = _tasks.Count > 0 && _harm != whole;
         if (!isLess || !(willDo || sinceTooMuch is not []))
         {
             Clear();
@@ -301,13 +302,17 @@ internal sealed class TogetherTargets
         _further.Clear();
         _agents.Clear();
         _tasks.Clear();
+        _harm = default;
     }
 
-    private bool Fits(List<Target> targets)
+    private bool Fits(List<Target> targets) => !_isReduced || !HarmWith(targets).Exceeds(_wanted);
+
+    private Harm HarmWith(List<Target> targets)
     {
-        var tasks = _tasks.Union(targets.SelectMany(target => target.Tasks));
-        var agents = _agents.Union(targets.Select(target => target.Agent));
-        return !_isReduced || !HarmOf(tasks, agents).Exceeds(_wanted);
+        var tasks = targets.SelectMany(one => one.Tasks).Where(task => !_tasks.Contains(task));
+        var agents = targets.Select(one => one.Agent).Where(agent => !_agents.Contains(agent));
+        var more = HarmOf(tasks.Distinct(), agents.Distinct());
+        return new(_harm.Tasks + more.Tasks, _harm.Agents + more.Agents);
     }
 
     /// <summary>Jobs beside a blamed service are left out, since an export does not say how many
@@ -378,6 +383,7 @@ internal sealed class TogetherTargets
 
     private void Include(Target target)
     {
+        _harm = HarmWith([target]);
         _agents.Add(target.Agent);
         _tasks.UnionWith(target.Tasks);
     }
