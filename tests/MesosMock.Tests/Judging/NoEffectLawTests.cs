@@ -114,6 +114,20 @@ public sealed class NoEffectLawTests
         Assert.Equal([Verdict.Weak, Verdict.Pass], stories.Select(story => story.Verdict));
     }
 
+    [Theory]
+    [InlineData("fault list")]
+    [InlineData("heal")]
+    [InlineData("fault add kill.lost --probability 0")]
+    public void An_idle_action_does_not_part_a_broken_stream_from_the_kills_after_it(string line)
+    {
+        // The framework kills its tasks 3 s after it has subscribed again.
+        var row = new Row(Bug.None, Disconnect, "Fail") { Design = new() { TimeLimit = 21 } };
+
+        var story = Play(row, line, 1.5).Stories[0];
+
+        Assert.Equal(ProblemKind.HealthyTaskKilled, story.Judgement?.Problem?.Kind);
+    }
+
     [Fact]
     public async Task A_scenario_becomes_steady_although_it_keeps_healing_nothing()
     {

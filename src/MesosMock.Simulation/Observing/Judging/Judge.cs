@@ -13,7 +13,6 @@ internal sealed class Judge
     private readonly Simulator _simulator;
     private readonly Presence _presence;
     private readonly TaskKinds _kinds;
-    private readonly HealthyTasks _healthy;
     private readonly StatedHealth _health;
     private readonly Excuses _excuses;
     private readonly Responsiveness _answers;
@@ -22,6 +21,11 @@ internal sealed class Judge
     private ExpectedWork? _workload;
     private Problem? _workProblem;
     private TaskSurvey _tasks;
+    private HealthyTasks _healthy;
+
+    // Replaces _healthy if the action that is about to run has an effect. After an idle heal, a
+    // kill must still count as the answer to the stream that broke just before.
+    private HealthyTasks? _healthyForAction;
 
     // It outlasts the recovery, since a test may ask for the verdict much later.
     private Problem? _needlessKill;
@@ -191,12 +195,17 @@ internal sealed class Judge
         _changedAt = Now;
         Evidence.OnAction();
         _answers.OnStep();
+        _healthy = _healthyForAction ?? _healthy;
         _healthy.OnAction();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
-        _needlessKill = Expected.IsOneTest ? _needlessKill : null;
         _actionAt = _simulator.Now;
         _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
+        if (!Expected.IsOneTest)
+        {
+            _needlessKill = null;
+        }
+
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
@@ -240,7 +249,9 @@ internal sealed class Judge
         _healthy.Poll(_presence, _tasks, copies: []);
         _needlessKill = null;
         var before = Steady;
-        var steady = SetBaseline(learnsWork);
+        var steady = before is not null && _simulator.Observers.Failures.IsFollowing
+            ? SetBaselineAmidStory(learnsWork)
+            : SetBaseline(learnsWork);
 
         // A recent launch that only restored the replica count is no sign of scaling up.
         var isComplete = before is { MayGrow: false } && steady.Replicas <= before.Replicas;
@@ -370,6 +381,7 @@ internal sealed class Judge
     /// <returns>Why the framework is absent; null if it is present.</returns>
     private Problem? Refresh(HostFacts host)
     {
+        _healthyForAction = null;
         var hasFailureStepped = _recorder.BeginPoll();
         var streamBefore = _presence.Stream;
         var runningBefore = _tasks.RunningFingerprint;
@@ -444,7 +456,7 @@ internal sealed class Judge
         _kinds.Observe(_tasks, isLearning: Steady is null);
         UpdateExpectation();
 
-        // Either may change the number of services, which is part of the expectation.
+        // The baseline may now count fewer services, and that number is part of the expectation.
         FollowExpectation();
         UpdateExpectation();
     }
@@ -662,6 +674,16 @@ internal sealed class Judge
         _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
         UpdateExpectation();
         OnSteady();
+        return baseline;
+    }
+
+    private WorkComparison SetBaselineAmidStory(bool learnsWork)
+    {
+        var ofStory = _healthy;
+        _healthy = new(_simulator) { KillsByDesign = ofStory.KillsByDesign };
+        var baseline = SetBaseline(learnsWork);
+        _healthyForAction = _healthy;
+        _healthy = ofStory;
         return baseline;
     }
 
