@@ -1,8 +1,10 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Simulation.Master;
 
 /// <summary>What a service may have in common with a replacement that has a new name, if no
 /// <see cref="WorkSign"/> links them.</summary>
-internal static class WorkLikeness
+internal static partial class WorkLikeness
 {
     /// <summary>Two tasks that differ in all of these do different work.</summary>
     public static readonly Func<ClusterTask, string>[] Hints =
@@ -27,6 +29,9 @@ internal static class WorkLikeness
         return $"{image} {WorkSigns.Of(task, WorkSign.Command)}".Trim();
     }
 
+    /// <summary>A task's program with <c>*</c> for its numbers and ids, such as a port.</summary>
+    public static string PatternOf(ClusterTask task) => NumberOrId().Replace(ProgramOf(task), "*");
+
     public static bool MayBeSame(ClusterTask old, ClusterTask task) =>
         Array.Exists(Hints, hintOf => hintOf(old) == hintOf(task));
 
@@ -35,4 +40,7 @@ internal static class WorkLikeness
     private static string WithoutOwnName(ClusterTask task) => task.Info.Name is ""
         ? ProgramOf(task)
         : ProgramOf(task).Replace(task.Info.Name, "", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{6,}\b|[0-9]+")]
+    private static partial Regex NumberOrId();
 }

@@ -85,6 +85,7 @@ public sealed class OtherWorkLawTests
     [InlineData("web: web, api: api, db: db, web: other", Verdict.Pass)]
     [InlineData("db.1: db, web.2: web, api.3: api, db.4: restore", Verdict.Pass)]
     [InlineData("web-1: web, web-2: web, web-3: web, web-4: mail", Verdict.Weak)]
+    [InlineData("my-a: sync s3, my-b: b, my-c: c, my-d: sync ec2", Verdict.Weak)]
     [InlineData("web: sleep, api: sleep, db: sleep, mail: sleep", Verdict.Weak)]
     [InlineData("web: sleep, web: sleep, web: sleep, mail: sleep", Verdict.Weak)]
     [InlineData("ann: run ann, bob: run bob, cy: run cy, di: run di", Verdict.Weak)]

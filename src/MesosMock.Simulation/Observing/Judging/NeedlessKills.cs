@@ -12,12 +12,15 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
     // The services that a failure has hit, even if they are well again.
     private readonly HashSet<ClusterTask> _hit = [];
 
+    // The kills that may yet turn out to be the restart of a gang.
+    private readonly List<ClusterTask> _suspects = [];
+
     // The services that the framework had not killed at the last poll.
     private IReadOnlyList<ClusterTask> _wanted = steady;
 
-    // The framework's launches at the last poll, and when a failure last hit one of its services.
-    private long _launches;
+    // The framework's launches when a failure last hit one of its services.
     private long? _launchesAtHit;
+    private bool _isHitUnanswered;
 
     /// <summary>Whether a lost task has come back since the framework was steady.</summary>
     public bool HasSeenReturn { get; private set; }
@@ -38,7 +41,7 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
         return isAgentAtRisk || isLost || task.Healthy is false || EmulatedCheck.HasFailed(task);
     }
 
-    /// <returns>The healthy tasks that were killed without a reason since the last poll.</returns>
+    /// <returns>The healthy tasks that are now known to have been killed needlessly.</returns>
     public List<ClusterTask> Poll(TaskSurvey tasks, long launches)
     {
         var before = _wanted;
@@ -47,15 +50,29 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
         HasSeenReturn |= returned is not [] && returned.Except(before).Any();
 
         var killed = before.Where(Upgrade.WasKilledWhileWell).Except(_hit).ToList();
-        var isExplained = killed is [] || MayRestartGang(before);
-        NoteHits(before, launches);
-        if (isExplained)
+        if (killed is not [] && !MayRestartGang(before))
         {
-            return [];
+            _suspects.AddRange(FindNeeded(killed, before.Concat(returned)));
         }
 
+        // After a pause, a gang restarts although its lost task is back. It then kills that task,
+        // too, before it launches anything.
+        if (_isHitUnanswered && _hit.Any(task => task.IsKillAsked))
+        {
+            _suspects.Clear();
+        }
+
+        NoteHits(before, launches);
+        List<ClusterTask> needless = _isHitUnanswered ? [] : [.. _suspects];
+        _suspects.RemoveRange(0, needless.Count);
+        return needless;
+    }
+
+    /// <summary>The killed tasks without which their app has too few.</summary>
+    private List<ClusterTask> FindNeeded(List<ClusterTask> killed, IEnumerable<ClusterTask> older)
+    {
         // A task that was launched since the last poll may already replace a killed one.
-        var left = _wanted.Intersect(before.Concat(returned)).ToList();
+        var left = _wanted.Intersect(older).ToList();
         var replicas = left.Select(task => task.Replica).ToHashSet();
         var leftOfApp = left.ToLookup(AppOf);
         var steadyOfApp = _steady.ToLookup(AppOf);
@@ -69,15 +86,12 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
             ? task.Info.Name
             : WorkLikeness.AppOf(task);
 
-    /// <summary>A gang or a pod kills its other tasks while one is missing or at risk. After a
-    /// pause it does so even if that one is back, but before it launches anything.</summary>
+    /// <summary>A gang or a pod kills its other tasks while one is missing or at risk.</summary>
     private bool MayRestartGang(IReadOnlyList<ClusterTask> before) => before.Count < _steady.Count
-        || _launches == _launchesAtHit
         || before.Any(task => IsAtRisk(task) || !(task.IsKillAsked || Steadiness.IsLive(task)));
 
     private void NoteHits(IReadOnlyList<ClusterTask> before, long launches)
     {
-        _launches = launches;
         _hit.RemoveWhere(task => task.State.IsTerminal());
         foreach (var task in before.Where(IsAtRisk))
         {
@@ -86,5 +100,7 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
                 _launchesAtHit = launches;
             }
         }
+
+        _isHitUnanswered = launches == _launchesAtHit;
     }
 }

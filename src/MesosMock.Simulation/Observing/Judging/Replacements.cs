@@ -7,6 +7,8 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class Replacements
 {
+    private static readonly WorkSign[] OwnSigns = [WorkSign.Id, WorkSign.IdStem, WorkSign.NameStem];
+
     private readonly List<ClusterTask> _baseline;
 
     // The tasks that have no partner yet.
@@ -29,8 +31,12 @@ internal sealed class Replacements
 
         PairByOwnSigns();
         PairRenamed(isUpgrade);
-        var hinted = WorkLikeness.Hints.SelectMany(hintOf => Pair(hintOf));
-        Uncertain = [.. hinted.Where(pair => NeedsReplacement(pair.Old))];
+        foreach (var hintOf in WorkLikeness.Hints)
+        {
+            var pairs = Pair(hintOf);
+            Uncertain.AddRange(pairs.Where(pair => NeedsReplacement(pair.Old)));
+        }
+
         Missing = [.. _gone.Where(NeedsReplacement).Take(_come.Count)];
     }
 
@@ -45,10 +51,10 @@ internal sealed class Replacements
         task.State != TaskState.Finished && !Upgrade.WasKilledWhileWell(task);
 
     /// <summary>For example, the ids <c>db.7</c> and <c>db.8</c> share a stem that no other service
-    /// has. A single service does not show what is its own.</summary>
+    /// has. Beside a single <c>task-1</c>, any app may get the id <c>task-2</c>.</summary>
     private void PairByOwnSigns()
     {
-        foreach (var sign in _baseline.Count > 1 ? WorkSigns.All : [])
+        foreach (var sign in _baseline.Count > 1 ? OwnSigns : [])
         {
             var counts = _baseline.CountBy(TextOf).ToDictionary();
             Pair(TextOf, old => TextOf(old) is not "" && counts[TextOf(old)] == 1);
@@ -62,14 +68,12 @@ internal sealed class Replacements
     {
         if (isUpgrade)
         {
-            Pair(WorkLikeness.AppOf);
+            Pair(task => NamePattern.Of(task.Info.Name));
         }
 
         // For example, worker-4 with "run --id 4" replaces worker-1 with "run --id 1".
         var byName = _baseline.ToLookup(task => task.Info.Name);
-        Pair(
-            task => $"{WorkLikeness.AppOf(task)} {NamePattern.Of(WorkLikeness.ProgramOf(task))}",
-            MayBeRenamed);
+        Pair(task => $"{WorkLikeness.AppOf(task)} {WorkLikeness.PatternOf(task)}", MayBeRenamed);
 
         // Any name will do with "serve web", but not if web and api both run "sleep 1000".
         var ofOneApp = _baseline.GroupBy(WorkLikeness.ProgramOf, WorkLikeness.AppOf)
