@@ -122,7 +122,7 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
-    /// <summary>Nobody waits for that framework once it is removed, or another one has come.
+    /// <summary>Nobody waits for an absent framework once it is removed, or another one has come.
     /// </summary>
     public bool TryForgetAbsentFramework()
     {

@@ -233,7 +233,8 @@ internal sealed class WorkComparison
     }
 
     /// <summary>Whether three tasks of four may be enough, since a rolling restart ran the fourth
-    /// at the failure. A test has waited for a calm time, so its baseline has none such.</summary>
+    /// at the failure. A test has waited for a calm time, so its baseline has no extra task.
+    /// </summary>
     private bool MayLackOnlyExtras(TaskSurvey tasks) =>
         AllowsNewWork && !IsStated && tasks.Busy is null && Copies is []
         && tasks.Running < Replicas

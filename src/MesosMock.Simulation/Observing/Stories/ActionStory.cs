@@ -266,8 +266,10 @@ internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? 
     } = "";
 }
 
-/// <summary>A lint rule that a framework violated during a story, when, and after what wait.
-/// </summary>
+/// <summary>A lint rule that a framework violated during a story.</summary>
+/// <param name="Rule">The rule's id.</param>
+/// <param name="Time">When the linter reported it.</param>
+/// <param name="Waited">How long the rule had waited for a call, such as RECONCILE.</param>
 internal sealed record StoryFinding(string Rule, Instant Time, TimeSpan Waited);
 
 /// <summary>One line of a story, the account of what followed an action.</summary>

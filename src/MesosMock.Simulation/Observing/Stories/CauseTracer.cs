@@ -101,6 +101,9 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
     private static bool WasRecording(StoryDraft story, long entry) =>
         story.Head.Sequence <= entry && entry <= story.LastEntry;
 
+    public StoryDraft? FindRememberedCause(long entry) =>
+        _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
+
     private StoryDraft? TakeDue(in JournalEntry entry)
     {
         // The entry of a timer comes only with the timer's first effect.
@@ -151,9 +154,6 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
         return FindRememberedCause(entry.Cause);
     }
-
-    public StoryDraft? FindRememberedCause(long entry) =>
-        _actionsByEntry.TryGetValue(entry, out var action) ? FindStory(action) : null;
 
     private StoryDraft? FindStory(long action) =>
         stories.FindLast(story => story.Head.Sequence == action);

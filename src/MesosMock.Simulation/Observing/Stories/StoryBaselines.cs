@@ -40,7 +40,10 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges)
         var isLate = judges.IsLate && stories.Failing is [];
         foreach (var story in stories.Undecided)
         {
-            story.End.KeepWeak(isLate);
+            if (isLate || story.End.Weakness is not null)
+            {
+                story.End.RuleOutPass();
+            }
         }
     }
 }

@@ -150,9 +150,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
     }
 
-    /// <summary>Rules out a pass if the recovery so far is late or has a weakness.</summary>
-    public void KeepWeak(bool isLate) =>
-        _passed = isLate || Weakness is not null ? Verdicts.Weaken(_passed, Weakness) : _passed;
+    public void RuleOutPass() => _passed = Verdicts.Weaken(_passed, Weakness);
 
     /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
     /// story's start.</summary>

@@ -75,10 +75,10 @@ internal sealed class KillReconnected : FrameworkRule
         }
     }
 
-    /// <summary>Tasks killed after a reconnection may merely have reached the framework's own time
-    /// limit. Only a replacement that runs much longer disproves that.</summary>
     public override bool IsWaiting(SeenStream stream) => _suspicion is not null;
 
+    /// <summary>Tasks killed after a reconnection may merely have reached the framework's own time
+    /// limit. Only a replacement that runs much longer disproves that.</summary>
     public override void OnTick(SeenStream stream)
     {
         if (_suspicion is not { } suspicion)
