@@ -29,6 +29,10 @@ public sealed class JobGuessTests
         string end, string expected) =>
         Assert.Equal(expected, JudgeRepeat($"disconnect; launch a.2=a; {end}"));
 
+    [Fact]
+    public void A_copy_on_the_same_stream_may_be_speculative_without_a_winner() =>
+        Assert.Equal("Weak", JudgeRepeat("launch a.2=a; kill a.2"));
+
     [Theory]
     [InlineData("kill a.1", "Pass")]
     [InlineData("", "Fail")]
@@ -95,19 +99,22 @@ public sealed class JobGuessTests
     }
 
     [Theory]
-    [InlineData("", 4)]
-    [InlineData("launch sum-1-0.3; finish sum-1-0.3", 5)]
-    public void The_next_try_of_a_stage_is_no_retry_of_a_job_that_has_finished_since(
-        string retry, int jobs)
+    [InlineData("{loss}", "", true)]
+    [InlineData("{loss}", "launch log-1-0.1", true)]
+    [InlineData("{loss}", "launch sum-1-0.3; finish sum-1-0.3", false)]
+    [InlineData("", "{loss}", false)]
+    public void The_next_try_of_a_stage_retries_only_a_job_that_keeps_failing_after_an_agent_loss(
+        string before, string after, bool isRetry)
     {
         var run = new ScriptedRun(Queue).Play("launch map-1-0.1");
         var agent = SelectorMatcher.ShortIdOf(run.Framework.Tasks.Single().Agent);
-        run.Play($"finish map-1-0.1; agents gone agent:{agent}; launch sum-1-0.1 sum-1-1.1");
-        run.Play("fail sum-1-0.1; launch sum-1-0.2; fail sum-1-0.2", retry);
+        var script = $"finish map-1-0.1; {before}; launch sum-1-0.1 sum-1-1.1; fail sum-1-0.1; "
+            + $"launch sum-1-0.2; fail sum-1-0.2; {after}; launch map-2-0.1";
+        var jobs = run.Play(script.Replace("{loss}", $"agents gone agent:{agent}")).Jobs.Count;
 
-        run.Play("launch map-2-0.1; launch sum-2-0.1");
+        run.Play("launch sum-2-0.1");
 
-        Assert.Equal(jobs, run.Jobs.Count);
+        Assert.Equal(isRetry, run.Jobs.Count == jobs);
     }
 
     [Theory]

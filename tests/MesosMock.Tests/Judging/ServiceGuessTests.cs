@@ -117,6 +117,12 @@ public sealed class ServiceGuessTests
     }
 
     [Fact]
+    public void Names_that_differ_only_in_a_numeric_id_are_different_work() => AssertOutcome(
+        "Pass",
+        "launch shard-1@1 api.1; wait 20; disconnect; launch shard-2@2",
+        "healthy = 'count(task(state=RUNNING)) >= 2'");
+
+    [Fact]
     public void Missing_work_is_named_by_the_stem_of_its_id_if_all_tasks_have_one_name()
     {
         var run = new ScriptedRun().Play("launch web@left.1 web@right.1; wait 20");

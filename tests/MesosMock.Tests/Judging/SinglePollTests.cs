@@ -65,6 +65,34 @@ public sealed class SinglePollTests
         Assert.Equal(isExcused, judge.Doubt is not null);
     }
 
+    [Theory]
+    [InlineData(false, "")]
+    [InlineData(true, "Left")]
+    public void A_framework_without_tasks_may_leave_unless_it_is_known_to_be_idle(
+        bool isKnown, string expected)
+    {
+        var run = new ScriptedRun();
+        var judge = Watch(run, new() { Kind = isKnown ? FrameworkKind.Idle : null }, "");
+        judge.LearnBaseline();
+
+        run.Play("teardown; wait 5");
+        judge.Poll(HostFacts.Unknown);
+
+        Assert.Equal(expected, $"{judge.Problem?.Kind}");
+    }
+
+    [Fact]
+    public void All_finished_launches_are_kept_only_while_a_test_compares_the_whole_work()
+    {
+        var run = new ScriptedRun();
+        var judge = Watch(run, Batch, "launch a.1; finish a.1");
+        Assert.Single(run.Jobs.Finished ?? []);
+
+        judge.Expect(new(), learnsAnew: true);
+
+        Assert.Null(run.Jobs.Finished);
+    }
+
     [Fact]
     public void A_framework_without_any_task_is_idle_and_no_batch_framework() =>
         Assert.Equal(FrameworkKind.Idle, Watch(new(), new(), "").Expectation.Kind);
