@@ -583,7 +583,7 @@ internal sealed class Judge
         _answers.Learn();
         _kinds.Learn(Expected.IgnoresJobs);
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
-        if (HasStatedHealth && _health.FindProblem(Name) is { } unhealthy)
+        if (_health.FindProblem(Name) is { } unhealthy)
         {
             RestartCalmTime();
             return unhealthy;
